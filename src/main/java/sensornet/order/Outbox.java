@@ -32,6 +32,11 @@ public final class Outbox implements ViewListener {
     private static final int OWN_BYTES = 1024 * 1024;
     /** Under way to the leader at most: natural batching happens in what has to wait. */
     private static final int UNDER_WAY_BYTES = 256 * 1024;
+    /**
+     * While so many own runs are not in the journal, new readings wait and share one, as in Nagle's algorithm (RFC 896). Without this
+     * bound, a group that falls behind gets thousands of single readings, each event walks over all of them, and it falls further behind.
+     */
+    static final int UNDER_WAY_RUNS = 16;
     private static final int KEPT_BYTES = 256 * 1024;
 
     private record Gap(long before, long since) {
@@ -156,6 +161,15 @@ public final class Outbox implements ViewListener {
 
     /** Submits what may be submitted now. Call after anything that changed: new readings, appends, a new view. */
     public void pump() {
+        pump(UNDER_WAY_RUNS);
+    }
+
+    /** As {@link #pump()}, however many runs are under way. Call it at each tick and before the end: what was sent outlives this peer. */
+    public void flush() {
+        pump(Integer.MAX_VALUE);
+    }
+
+    private void pump(int mostRuns) {
         prune();
         if (!group.ordering()) {
             return;
@@ -167,7 +181,7 @@ public final class Outbox implements ViewListener {
                 return;
             }
         }
-        if (openCount > 0 && hasRoom()) {
+        if (openCount > 0 && hasRoom() && (group.leading() || own.size() < mostRuns)) {
             close();
             submit(own.peekLast(), false);
         }

@@ -100,7 +100,7 @@ public final class PeerProtocol implements PeerEvents {
             if (started) {
                 membership.onTick();
             }
-            outbox.pump();
+            outbox.flush();
             if (departure.isDue(outbox.isEmpty())) {
                 depart();
             }
@@ -331,6 +331,7 @@ public final class PeerProtocol implements PeerEvents {
     @Override
     public void onStoreFailed(String reason) {
         event(() -> {
+            outbox.flush();
             departure.sayGoodbye();
             int waiting = outbox.waiting();
             group.stop(1, waiting == 0 ? reason : reason + "; " + waiting + " readings that the group had not taken are put "

@@ -94,6 +94,18 @@ class OutboxTest {
         }
     }
 
+    @Test
+    void singleReadingsShareAMessageWhileManyAreUnderWay() {
+        member.install(A, A, B);
+        for (int i = 0; i < Outbox.UNDER_WAY_RUNS + 100; i++) {
+            outbox.add(new byte[] {1}, 1);
+        }
+        assertEquals(Outbox.UNDER_WAY_RUNS, requested().size());
+        member.group().journal().append(new Entries(1, GroupFixture.run(B, 1, 1)));
+        outbox.pump();
+        assertEquals(100, member.sent(Message.SequencerRequest.class).get(Outbox.UNDER_WAY_RUNS).run().count());
+    }
+
     private static byte[] readings(int bytes) {
         return ";".repeat(bytes).getBytes(StandardCharsets.US_ASCII);
     }

@@ -188,6 +188,20 @@ class PeerProtocolTest {
         assertEquals(1, peer.group().journal().last());
     }
 
+    /** The leader is paused. It orders what it finds on the link when it wakes, also if this peer is gone by then. */
+    @Test
+    void readingsThatWaitToShareAMessageAreSentAtTheNextTickAndBeforeTheEnd() {
+        joins(new Member(new Identity("b", 2), "127.0.0.1", 5002), new Member(new Identity("c", 3), "127.0.0.1", 5003));
+        for (Runnable event : List.<Runnable>of(peer::onTick, () -> peer.onStoreFailed("full"))) {
+            for (int i = 0; i < 100; i++) {
+                peer.tryPut(new byte[] {1}, 1);
+            }
+            effects.clear();
+            event.run();
+            assertEquals(1, effects.stream().filter(e -> e.startsWith("send SequencerRequest")).count(), effects::toString);
+        }
+    }
+
     private long answeredHeartbeats() {
         return effects.stream().filter(e -> e.startsWith("send HeartbeatAck")).count();
     }
