@@ -249,6 +249,7 @@ public final class Membership {
         participant.onGone(peer, reason);
         round.onGone(peer);
         lostMembers.suspect(peer, reason);
+        lostMembers.onProbe(peer, ProbeResult.KILLED); // a coordinator need not wait until a probe has proved it again
     }
 
     public void onLinkRestored(Identity peer) {

@@ -48,6 +48,15 @@ class ParticipantTest {
     }
 
     @Test
+    void aCoordinatorDoesNotWaitForTheProbeOfALeaderThatIsKnownToBeDead() {
+        ViewId round = coordinates(B);
+        a.membership.onGone(D.identity(), "killed");
+        assertEquals(Phase.MEMBER, a.group.phase(), "the death of another peer says nothing of the leader");
+        a.membership.onGone(C.identity(), "killed");
+        assertEquals(round, a.group.promised());
+    }
+
+    @Test
     void aPromiseThatMayBeLostIsToldAgain() {
         ViewId round = coordinates(C);
         a.diskIsDone();
