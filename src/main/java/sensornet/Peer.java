@@ -56,6 +56,7 @@ public final class Peer {
     private final String version;
     private final Counters counters = new Counters();
     private final CompletableFuture<Exit> exit = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> firstView = new CompletableFuture<>();
     private PauseAwareClock clock;
     private DataDirectory directory;
     private Whereabouts whereabouts;
@@ -106,6 +107,7 @@ public final class Peer {
             peer.close();
             throw new PeerFailure(e.getMessage(), e);
         }
+        peer.rehearse();
         Exit why = peer.exit.join();
         peer.close();
         if (why.code() != 0) {
@@ -138,6 +140,7 @@ public final class Peer {
         clock = new PauseAwareClock(); // not earlier: the work before it would count as a pause
         protocol = new PeerProtocol(config.settings(), self, recovered, new RealEffects(),
                 clock, new Random());
+        protocol.group().addListener(() -> firstView.complete(true));
         timer = new TimerThread(protocol::onTick, protocol::restMs);
         storeThread = new StoreThread(store, protocol);
         space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
@@ -153,6 +156,14 @@ public final class Peer {
         protocol.start();
         hasStarted = true;
         measure();
+    }
+
+    /** Waits for the first view: before it there is no leader to lose, and the start needs the processor. */
+    private void rehearse() {
+        CompletableFuture.anyOf(firstView, exit).join();
+        if (!exit.isDone() && !Rehearsal.run()) {
+            LOG.debug("no election was rehearsed: the first one takes longer");
+        }
     }
 
     /** A stop that comes meanwhile waits for this, so that {@link #close} ends every sensor. */
