@@ -20,7 +20,8 @@ final class Bytes {
         return size == 0;
     }
 
-    private void room(int more) {
+    /** Makes sure that {@link #buf} has so many bytes behind {@link #size}. */
+    void room(int more) {
         if (buf.length - size < more) {
             buf = Arrays.copyOf(buf, Math.max(buf.length * 2, size + more));
         }

@@ -103,16 +103,32 @@ final class Row {
         return without;
     }
 
-    /** Writes the row as a line of a file that has only the six columns, with its newline. */
+    /**
+     * Writes the row as a line of a file that has only the six columns, with its newline. It makes room once: with a check for each field,
+     * Java took several times as long to compile this, in the middle of the first flood.
+     */
     void write(Bytes out, long seq) {
         byte[] buf = payload.buf();
+        int id = payload.from(Payload.SENSOR);
         int time = payload.from(Payload.TIME);
         int values = payload.from(Payload.TEMPERATURE);
-        sequence.write(out, seq);
-        out.put(',').put(buf, time, values - 1).put(',').put(buf, payload.from(Payload.SENSOR), time - 1).put(',');
-        int shift = out.size - values;
-        out.put(buf, values, payload.to(Payload.PRESSURE)).put('\n');
-        out.buf[payload.to(Payload.TEMPERATURE) + shift] = ',';
-        out.buf[payload.to(Payload.HUMIDITY) + shift] = ',';
+        int end = payload.to(Payload.PRESSURE);
+        out.room(SequenceText.MAX_LENGTH + end - id + 2);
+        byte[] line = out.buf;
+        int at = sequence.write(line, out.size, seq);
+        at = cell(buf, time, values - 1, line, at);
+        at = cell(buf, id, time - 1, line, at);
+        at = cell(buf, values, end, line, at);
+        line[at - end + payload.to(Payload.TEMPERATURE)] = ',';
+        line[at - end + payload.to(Payload.HUMIDITY)] = ',';
+        line[at] = '\n';
+        out.size = at + 1;
+    }
+
+    /** Writes a comma and {@code buf[from..to)}, and returns the end. */
+    private static int cell(byte[] buf, int from, int to, byte[] line, int at) {
+        line[at] = ',';
+        System.arraycopy(buf, from, line, at + 1, to - from);
+        return at + 1 + to - from;
     }
 }

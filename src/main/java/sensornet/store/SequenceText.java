@@ -1,18 +1,30 @@
 package sensornet.store;
 
-/** Writes sequence numbers. Most are one more than the one before, and mostly that changes only the last digit. */
+/** Writes sequence numbers. Most are one more than the one before, and need no division. */
 final class SequenceText {
-    private final Bytes digits = new Bytes(20);
+    static final int MAX_LENGTH = 19;
+    private final Bytes digits = new Bytes(MAX_LENGTH + 1);
     private long written = -1;
 
-    void write(Bytes out, long seq) {
-        if (seq == written + 1 && digits.buf[digits.size - 1] < '9') {
-            digits.buf[digits.size - 1]++;
-        } else {
+    /** Writes at {@code at}, where there is room, and returns the end. */
+    int write(byte[] line, int at, long seq) {
+        if (seq != written + 1 || !countOn()) {
             digits.clear();
             digits.number(seq);
         }
         written = seq;
-        out.put(digits.buf, 0, digits.size);
+        System.arraycopy(digits.buf, 0, line, at, digits.size);
+        return at + digits.size;
+    }
+
+    /** Adds one; false if that needs another digit. */
+    private boolean countOn() {
+        for (int i = digits.size - 1; i >= 0; i--) {
+            if (digits.buf[i]++ < '9') {
+                return true;
+            }
+            digits.buf[i] = '0';
+        }
+        return false;
     }
 }

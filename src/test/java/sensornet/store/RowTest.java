@@ -57,10 +57,10 @@ class RowTest {
     @Test
     void sequenceNumbersAreWrittenWhateverCameBefore() {
         SequenceText sequence = new SequenceText();
-        for (long seq : new long[] {1, 2, 8, 9, 10, 11, 11, 12, 3, 99, 100, 101, Long.MAX_VALUE - 1, Long.MAX_VALUE}) {
-            Bytes text = new Bytes(1);
-            sequence.write(text, seq);
-            assertEquals(Long.toString(seq), new String(text.buf, 0, text.size, StandardCharsets.US_ASCII));
+        for (long seq : new long[] {1, 2, 8, 9, 10, 11, 11, 12, 3, 99, 100, 101, 199, 200, Long.MAX_VALUE - 1, Long.MAX_VALUE}) {
+            byte[] text = new byte[SequenceText.MAX_LENGTH];
+            int end = sequence.write(text, 0, seq);
+            assertEquals(Long.toString(seq), new String(text, 0, end, StandardCharsets.US_ASCII));
         }
     }
 
