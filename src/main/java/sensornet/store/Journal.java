@@ -239,6 +239,11 @@ final class Journal {
         unforced = false;
     }
 
+    /** How many entries the growing file has. */
+    long growing() {
+        return last() - numbers.start();
+    }
+
     /** Whether {@link #seal} has work. */
     boolean isSealing(long delivered) {
         return past.isChecking() || past.hasWork(delivered);

@@ -3,6 +3,7 @@ package sensornet.store;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -16,6 +17,8 @@ public class RealDisk implements Disk {
     private static final boolean WINDOWS = System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("windows");
     private final Path directory;
     private final Places places;
+    /** Null until it is needed. To find it, Java reads the list of all mounts. */
+    private volatile FileStore fileStore;
 
     /** @param directory exists */
     public RealDisk(Path directory) {
@@ -46,7 +49,10 @@ public class RealDisk implements Disk {
 
     @Override
     public long free() throws IOException {
-        return Files.getFileStore(directory).getUsableSpace();
+        if (fileStore == null) {
+            fileStore = Files.getFileStore(directory);
+        }
+        return fileStore.getUsableSpace();
     }
 
     @Override

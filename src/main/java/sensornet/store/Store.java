@@ -1,6 +1,7 @@
 package sensornet.store;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -28,7 +29,7 @@ public final class Store {
     private static final int BYTES_OF_ROW = 40;
     /** Bytes that are copied instead of writing one row: both take about the same time. */
     private static final int BYTES_PER_ROW = 128;
-    /** With so many new entries in a batch there is a flood, and what is old is sealed later. */
+    /** With so many new entries in a batch the store is busy, and seals nothing after it. */
     private static final int BUSY = 2_000;
     /** Rows that are made again at a time for the {@link CsvNote}: a few milliseconds of work. */
     private static final int NOTED_ROWS = 4_096;
@@ -45,6 +46,7 @@ public final class Store {
     private final CsvFiles csv;
     private final LongSupplier nanos;
     private final AgeSearch ages;
+    private final FloodGauge flood;
     /** Entries up to here are to leave the journal, 0 if none are, and who wants to know. */
     private long trimTo;
     private StoreEvents trimmer;
@@ -98,6 +100,7 @@ public final class Store {
         kept = new KeptFiles(disk);
         promise = new PromiseFile(disk);
         csv = new CsvFiles(disk, sealed / BYTES_OF_ROW);
+        flood = new FloodGauge(nanos);
         ages = new AgeSearch(journal, clock, new ClockLeap(disk, nanos));
     }
 
@@ -197,6 +200,7 @@ public final class Store {
         }
         if (op instanceof StoreOp.Append append) {
             journal.append(append.entries());
+            flood.add(append.entries().run().count());
         } else if (op instanceof StoreOp.Commit commit) {
             journal.commit(commit.upTo());
         } else if (op instanceof StoreOp.Mark mark) {
@@ -205,7 +209,9 @@ public final class Store {
             journal.sync(); // first the journal: what the promise file says about it must already be true
             promise.write(promised.promised(), promised.history(), promised.quorum(), fsync);
         } else if (op instanceof StoreOp.Read read) {
-            events.onRead(journal.read(read));
+            StoreEvents.ReadResult piece = journal.read(read);
+            flood.add(piece.next() - piece.from());
+            events.onRead(piece);
             return;
         } else if (op instanceof StoreOp.Cut cut) {
             cut(cut.to(), events);
@@ -230,6 +236,25 @@ public final class Store {
             throw new IllegalStateException("unknown operation " + op);
         }
         executed++;
+    }
+
+    /**
+     * Writes at most so many rows that a batch commits, of entries that earlier batches have stored. So these rows need not wait until
+     * the batch is forced. Call it before the batch, which is then carried out as a whole.
+     */
+    void deliverAhead(List<StoreOp> batch, int maxRows) throws IOException {
+        for (StoreOp op : batch) {
+            if (op instanceof StoreOp.Commit commit) {
+                journal.commit(Math.min(commit.upTo(), journal.last()));
+            } else if (!(op instanceof StoreOp.Append)) {
+                break; // after a cut, the same numbers stand for other entries
+            }
+        }
+        journal.sync();
+        addRows(maxRows);
+        if (!csv.isChangingWidths()) {
+            delivered = added;
+        }
     }
 
     /** Can be called even after a failure, because it only writes a new file. */
@@ -407,12 +432,7 @@ public final class Store {
      * more to do.
      */
     public boolean deliver(int maxRows) throws IOException {
-        long upTo = Math.min(journal.marked(), added + maxRows);
-        if (upTo > added && !csv.isChangingWidths()) {
-            journal.forEachReading(added + 1, upTo, csv::add);
-            csv.flush();
-            added = upTo;
-        }
+        addRows(maxRows);
         if (csv.isChangingWidths()) {
             csv.changeWidths((long) maxRows * BYTES_PER_ROW);
         }
@@ -442,9 +462,18 @@ public final class Store {
         return hasBacklog();
     }
 
+    private void addRows(int maxRows) throws IOException {
+        long upTo = Math.min(journal.marked(), added + maxRows);
+        if (upTo > added && !csv.isChangingWidths()) {
+            journal.forEachReading(added + 1, upTo, csv::add);
+            csv.flush();
+            added = upTo;
+        }
+    }
+
     /** Whether old rows are to be compressed, or to be noted for the next start. */
     private boolean hasOldRows() {
-        return isSealing() || keepData && csv.isNoteDue(delivered);
+        return (isSealing() || keepData && csv.isNoteDue(delivered)) && !flood.putsOff(journal.growing());
     }
 
     private boolean isSealing() {

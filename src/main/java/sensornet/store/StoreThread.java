@@ -14,8 +14,8 @@ import sensornet.model.Run;
 
 /**
  * Does a peer's disk work, one batch after another. A batch is everything that was queued while the one before was
- * written: the busier the disk, the larger the batches. Acknowledgements never wait for CSV rows. After every batch, a
- * limited number of CSV rows is written.
+ * written: the busier the disk, the larger the batches. After every batch and its acknowledgement, a limited number of CSV
+ * rows is written.
  *
  * <p>The thread {@code store} does the work, with one exception: if the disk is idle and there are only a few small
  * entries, the thread that brought them writes them. This saves a single reading two changes of threads. Only one thread
@@ -32,6 +32,8 @@ public final class StoreThread implements AutoCloseable {
     private static final int MAX_BATCH_BYTES = 1 << 20;
     /** About 5 ms of work. */
     private static final int ROWS_AT_A_TIME = 32_768;
+    /** With {@code --fsync}, so many committed rows are written before a batch is forced. That takes less time than forcing it. */
+    private static final int ROWS_AHEAD = 256;
     /** A batch up to this size is little: some ten microseconds of work. */
     private static final int LITTLE_OPS = 64;
     private static final int LITTLE_BYTES = 32 * 1024;
@@ -226,6 +228,9 @@ public final class StoreThread implements AutoCloseable {
     private void work(List<StoreOp> batch) {
         unstored = batch;
         try {
+            if (store.forces()) {
+                store.deliverAhead(batch, ROWS_AHEAD);
+            }
             List<StoreOp> reads = new ArrayList<>();
             for (StoreOp op : batch) {
                 if (op instanceof StoreOp.Read) {
@@ -295,7 +300,7 @@ public final class StoreThread implements AutoCloseable {
         }
         LOG.debug("store failure", e);
         events.onStoreFailed(reason);
-        parkLast(appended(begun));
+        parkLast(begun);
     }
 
     /** The readings on their way to the journal. Only after a cut is something appended again, and then it has kept all before it. */
@@ -319,11 +324,12 @@ public final class StoreThread implements AutoCloseable {
      * Parks the readings that never got into the journal. After a failure the end of the journal is uncertain, but a new
      * file beside it may still be possible.
      *
-     * @param appended the outbox no longer has them, and no leader takes what it has without them
+     * @param begun the outbox no longer has their readings, and no leader takes what it has without them
      */
-    private void parkLast(List<Run> appended) {
+    private void parkLast(List<StoreOp> begun) {
         List<StoreOp> rest = new ArrayList<>();
-        rest.add(new StoreOp.Park(appended));
+        rest.add(new StoreOp.Park(appended(begun)));
+        begun.stream().filter(StoreOp.Park.class::isInstance).forEach(rest::add); // of a peer that was just leaving
         synchronized (lock) {
             rest.addAll(queue);
             queue.clear();

@@ -165,6 +165,11 @@ class StoreCrashTest {
                     model.stored = last;
                     model.storedCommitted = model.committed;
                 }
+                if (f.fsync && random.nextBoolean()) {
+                    model.committed = Math.max(model.committed, random.nextInt(last + 1));
+                    f.store.deliverAhead(List.of(new StoreOp.Commit(model.committed)), 1 + random.nextInt(10));
+                    return;
+                }
                 boolean all = random.nextBoolean();
                 while (f.store.deliver(1 + random.nextInt(10)) && all) {
                     noteTrimmed();

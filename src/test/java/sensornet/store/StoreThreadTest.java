@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,7 @@ class StoreThreadTest {
             assertEquals(4000, again.open().log().committed());
             again.close();
         }
-        assertEquals(java.util.List.of(), events.failures);
+        assertEquals(List.of(), events.failures);
     }
 
     @Test
@@ -102,6 +103,45 @@ class StoreThreadTest {
         thread.start();
         thread.close();
         assertEquals(1, f.events.stored);
+    }
+
+    /** Carries out one batch after two stored entries; returns the rows that stood in the file when the batch was acknowledged. */
+    private static long rowsAhead(StoreOp... batch) throws IOException {
+        StoreFixture f = new StoreFixture(new MemoryDisk(), true);
+        f.append(1, StoreFixture.run(StoreFixture.A, 1, 2));
+        f.finish();
+        AtomicLong rows = new AtomicLong(-1);
+        RecordedEvents events = new RecordedEvents() {
+            @Override
+            public void onStored(long operations) {
+                rows.set(f.csv("s1") == null ? 0 : f.csv("s1").lines().count() - 1);
+            }
+        };
+        try (StoreThread thread = new StoreThread(f.store, events)) {
+            List.of(batch).forEach(thread::offer);
+            thread.start();
+        }
+        return rows.get();
+    }
+
+    @Test
+    void onlyRowsThatAreCommittedAndForcedAlreadyAreWrittenAheadOfABatch() throws IOException {
+        assertEquals(1, rowsAhead(append(3), new StoreOp.Commit(1)));
+        assertEquals(2, rowsAhead(append(3), new StoreOp.Commit(3)), "the third is not forced yet");
+        assertEquals(0, rowsAhead(new StoreOp.Cut(1), append(2), new StoreOp.Commit(2)), "that commit is of another second entry");
+    }
+
+    @Test
+    void theLastReadingsOfALeavingPeerAreParkedThoughTheStoreFailsBeforeThem() throws IOException {
+        StoreFixture f = new StoreFixture();
+        try (StoreThread thread = new StoreThread(f.store, f.events)) {
+            thread.offer(new StoreOp.Commit(7));
+            thread.offer(new StoreOp.Park(List.of(StoreFixture.run(StoreFixture.A, 1, 2))));
+            thread.start();
+        }
+        assertEquals(1, f.events.failures.size());
+        f.reopen();
+        assertEquals(List.of("a:1", "a:2"), f.kept(1_000));
     }
 
     @Test
@@ -181,7 +221,7 @@ class StoreThreadTest {
             public void onStoreFailed(String reason) {
                 f.disk.failWrites(false);
                 thread[0].offer(append(7));
-                thread[0].offer(new StoreOp.Park(java.util.List.of(StoreFixture.run(StoreFixture.A, 2, 3))));
+                thread[0].offer(new StoreOp.Park(List.of(StoreFixture.run(StoreFixture.A, 2, 3))));
                 super.onStoreFailed(reason);
             }
         };
@@ -192,7 +232,7 @@ class StoreThreadTest {
         thread[0].close();
         assertEquals(1, events.failures.size());
         f.reopen();
-        assertEquals(java.util.List.of("a:1", "a:2", "a:3"), f.kept(100), "nobody takes reading 2 without reading 1");
+        assertEquals(List.of("a:1", "a:2", "a:3"), f.kept(100), "nobody takes reading 2 without reading 1");
         assertEquals(0, f.recovered.log().last());
     }
 
