@@ -2,17 +2,27 @@ package sensornet.net;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import sensornet.model.Member;
 
 /** A dialled connection after its handshake. One thread at a time writes, another watches, and any thread may close it. */
-abstract class Connection {
+class Connection {
+    private final SocketChannel channel;
+    private final Layer layer;
     private final Member remote;
+    private Selector readable;
+    private Selector writable;
     private volatile boolean broken;
     private volatile long pingedAt;
     private volatile long blockedAt;
     private volatile long movedAt;
 
-    Connection(Member remote) {
+    Connection(SocketChannel channel, Layer layer, Member remote) {
+        this.channel = channel;
+        this.layer = layer;
         this.remote = remote;
     }
 
@@ -21,26 +31,66 @@ abstract class Connection {
     }
 
     /** From now on {@link #writeNow} does not wait. Call it before any other thread uses the connection. */
-    abstract void becomeLink() throws IOException;
+    void becomeLink() throws IOException {
+        channel.configureBlocking(false);
+        readable = Selector.open();
+        writable = Selector.open();
+        channel.register(readable, SelectionKey.OP_READ);
+        channel.register(writable, SelectionKey.OP_WRITE);
+    }
 
-    /** Writes as much as possible, on a link without waiting; true if that was everything. */
-    abstract boolean writeNow(Batch batch) throws IOException;
+    /** Writes what takes little time, on a link without waiting; true if that was everything. */
+    boolean writeNow(Batch batch) throws IOException {
+        boolean all = layer.isLittle(batch.bytes().remaining()) && layer.write(batch.bytes());
+        if (all) {
+            batch.clear();
+        }
+        return all;
+    }
 
     /** Blocks while the receiver does not read. */
-    abstract void write(Batch batch) throws IOException;
+    void write(Batch batch) throws IOException {
+        write(batch.bytes());
+        batch.clear();
+    }
+
+    private void write(ByteBuffer bytes) throws IOException {
+        while (!layer.write(bytes)) {
+            blockedAt = nonZero(System.nanoTime());
+            try {
+                writable.select();
+                writable.selectedKeys().clear();
+            } catch (ClosedSelectorException e) {
+                throw new IOException("closed", e);
+            }
+            blockedAt = 0;
+            movedAt = nonZero(System.nanoTime()); // room comes only when the receiver's system takes something: a sign of life
+        }
+    }
 
     /**
      * Waits for signs of life and discards them. Only for links.
      *
      * @return bytes read; 0 if none came in time, -1 at the end
      */
-    abstract int readSigns(ByteBuffer into, long ms) throws IOException;
+    int readSigns(long ms) throws IOException {
+        try {
+            if (readable.select(ms) == 0) {
+                return 0;
+            }
+            readable.selectedKeys().clear();
+        } catch (ClosedSelectorException e) {
+            return -1;
+        }
+        return layer.skip();
+    }
 
     /** Tells the receiver that nothing more follows. */
-    abstract void endOutput() throws IOException;
-
-    /** Unblocks the writer and the watch. */
-    abstract void closeSocket();
+    void endOutput() throws IOException {
+        layer.endOutput();
+        write(ByteBuffer.allocate(0));
+        channel.socket().shutdownOutput();
+    }
 
     /** When the missing sign of life was asked for, in {@link System#nanoTime}; 0 if none is due. */
     long pingedAt() {
@@ -51,24 +101,11 @@ abstract class Connection {
         pingedAt = nanos;
     }
 
-    /** Called by the writer: it has to wait for room, which comes only when the receiver's system takes something. */
-    final void blocked() {
-        blockedAt = nonZero(System.nanoTime());
-    }
-
-    /** Called by the writer: it continues. If it had waited, that is a sign of life. */
-    final void written(boolean waited) {
-        blockedAt = 0;
-        if (waited) {
-            movedAt = nonZero(System.nanoTime());
-        }
-    }
-
     /**
      * Nanoseconds without any sign that the receiver accepts data, while a sign of life is due or a write waits for room; 0
      * if neither is so. A slow connection on which writes make some progress is not silent.
      */
-    final long silentNanos(long now) {
+    long silentNanos(long now) {
         long pinged = pingedAt;
         long blocked = blockedAt;
         long moved = movedAt;
@@ -91,8 +128,21 @@ abstract class Connection {
         return broken;
     }
 
+    /** Unblocks the writer and the watch. */
     void close() {
         broken = true;
-        closeSocket();
+        Sockets.close(channel.socket());
+        closeQuietly(readable);
+        closeQuietly(writable); // the system closes the socket only now: a selector holds it
+    }
+
+    private static void closeQuietly(Selector selector) {
+        try {
+            if (selector != null) {
+                selector.close();
+            }
+        } catch (IOException e) {
+            // nothing to do: it is closed as far as possible
+        }
     }
 }

@@ -6,6 +6,8 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
@@ -86,20 +88,20 @@ final class Dialer {
     private DialResult dial(InetSocketAddress to, Identity expected, boolean link, int answerMs) {
         Socket raw = null;
         try {
-            raw = transport.open();
+            raw = SocketChannel.open().socket();
             raw.bind(new InetSocketAddress(local, 0));
             raw.connect(to, CONNECT_MS);
             if (raw.getLocalSocketAddress().equals(raw.getRemoteSocketAddress())) {
                 return new DialResult.ConnectionRefused(); // the socket got the dialled port and met itself: nobody listens
             }
             Sockets.tune(raw);
-            Socket talk;
+            Layer talk;
             LineInput lines;
             Message answer;
             long deadline = deadline(answerMs);
             try (Fuse fuse = transport.fuse(raw, deadline)) {
                 talk = transport.dialled(raw);
-                lines = new LineInput(talk, Codec.MAX_LINE);
+                lines = new LineInput(raw, talk.input(), Codec.MAX_LINE);
                 answer = ask(talk, lines, deadline);
             }
             if (answer instanceof Message.Refused refused) {
@@ -108,7 +110,7 @@ final class Dialer {
             if (!(answer instanceof Message.Welcome welcome)) {
                 return new DialResult.NoAnswer("the answer to HELLO was not WELCOME");
             }
-            String contradiction = transport.contradiction(talk, welcome.from().id());
+            String contradiction = talk.contradiction(welcome.from().id());
             if (contradiction != null) { // checked first: another id would prove a death
                 throw new HandshakeFailed("tls_wrong_name", "it is not the peer that it claims to be: " + contradiction);
             }
@@ -121,7 +123,7 @@ final class Dialer {
                     ask(talk, lines, again);
                 }
             }
-            talk.setSoTimeout(0);
+            raw.setSoTimeout(0);
             Connection connection = transport.connection(raw, talk, welcome.from());
             raw = null;
             return new DialResult.Up(connection);
@@ -157,8 +159,8 @@ final class Dialer {
         return new DialResult.NoAnswer(e.getMessage());
     }
 
-    private Message ask(Socket talk, LineInput lines, long deadline) throws IOException, WireException {
-        talk.getOutputStream().write(hello());
+    private Message ask(Layer talk, LineInput lines, long deadline) throws IOException, WireException {
+        talk.write(ByteBuffer.wrap(hello()));
         int first = lines.peek(deadline);
         transport.check(first);
         if (first < 0 || !lines.next(deadline)) {

@@ -90,9 +90,10 @@ final class Inbound {
         return from == null ? String.valueOf(socket.getRemoteSocketAddress()) : from.toString();
     }
 
+    /** A fuse keeps the deadline. After one read with a timeout, Java would need three system calls for each later one. */
     private boolean handshake() throws IOException, WireException {
         long deadline = System.nanoTime() + owner.limits.handshakeMs() * 1_000_000;
-        try (Fuse fuse = owner.transport.fuse(socket, deadline)) {
+        try (Fuse fuse = Fuse.lit(socket, deadline)) {
             try {
                 return handshake(deadline);
             } catch (IOException e) {
@@ -102,19 +103,19 @@ final class Inbound {
     }
 
     private boolean handshake(long deadline) throws IOException, WireException {
-        talk = owner.transport.accepted(socket, deadline);
+        talk = owner.transport.accepted(socket);
         if (talk == null) {
             return false;
         }
         lines = new LineInput(talk, HANDSHAKE_LINE);
-        int firstByte = lines.peek(deadline);
+        int firstByte = lines.peek(0);
         try {
             owner.transport.check(firstByte);
         } catch (HandshakeFailed e) {
             answer(new Message.Refused(owner.self.id() + " does not use TLS")); // a TLS client reports any plain text as an error
             throw e;
         }
-        if (firstByte < 0 || !lines.next(deadline)) {
+        if (firstByte < 0 || !lines.next(0)) {
             return false;
         }
         Message first;
@@ -143,12 +144,12 @@ final class Inbound {
             return false;
         }
         while (!owner.healthy.getAsBoolean()) {
-            if (socket.isClosed()) {
-                return false; // pushed out by others, which have a thread each too
-            }
             if (System.nanoTime() - deadline > 0 || !Threads.sleep(50)) {
                 owner.counters.count("unanswered_unhealthy");
                 return false;
+            }
+            if (socket.isClosed() && System.nanoTime() - deadline < 0) {
+                return false; // pushed out by others, which have a thread each too
             }
         }
         slot = owner.senders.enter(hello.from().identity());
@@ -161,7 +162,6 @@ final class Inbound {
         Thread.currentThread().setName("read-" + from.id());
         owner.handshakeDone(this);
         lines.limit(Codec.MAX_LINE);
-        talk.setSoTimeout(0);
         answer(new Message.Welcome(owner.self));
         return true;
     }

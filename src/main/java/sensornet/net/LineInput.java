@@ -1,6 +1,7 @@
 package sensornet.net;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;
@@ -24,6 +25,7 @@ final class LineInput {
     }
 
     private final Socket socket;
+    private final InputStream in;
     private byte[] buffer = new byte[FIRST_BUFFER];
     private int limit;
     private int offset;
@@ -34,8 +36,14 @@ final class LineInput {
     private int end;
 
     /** @param limit most bytes of a line, without its LF; below {@link #MAX_BUFFER} */
-    LineInput(Socket socket, int limit) {
+    LineInput(Socket socket, int limit) throws IOException {
+        this(socket, socket.getInputStream(), limit);
+    }
+
+    /** @param in what comes over that socket. If it does not heed the socket's timeout, a fuse has to keep the deadlines */
+    LineInput(Socket socket, InputStream in, int limit) {
         this.socket = socket;
+        this.in = in;
         this.limit = limit;
     }
 
@@ -117,7 +125,7 @@ final class LineInput {
             }
             socket.setSoTimeout((int) leftMs);
         }
-        return socket.getInputStream().read(buffer, end, buffer.length - end);
+        return in.read(buffer, end, buffer.length - end);
     }
 
     private void makeRoom() {

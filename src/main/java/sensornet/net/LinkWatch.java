@@ -1,7 +1,6 @@
 package sensornet.net;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import sensornet.model.Member;
 
 /**
@@ -14,7 +13,6 @@ import sensornet.model.Member;
  * answer this dial either, so its link stays. If the connection is refused, the peer is dead, and the link has broken.
  */
 final class LinkWatch {
-    private static final int LOOK_MS = 500;
     private static final long STUCK_MS = 3_000;
     /** Between two dials. Together with the second that a dial takes, this is how late the end of a cut is noticed. */
     private static final long RETRY_MS = 500;
@@ -33,7 +31,6 @@ final class LinkWatch {
     }
 
     void run() {
-        ByteBuffer ignored = ByteBuffer.allocate(1_024);
         try {
             int signs = 0;
             while (signs >= 0 && !connection.isBroken()) {
@@ -42,12 +39,17 @@ final class LinkWatch {
                 } else if (isStuck() && !redial()) {
                     break;
                 }
-                signs = connection.readSigns(ignored, LOOK_MS);
+                signs = connection.readSigns(restMs());
             }
         } catch (IOException e) {
             // reset, or closed by this peer: either way it is over
         }
         link.broke(connection);
+    }
+
+    /** Until the connection can be stuck at the earliest, or until the next dial. */
+    private long restMs() {
+        return Math.max(RETRY_MS, STUCK_MS - connection.silentNanos(System.nanoTime()) / 1_000_000);
     }
 
     private boolean isStuck() {

@@ -1,19 +1,11 @@
 package sensornet.net;
 
-import java.io.IOException;
 import java.net.Socket;
-import java.nio.channels.SocketChannel;
 import sensornet.base.Fuse;
-import sensornet.model.Member;
 import sensornet.tls.Tls;
 
 /** TCP without encryption, for a trusted network. */
 final class PlainTransport implements Transport {
-    @Override
-    public Socket open() throws IOException {
-        return SocketChannel.open().socket();
-    }
-
     /** None: {@link LineInput} keeps the deadline. */
     @Override
     public Fuse fuse(Socket raw, long deadline) {
@@ -21,12 +13,12 @@ final class PlainTransport implements Transport {
     }
 
     @Override
-    public Socket dialled(Socket raw) {
-        return raw;
+    public Layer dialled(Socket raw) {
+        return new PlainLayer(raw.getChannel());
     }
 
     @Override
-    public Socket accepted(Socket raw, long deadline) {
+    public Socket accepted(Socket raw) {
         return raw;
     }
 
@@ -42,10 +34,5 @@ final class PlainTransport implements Transport {
     @Override
     public String contradiction(Socket talk, String id) {
         return null;
-    }
-
-    @Override
-    public Connection connection(Socket raw, Socket talk, Member remote) {
-        return new PlainConnection(raw.getChannel(), remote);
     }
 }

@@ -8,9 +8,9 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import sensornet.base.Fuse;
-import sensornet.model.Member;
 import sensornet.tls.Tls;
 import sensornet.tls.Untrusted;
 
@@ -26,27 +26,23 @@ final class TlsTransport implements Transport {
     }
 
     @Override
-    public Socket open() {
-        return new Socket();
-    }
-
-    @Override
     public Fuse fuse(Socket raw, long deadline) {
         return Fuse.lit(raw, deadline);
     }
 
     @Override
-    public Socket dialled(Socket raw) throws IOException {
-        return shaken(tls.client(raw));
+    public Layer dialled(Socket raw) throws IOException {
+        TlsLayer layer = new TlsLayer(raw.getChannel(), tls);
+        try {
+            layer.shakeHands();
+            return layer;
+        } catch (SSLException e) {
+            throw explained(e);
+        }
     }
 
     @Override
-    public Socket accepted(Socket raw, long deadline) throws IOException {
-        long leftMs = (deadline - System.nanoTime()) / 1_000_000;
-        if (leftMs <= 0) {
-            throw new SocketTimeoutException("deadline");
-        }
-        raw.setSoTimeout((int) leftMs);
+    public Socket accepted(Socket raw) throws IOException {
         int first = raw.getInputStream().read();
         if (first < 0) {
             return null;
@@ -56,7 +52,6 @@ final class TlsTransport implements Transport {
             raw.getInputStream().skip(raw.getInputStream().available()); // if bytes are left unread, closing may lose the alert
             throw noTls();
         }
-        raw.setSoTimeout(0); // the fuse has the deadline
         return shaken(tls.server(raw, new ByteArrayInputStream(new byte[] {(byte) first})));
     }
 
@@ -106,16 +101,15 @@ final class TlsTransport implements Transport {
 
     @Override
     public String contradiction(Socket talk, String id) throws HandshakeFailed {
+        return contradiction(tls, ((SSLSocket) talk).getSession(), id);
+    }
+
+    static String contradiction(Tls tls, SSLSession session, String id) throws HandshakeFailed {
         try {
-            String name = tls.peerName(((SSLSocket) talk).getSession());
+            String name = tls.peerName(session);
             return name.equals(id) ? null : "its certificate names '" + name + "' and not '" + id + "'";
         } catch (SSLPeerUnverifiedException e) {
             throw new HandshakeFailed("tls_expired", e.getMessage());
         }
-    }
-
-    @Override
-    public Connection connection(Socket raw, Socket talk, Member remote) throws IOException {
-        return new TlsConnection(raw, (SSLSocket) talk, remote);
     }
 }

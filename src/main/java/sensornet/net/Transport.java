@@ -7,21 +7,18 @@ import sensornet.model.Member;
 
 /** The layer between a TCP socket and the lines of the protocol: none, or TLS. Any thread. */
 interface Transport {
-    /** A new socket to dial with, not connected. */
-    Socket open() throws IOException;
-
-    /** Ends a handshake on that socket at the deadline, unless it is closed before. */
+    /** Ends the handshake of a dial at the deadline, unless it is closed before. */
     Fuse fuse(Socket raw, long deadline);
 
     /**
-     * Shakes hands, and returns the socket to use. Blocks; call it under a {@link #fuse}.
+     * Shakes hands on a socket that has a channel. Blocks; call it under a {@link #fuse}.
      *
      * @throws HandshakeFailed with the reason, for the operator; any other exception means that the connection broke
      */
-    Socket dialled(Socket raw) throws IOException;
+    Layer dialled(Socket raw) throws IOException;
 
-    /** The same at the accepting end; null if the other end closed the connection without sending anything. */
-    Socket accepted(Socket raw, long deadline) throws IOException;
+    /** The same at the accepting end. Returns the socket to use; null if the other end has closed it without sending anything. */
+    Socket accepted(Socket raw) throws IOException;
 
     /**
      * Checks the first byte that arrived.
@@ -33,9 +30,12 @@ interface Transport {
     /**
      * Why that peer is not the one that it claims to be; null if it is, or if there is no way to know.
      *
-     * @param talk the socket that {@link #dialled} or {@link #accepted} returned
+     * @param talk the socket that {@link #accepted} returned
      */
     String contradiction(Socket talk, String id) throws HandshakeFailed;
 
-    Connection connection(Socket raw, Socket talk, Member remote) throws IOException;
+    /** Tests make connections here that fail. */
+    default Connection connection(Socket raw, Layer layer, Member remote) {
+        return new Connection(raw.getChannel(), layer, remote);
+    }
 }

@@ -11,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -84,6 +85,14 @@ public final class Tls {
         socket.setSSLParameters(parameters());
         socket.setUseClientMode(true);
         return socket;
+    }
+
+    /** As {@link #client}, for a caller that moves the bytes itself. */
+    public SSLEngine clientEngine(Socket connected) {
+        SSLEngine engine = context.createSSLEngine(connected.getInetAddress().getHostAddress(), connected.getPort());
+        engine.setUseClientMode(true);
+        engine.setSSLParameters(parameters());
+        return engine;
     }
 
     /**

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.base.Counters;
@@ -46,23 +45,18 @@ class LinkHangUpTest {
         private final Transport plain = new PlainTransport();
 
         @Override
-        public Socket open() throws IOException {
-            return plain.open();
-        }
-
-        @Override
         public Fuse fuse(Socket raw, long deadline) {
             return plain.fuse(raw, deadline);
         }
 
         @Override
-        public Socket dialled(Socket raw) throws IOException {
+        public Layer dialled(Socket raw) throws IOException {
             return plain.dialled(raw);
         }
 
         @Override
-        public Socket accepted(Socket raw, long deadline) throws IOException {
-            return plain.accepted(raw, deadline);
+        public Socket accepted(Socket raw) throws IOException {
+            return plain.accepted(raw);
         }
 
         @Override
@@ -76,49 +70,15 @@ class LinkHangUpTest {
         }
 
         @Override
-        public Connection connection(Socket raw, Socket talk, Member remote) throws IOException {
-            return new AnsweredConnection(plain.connection(raw, talk, remote));
-        }
-    }
-
-    private static final class AnsweredConnection extends Connection {
-        private final Connection inner;
-
-        AnsweredConnection(Connection inner) {
-            super(inner.remote());
-            this.inner = inner;
-        }
-
-        @Override
-        void becomeLink() throws IOException {
-            inner.becomeLink();
-        }
-
-        @Override
-        boolean writeNow(Batch batch) throws IOException {
-            return inner.writeNow(batch);
-        }
-
-        @Override
-        void write(Batch batch) throws IOException {
-            inner.write(batch);
-        }
-
-        @Override
-        int readSigns(ByteBuffer into, long ms) throws IOException {
-            return inner.readSigns(into, ms);
-        }
-
-        @Override
-        void endOutput() throws IOException {
-            inner.endOutput();
-            close();
-            throw new IOException("Socket is closed");
-        }
-
-        @Override
-        void closeSocket() {
-            inner.closeSocket();
+        public Connection connection(Socket raw, Layer layer, Member remote) {
+            return new Connection(raw.getChannel(), layer, remote) {
+                @Override
+                void endOutput() throws IOException {
+                    super.endOutput();
+                    close();
+                    throw new IOException("Socket is closed");
+                }
+            };
         }
     }
 }

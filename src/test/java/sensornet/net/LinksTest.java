@@ -13,7 +13,6 @@ import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -589,41 +588,13 @@ class LinksTest {
 
     /** The system has no file left for its selectors. */
     private static final class Unusable extends Connection {
-        private final Socket raw;
-
         Unusable(Socket raw, Member remote) {
-            super(remote);
-            this.raw = raw;
+            super(raw.getChannel(), null, remote);
         }
 
         @Override
         void becomeLink() throws IOException {
             throw new IOException("Too many open files (thrown by the test)");
-        }
-
-        @Override
-        boolean writeNow(Batch batch) {
-            throw new AssertionError();
-        }
-
-        @Override
-        void write(Batch batch) {
-            throw new AssertionError();
-        }
-
-        @Override
-        int readSigns(ByteBuffer into, long ms) {
-            throw new AssertionError();
-        }
-
-        @Override
-        void endOutput() {
-            throw new AssertionError();
-        }
-
-        @Override
-        void closeSocket() {
-            Sockets.close(raw);
         }
     }
 

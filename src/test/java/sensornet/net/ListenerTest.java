@@ -134,7 +134,7 @@ class ListenerTest {
         RawClient silent = client(listener);
         stillServes(listener);
         assertTrue(silent.isHungUp());
-        assertEquals(1, counters.get("handshake_timeout"));
+        Until.until(() -> counters.get("handshake_timeout") == 1, () -> counters.snapshot().toString());
     }
 
     @Test
@@ -147,7 +147,7 @@ class ListenerTest {
                 Thread.sleep(20); // the pace of the client, not a wait
             }
         }, "written to for 15 s");
-        assertEquals(1, counters.get("handshake_timeout"));
+        Until.until(() -> counters.get("handshake_timeout") == 1, () -> counters.snapshot().toString());
     }
 
     @Test
@@ -309,7 +309,7 @@ class ListenerTest {
         RawClient client = client(listener);
         client.say(RawClient.hello("a", 1));
         assertTrue(client.isHungUp(), "accepted, and never answered");
-        assertEquals(1, counters.get("unanswered_unhealthy"));
+        Until.until(() -> counters.get("unanswered_unhealthy") == 1, () -> counters.snapshot().toString());
         healthy = true;
         stillServes(listener);
     }

@@ -12,11 +12,12 @@ import sensornet.wire.Message;
 /** A TCP client that says what a test wants it to say. */
 final class RawClient implements AutoCloseable {
     final Socket socket = new Socket();
-    private final LineInput lines = new LineInput(socket, Codec.MAX_LINE);
+    private final LineInput lines;
 
     RawClient(int port) throws IOException {
         socket.connect(new InetSocketAddress(Loopback.HOST, port), 5_000);
         socket.setSoTimeout(15_000);
+        lines = new LineInput(socket, Codec.MAX_LINE);
     }
 
     static Message.Hello hello(String id, long incarnation) {

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -338,7 +339,7 @@ class TlsTest {
         });
         Threads.start("server", () -> {
             try {
-                Socket talk = new TlsTransport(CA.tls("me")).accepted(server.accept(), System.nanoTime() + 15_000_000_000L);
+                Socket talk = new TlsTransport(CA.tls("me")).accepted(server.accept());
                 slow.await();
                 for (int i = 0; i < 3; i++) {
                     talk.getOutputStream().write("WELCOME\n".getBytes(StandardCharsets.US_ASCII));
@@ -348,17 +349,16 @@ class TlsTest {
             }
         });
         TlsTransport transport = new TlsTransport(CA.tls("a"));
-        Socket raw = new Socket(Loopback.HOST, relay.getLocalPort());
+        Socket raw = SocketChannel.open(relay.getLocalSocketAddress()).socket();
         open.add(raw);
         Connection connection = transport.connection(raw, transport.dialled(raw), RawClient.hello("me", 1).from());
         connection.becomeLink();
         bytes.drainPermits();
         slow.countDown();
-        ByteBuffer signs = ByteBuffer.allocate(1_024);
         int[] read = new int[1];
         int[] timeouts = new int[1];
         Until.until(() -> {
-            int n = readSigns(connection, signs);
+            int n = readSigns(connection);
             assertTrue(n >= 0, "the stream ended");
             if (n == 0) {
                 timeouts[0]++;
@@ -370,9 +370,62 @@ class TlsTest {
         assertTrue(timeouts[0] > 6, timeouts[0] + " timeouts: this showed nothing");
     }
 
-    private static int readSigns(Connection connection, ByteBuffer into) {
+    private record Ends(Connection dialled, SSLSocket accepted) {
+    }
+
+    private Ends link() throws Exception {
+        ServerSocket server = new ServerSocket(0, 5, Loopback.HOST);
+        open.add(server);
+        Transport theirs = new TlsTransport(CA.tls("me"));
+        FutureTask<Socket> accepted = new FutureTask<>(() -> theirs.accepted(server.accept()));
+        Threads.start("server", accepted);
+        Transport ours = new TlsTransport(CA.tls("a"));
+        Socket raw = SocketChannel.open(server.getLocalSocketAddress()).socket();
+        Connection connection = ours.connection(raw, ours.dialled(raw), RawClient.hello("me", 1).from());
+        open.add(connection::close);
+        connection.becomeLink();
+        Socket talk = accepted.get(60, TimeUnit.SECONDS);
+        open.add(talk);
+        talk.setSoTimeout(60_000);
+        return new Ends(connection, (SSLSocket) talk);
+    }
+
+    /** JSSE changes the keys after 2^37 bytes. */
+    @Test
+    void aLinkGoesOnWhenTheOtherEndAsksForNewKeys() throws Exception {
+        Ends link = link();
+        Batch batch = new Batch(counters);
+        for (byte i = 0; i < 3; i++) {
+            link.accepted.startHandshake();
+            link.accepted.getOutputStream().write('\n');
+            Until.until(() -> readSigns(link.dialled) > 0, "a sign of life");
+            batch.addLine(new byte[] {i});
+            assertTrue(link.dialled.writeNow(batch));
+            assertEquals(i, link.accepted.getInputStream().read());
+        }
+    }
+
+    @Test
+    void aWriterDoesNotWaitForAFullSocketAndTheRestOfItsRecordFollows() throws Exception {
+        Ends link = link();
+        Batch batch = new Batch(counters);
+        StringBuilder sent = new StringBuilder();
+        do {
+            String line = (sent.length() + " ").repeat(300);
+            sent.append(line);
+            batch.addLine(line.getBytes(StandardCharsets.US_ASCII));
+        } while (link.dialled.writeNow(batch) && sent.length() < 100_000_000);
+        assertFalse(batch.isEmpty(), "the socket never was full");
+        FutureTask<byte[]> heard = new FutureTask<>(link.accepted.getInputStream()::readAllBytes);
+        Threads.start("reader", heard);
+        link.dialled.write(batch);
+        link.dialled.endOutput();
+        assertTrue(sent.toString().equals(new String(heard.get(60, TimeUnit.SECONDS), StandardCharsets.US_ASCII)), "other bytes arrived");
+    }
+
+    private static int readSigns(Connection connection) {
         try {
-            return connection.readSigns(into, 2);
+            return connection.readSigns(2);
         } catch (IOException e) {
             throw new AssertionError(e);
         }
