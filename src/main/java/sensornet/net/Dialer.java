@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -135,6 +136,8 @@ final class Dialer {
             // The same exception also says "timed out": only the message tells them apart (attack F19).
             boolean refused = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT).contains("refused");
             return refused ? new DialResult.ConnectionRefused() : new DialResult.NoAnswer(String.valueOf(e.getMessage()));
+        } catch (ClosedChannelException e) {
+            return new DialResult.NoAnswer("no handshake within " + answerMs + "ms"); // the fuse
         } catch (IOException | WireException | IllegalArgumentException e) {
             return noAnswer(e);
         } finally {

@@ -18,6 +18,8 @@ import sensornet.tls.Tls;
 final class TlsLayer implements Layer {
     /** More is encrypted by the link's own thread, so that a leader does that for all members side by side. */
     private static final int LITTLE_BYTES = 4_096;
+    /** Records that may come while the engine has an answer to send. It queues one for each request for new keys, without a bound (G10). */
+    private static final int MOST_UNANSWERED = 16;
 
     private final SocketChannel channel;
     private final Tls tls;
@@ -31,6 +33,7 @@ final class TlsLayer implements Layer {
     // the reading thread; the bytes between position and limit are still to be handled
     private final ByteBuffer received;
     private final ByteBuffer decrypted;
+    private int unanswered;
 
     TlsLayer(SocketChannel channel, Tls tls) {
         this.channel = channel;
@@ -92,7 +95,7 @@ final class TlsLayer implements Layer {
 
     private void encrypt(ByteBuffer bytes) throws IOException {
         record.limit(0);
-        SSLEngineResult result = engine.wrap(bytes, record.duplicate().clear());
+        SSLEngineResult result = guarded(() -> engine.wrap(bytes, record.duplicate().clear()));
         if (result.bytesProduced() == 0) {
             throw new IOException("TLS takes nothing more: " + result.getStatus());
         }
@@ -111,12 +114,25 @@ final class TlsLayer implements Layer {
 
     /** Puts the next record in the place of what was decrypted before; false if there is no whole one. */
     private boolean decrypt() throws SSLException {
-        SSLEngineResult result = engine.unwrap(received, decrypted.clear());
+        SSLEngineResult result = guarded(() -> engine.unwrap(received, decrypted.clear()));
         decrypted.flip();
         for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
             task.run();
         }
         return result.bytesConsumed() > 0;
+    }
+
+    private interface EngineCall {
+        SSLEngineResult run() throws SSLException;
+    }
+
+    /** Java 17 passes on whatever a stranger's malformed certificate makes its parser throw. That must not end a thread, and so the peer. */
+    private static SSLEngineResult guarded(EngineCall call) throws SSLException {
+        try {
+            return call.run();
+        } catch (RuntimeException e) {
+            throw new SSLException("it sent something malformed (" + e + ")", e);
+        }
     }
 
     @Override
@@ -165,6 +181,10 @@ final class TlsLayer implements Layer {
         int skipped = 0;
         while (decrypt()) {
             skipped += decrypted.remaining();
+            unanswered = engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP ? unanswered + 1 : 0;
+            if (unanswered > MOST_UNANSWERED) {
+                throw new SSLException("it asks for new keys again and again");
+            }
         }
         return ended || engine.isInboundDone() ? -1 : skipped;
     }

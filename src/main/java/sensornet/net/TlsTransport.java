@@ -87,9 +87,9 @@ final class TlsTransport implements Transport {
         if (text.contains("nrecognized SSL message")) {
             return noTls();
         }
-        if (text.startsWith("Received fatal alert: ")) {
+        if (text.contains("Received fatal alert: ")) { // later versions of Java say more in front of it
             return new HandshakeFailed("tls_rejected", "it does not accept this peer's certificate ("
-                    + text.substring("Received fatal alert: ".length()) + "): do both have the same CA, and valid certificates?");
+                    + text.substring(text.lastIndexOf(' ') + 1) + "): do both have the same CA, and valid certificates?");
         }
         return new HandshakeFailed("tls_failed", "the TLS handshake failed: " + text);
     }

@@ -23,6 +23,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -102,21 +103,26 @@ class TlsTest {
 
     private static SSLContext withoutCertificate() throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {new X509TrustManager() {
+        context.init(null, trusting(() -> { }), null);
+        return context;
+    }
+
+    private static TrustManager[] trusting(Runnable checkOfServer) {
+        return new TrustManager[] {new X509TrustManager() {
             @Override
             public void checkClientTrusted(X509Certificate[] chain, String type) {
             }
 
             @Override
             public void checkServerTrusted(X509Certificate[] chain, String type) {
+                checkOfServer.run();
             }
 
             @Override
             public X509Certificate[] getAcceptedIssuers() {
                 return new X509Certificate[0];
             }
-        }}, null);
-        return context;
+        }};
     }
 
     @Test
@@ -403,6 +409,33 @@ class TlsTest {
             assertTrue(link.dialled.writeNow(batch));
             assertEquals(i, link.accepted.getInputStream().read());
         }
+    }
+
+    @Test
+    void aLinkEndsBeforeRequestsForNewKeysFillTheMemory() throws Exception {
+        Ends link = link();
+        for (int i = 0; i < 50; i++) {
+            link.accepted.startHandshake();
+        }
+        link.accepted.shutdownOutput();
+        assertThrows(SSLException.class, () -> {
+            int signs = 0;
+            for (int i = 0; i < 100 && signs >= 0; i++) {
+                signs = link.dialled.readSigns(1_000);
+            }
+        });
+    }
+
+    /** Java 17 throws this when it parses a certificate whose Ed25519 key is empty. Here the next step of the same task does. */
+    @Test
+    void whateverACertificateMakesJavaThrowIsAFailedHandshake() throws Exception {
+        Tls tls = CA.store(dir, TestCa.Wish.of("a")).load();
+        tls.context().init(null, trusting(() -> {
+            throw new ArrayIndexOutOfBoundsException("thrown by the test");
+        }), null);
+        Counters ours = new Counters();
+        assertInstanceOf(DialResult.NoAnswer.class, dial(dialer("a", ours, new TlsTransport(tls)), listener().port(), null));
+        assertEquals(1, ours.get("tls_failed"));
     }
 
     @Test
