@@ -7,7 +7,7 @@ import java.util.stream.DoubleStream;
 
 /** What the product is to reach, as ratios of figures of the same run wherever that is possible, and whether it does. */
 final class Goals {
-    /** What bare sockets reached in the run that docs/benchmark.md shows: readings a second in the third flood. */
+    /** What bare sockets reached on 2026-12-21, when the machine of docs/benchmark.md had its full speed: readings a second in the third flood. */
     private static final double RECORDED_FLOOR = 3_130_000;
     private static final double DISTURBED_PERCENT = 10;
 
