@@ -242,7 +242,7 @@ public final class Store {
      * Writes at most so many rows that a batch commits, of entries that earlier batches have stored. So these rows need not wait until
      * the batch is forced. Call it before the batch, which is then carried out as a whole.
      */
-    void deliverAhead(List<StoreOp> batch, int maxRows) throws IOException {
+    public void deliverAhead(List<StoreOp> batch, int maxRows) throws IOException {
         for (StoreOp op : batch) {
             if (op instanceof StoreOp.Commit commit) {
                 journal.commit(Math.min(commit.upTo(), journal.last()));

@@ -1,6 +1,7 @@
 package sensornet.sim;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
@@ -15,6 +16,8 @@ interface SimDisk {
     /** The store of one process, as {@link sensornet.store.Store}. */
     interface OpenStore {
         Recovered open() throws IOException;
+
+        void deliverAhead(List<StoreOp> batch, int maxRows) throws IOException;
 
         void execute(StoreOp op, StoreEvents events) throws IOException;
 

@@ -3,6 +3,7 @@ package sensornet.sim;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import sensornet.journal.StoreEvents;
 import sensornet.journal.StoreOp;
 import sensornet.model.View;
@@ -68,6 +69,7 @@ final class SimStore {
         }
         int batch = 1 + sim.diskRng.below(queue.size());
         try {
+            deliverAhead(batch);
             for (int i = 0; i < batch && peer.alive() && !queue.isEmpty(); i++) {
                 execute(queue.poll(), peer.storeEvents());
             }
@@ -90,6 +92,31 @@ final class SimStore {
             return;
         }
         schedule();
+    }
+
+    /** With {@code --fsync}, rows come out before the batch that commits them. They count as shown even if the process dies in that batch. */
+    private void deliverAhead(int operations) throws IOException {
+        JournalModel journal = peer.host().journal();
+        boolean withinBatch = journal.synced() < journal.last(); // a steered crash goes on with the batch that it has interrupted
+        if (!sim.plan.fsync() || withinBatch) {
+            return;
+        }
+        List<Queued> batch = queue.stream().limit(operations).toList();
+        store.deliverAhead(batch.stream().map(Queued::op).toList(), 64);
+        long shown = store.deliveredUpTo();
+        if (shown <= journal.committed()) {
+            return;
+        }
+        sim.happened("rows ahead of their batch", shown - journal.committed());
+        for (Queued q : batch) {
+            if (q.op instanceof StoreOp.Commit commit) {
+                sim.invariants.executed(peer, new StoreOp.Commit(Math.min(commit.upTo(), shown)), q.view);
+            }
+        }
+        if (shown > Math.min(journal.committed(), journal.synced())) {
+            throw new Violation("G5-safe-delivery", peer + " shows " + shown + " rows; " + journal.committed() + " are committed and "
+                    + journal.synced() + " forced");
+        }
     }
 
     private void fail(IOException e) {
@@ -152,6 +179,7 @@ final class SimStore {
     private void drain(int operations, boolean deliver) {
         boolean dying = !peer.alive();
         try {
+            deliverAhead(operations);
             // A steered crash in one of them is the end of a clean end: the disk may be lost by then, and the model with it.
             for (int i = 0; i < operations && !queue.isEmpty() && (dying || peer.alive()); i++) {
                 execute(queue.poll(), SilentStoreEvents.INSTANCE);

@@ -1,6 +1,7 @@
 package sensornet.sim;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,6 +25,11 @@ final class StoreOnDisk implements SimDisk {
             @Override
             public Recovered open() throws IOException {
                 return store.open();
+            }
+
+            @Override
+            public void deliverAhead(List<StoreOp> batch, int maxRows) throws IOException {
+                store.deliverAhead(batch, maxRows);
             }
 
             @Override
