@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Chaos test of real peers, from a seed: hosts in network namespaces, bad links, kills, pauses, full disks, wrong clocks.
 # At the end it checks every guarantee. Needs root and iproute2; libfaketime for the clocks. See docs/chaos.md.
-#   scripts/chaos.sh --minutes M --seed S [--mode default|quorum] [--rate READINGS_A_SECOND_AT_EACH_HOST] [--keep-for SECONDS]
+#   scripts/chaos.sh --minutes M --seed S [--mode default|quorum] [--rate READINGS_A_SECOND_AT_EACH_HOST] [--keep-for SECONDS] [--tls] [--fsync]
 # Exit code 0: all guarantees held. 1: one did not; the report says which, and where the logs are. 2: it cannot run here.
 set -eu
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -28,7 +28,7 @@ clean_up() {
 
 java=java
 [[ -n ${JAVA_HOME-} && -x $JAVA_HOME/bin/java ]] && java=$JAVA_HOME/bin/java
-"$java" -Xmx512m -XX:+UseSerialGC -cp target/test-classes sensornet.chaos.Chaos "$@" &
+"$java" -Xmx512m -XX:+UseSerialGC -cp target/test-classes:target/classes sensornet.chaos.Chaos "$@" &
 pid=$!
 trap 'kill -TERM $pid 2>/dev/null || true' INT TERM HUP
 code=0

@@ -21,15 +21,18 @@ final class Chaos {
         String mode = "default";
         int perSecond = PER_SECOND;
         int keepForSeconds = 0;
+        boolean tls = false;
+        boolean fsync = false;
         try {
-            for (int i = 0; i < args.length; i += 2) {
-                String value = args[i + 1];
+            for (int i = 0; i < args.length; i++) {
                 switch (args[i]) {
-                    case "--minutes" -> minutes = Double.parseDouble(value);
-                    case "--seed" -> seed = Long.parseLong(value);
-                    case "--mode" -> mode = value;
-                    case "--rate" -> perSecond = Integer.parseInt(value);
-                    case "--keep-for" -> keepForSeconds = Integer.parseInt(value);
+                    case "--minutes" -> minutes = Double.parseDouble(args[++i]);
+                    case "--seed" -> seed = Long.parseLong(args[++i]);
+                    case "--mode" -> mode = args[++i];
+                    case "--rate" -> perSecond = Integer.parseInt(args[++i]);
+                    case "--keep-for" -> keepForSeconds = Integer.parseInt(args[++i]);
+                    case "--tls" -> tls = true;
+                    case "--fsync" -> fsync = true;
                     default -> throw new IllegalArgumentException(args[i]);
                 }
             }
@@ -39,13 +42,14 @@ final class Chaos {
             }
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
             fail("not understood: " + e.getMessage() + ". Usage: scripts/chaos.sh --minutes M (0.3 or more) --seed S "
-                    + "[--mode default|quorum] [--rate READINGS_A_SECOND_AT_EACH_HOST] [--keep-for SECONDS (" + LEAST_KEPT + " or more)]");
+                    + "[--mode default|quorum] [--rate READINGS_A_SECOND_AT_EACH_HOST] [--keep-for SECONDS (" + LEAST_KEPT + " or more)]"
+                    + " [--tls] [--fsync]");
         }
         String impossible = ChaosRun.impossible();
         if (impossible != null) {
             fail(impossible);
         }
-        ChaosSettings settings = prepare(seed, mode.equals("quorum"), Math.round(minutes * 60_000), perSecond, keepForSeconds);
+        ChaosSettings settings = prepare(seed, mode.equals("quorum"), Math.round(minutes * 60_000), perSecond, keepForSeconds, tls, fsync);
         ChaosRun run = new ChaosRun(settings, line -> System.out.println(line));
         System.out.println("chaos run, seed " + seed + ", mode " + mode + ", " + minutes + " minutes, process "
                 + ProcessHandle.current().pid());
@@ -61,19 +65,23 @@ final class Chaos {
     }
 
     /** A directory and jars of its own: a build meanwhile must not change what is running. */
-    static ChaosSettings prepare(long seed, boolean quorum, long millis, int perSecond, int keepForSeconds) throws IOException {
+    static ChaosSettings prepare(long seed, boolean quorum, long millis, int perSecond, int keepForSeconds, boolean tls, boolean fsync)
+            throws IOException {
         Path dir = Path.of("target", "chaos", (quorum ? "quorum-" : "default-") + seed + "-"
                 + ProcessHandle.current().pid()).toAbsolutePath();
         ChaosReport.delete(dir);
         Files.createDirectories(dir);
-        return new ChaosSettings(seed, quorum, millis, perSecond, keepForSeconds, copy("peer.jar", dir), copy("peer-bridges.jar", dir), dir);
+        ChaosSettings settings = new ChaosSettings(seed, quorum, millis, perSecond, keepForSeconds, tls, fsync, dir);
+        copyTo(settings.jar());
+        copyTo(settings.bridges());
+        return settings;
     }
 
-    private static Path copy(String name, Path dir) throws IOException {
-        Path jar = Path.of("target", name);
+    private static void copyTo(Path copy) throws IOException {
+        Path jar = Path.of("target").resolve(copy.getFileName());
         if (!Files.exists(jar)) {
             throw new IOException(jar + " is missing: run mvn package first");
         }
-        return Files.copy(jar, dir.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(jar, copy, StandardCopyOption.REPLACE_EXISTING);
     }
 }

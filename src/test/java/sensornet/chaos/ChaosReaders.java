@@ -36,7 +36,7 @@ final class ChaosReaders {
         dir = Files.createDirectories(settings.dir().resolve("readers"));
         for (int host : TAILS) {
             List<String> tail = hosts.on(host, ChaosSettings.concat(settings.java(), List.of("tail", "--identity", "--resume",
-                    dir.resolve("position-" + host).toString())));
+                    dir.resolve("position-" + host).toString()), settings.tlsOptions(host)));
             Path printed = dir.resolve("printed-" + host);
             readers.add(new ChaosReader(ChaosSettings.concat(tail, List.of("--follow")), tail, printed, violations));
             evidence.addAll(List.of("--printed", printed.toString()));
@@ -55,7 +55,7 @@ final class ChaosReaders {
         Sh.run(shell("for i in $(seq " + PATIENCE_SECONDS + "); do " + SUBSCRIBER + " -E && exit; sleep 1; done; exit 1"));
         run(published, "exec " + SUBSCRIBER);
         List<String> bridge = hosts.on(BRIDGE, ChaosSettings.concat(settings.java(settings.bridges()),
-                List.of("bridge", "mqtt", "--broker", "127.0.0.1")));
+                List.of("bridge", "mqtt", "--broker", "127.0.0.1"), settings.tlsOptions(BRIDGE)));
         readers.add(new ChaosReader(bridge, ChaosSettings.concat(bridge, List.of("--once")), dir.resolve("bridge.txt"), violations));
     }
 

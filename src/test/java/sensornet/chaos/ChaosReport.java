@@ -48,8 +48,9 @@ final class ChaosReport {
         lines.add("chaos run, seed " + settings.seed() + ", mode " + settings.mode() + ", " + settings.millis() / 1000
                 + " s of plan time, " + settings.perSecond() + " readings/s at each host");
         lines.add("again: scripts/chaos.sh --minutes " + settings.millis() / 60_000.0 + " --seed " + settings.seed()
-                + " --mode " + settings.mode() + " --rate " + settings.perSecond() + " --keep-for " + settings.keepForSeconds());
-        lines.add("peers: " + String.join(" ", settings.peerOptions()));
+                + " --mode " + settings.mode() + " --rate " + settings.perSecond() + " --keep-for " + settings.keepForSeconds()
+                + (settings.tls() ? " --tls" : "") + (settings.fsync() ? " --fsync" : ""));
+        lines.add("options of p1: " + String.join(" ", settings.peerOptions(1)));
         lines.add("");
         lines.add(violations.isEmpty() ? "Nothing was violated." : "VIOLATED:");
         violations.forEach(v -> lines.add("  " + v));

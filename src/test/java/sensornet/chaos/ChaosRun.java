@@ -3,12 +3,14 @@ package sensornet.chaos;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import sensornet.tls.TestCa;
 import java.util.stream.IntStream;
 
 /** One chaos run from beginning to end: hosts, plan, weather, calm, verdict. */
@@ -34,6 +36,9 @@ final class ChaosRun {
 
     /** Returns what was violated; empty if nothing was. */
     List<String> go() throws IOException, InterruptedException {
+        if (settings.tls()) {
+            makeCertificates();
+        }
         Hosts hosts = new Hosts(settings, plan.hosts(), ledger, violations);
         // Ctrl-C: what runs on the hosts must not outlive this process.
         Thread atExit = new Thread(() -> {
@@ -56,6 +61,14 @@ final class ChaosRun {
             report.write(violations.texts(), failed);
         }
         return violations.texts();
+    }
+
+    /** They are valid by every wrong clock of the run. */
+    private void makeCertificates() {
+        TestCa ca = new TestCa("chaos");
+        for (int host = 1; host <= plan.hosts(); host++) {
+            ca.store(settings.dir(), TestCa.Wish.of("p" + host).from(started.minus(Duration.ofDays(100))));
+        }
     }
 
     private void weather(Hosts hosts, ChaosReaders readers) throws IOException, InterruptedException {

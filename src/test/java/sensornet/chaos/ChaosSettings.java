@@ -10,11 +10,11 @@ import java.util.List;
  * @param millis of plan time
  * @param perSecond readings fed to each host
  * @param keepForSeconds after which readings leave the record; 0: never
- * @param jar of the peer
- * @param bridges the same with the bridges
+ * @param tls whether peers and readers use TLS
+ * @param fsync whether peers run with {@code --fsync}
  * @param dir for everything the run writes
  */
-record ChaosSettings(long seed, boolean quorum, long millis, int perSecond, int keepForSeconds, Path jar, Path bridges, Path dir) {
+record ChaosSettings(long seed, boolean quorum, long millis, int perSecond, int keepForSeconds, boolean tls, boolean fsync, Path dir) {
     static final String HEAP = "-Xmx64m";
     /** Resident memory of a peer above which it counts as not bounded, in MiB. */
     static final int MAX_RSS_MIB = 300;
@@ -25,7 +25,23 @@ record ChaosSettings(long seed, boolean quorum, long millis, int perSecond, int 
         return quorum ? "quorum" : "default";
     }
 
-    List<String> peerOptions() {
+    /** The run's own copy. */
+    Path jar() {
+        return dir.resolve("peer.jar");
+    }
+
+    /** The same with the bridges. */
+    Path bridges() {
+        return dir.resolve("peer-bridges.jar");
+    }
+
+    /** For any program on that host. */
+    List<String> tlsOptions(int host) {
+        Path name = dir.resolve("p" + host);
+        return tls ? List.of("--tls-keystore", name + ".p12", "--tls-password-file", name + ".password") : List.of();
+    }
+
+    List<String> peerOptions(int host) {
         List<String> options = new ArrayList<>(List.of("--bind", CutNetwork.INTERFACE, "--http-bind", CutNetwork.INTERFACE, "--sensor",
                 "stdin", "--heartbeat-interval", "300ms", "--heartbeat-timeout", HEARTBEAT_TIMEOUT_MS + "ms", "--election-timeout", "1s",
                 "--join-timeout", "500ms"));
@@ -35,7 +51,10 @@ record ChaosSettings(long seed, boolean quorum, long millis, int perSecond, int 
         if (trims()) {
             options.addAll(List.of("--keep-for", keepForSeconds + "s"));
         }
-        return options;
+        if (fsync) {
+            options.add("--fsync");
+        }
+        return concat(options, tlsOptions(host));
     }
 
     boolean trims() {
@@ -48,7 +67,7 @@ record ChaosSettings(long seed, boolean quorum, long millis, int perSecond, int 
     }
 
     List<String> java() {
-        return java(jar);
+        return java(jar());
     }
 
     /** Runs that jar, with little memory. */
@@ -59,5 +78,9 @@ record ChaosSettings(long seed, boolean quorum, long millis, int perSecond, int 
 
     static List<String> concat(List<String> a, List<String> b) {
         return java.util.stream.Stream.concat(a.stream(), b.stream()).toList();
+    }
+
+    static List<String> concat(List<String> a, List<String> b, List<String> c) {
+        return concat(concat(a, b), c);
     }
 }

@@ -97,7 +97,7 @@ final class Hosts implements AutoCloseable {
             }
         }
         ChaosPeer peer = new ChaosPeer(number, keeps, ledger, on(number, settings.java()),
-                host.clock.environment(), host.dataDir, settings.dir().resolve("logs"), settings.peerOptions(),
+                host.clock.environment(), host.dataDir, settings.dir().resolve("logs"), settings.peerOptions(number),
                 settings.perSecond());
         peer.foundHalf = before != null && before.leavesHalf();
         peer.rowsBefore = keeps && !peer.foundHalf ? host.last() : 0;
@@ -168,7 +168,7 @@ final class Hosts implements AutoCloseable {
             violations.add("exit", peer + " was asked to leave and is still there after " + LEAVE_MS + " ms");
             peer.destroy();
             peer.exitCode(5_000);
-        } else if (code != 0 && !peer.excused) {
+        } else if (code != 0 && !peer.excused && !peer.endedBeforeItBegan()) {
             violations.add("exit", peer + " was asked to leave and ended with exit code " + code + ": "
                     + peer.stderr());
         }
