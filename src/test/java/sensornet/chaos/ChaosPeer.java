@@ -24,7 +24,6 @@ final class ChaosPeer {
     final long startedNanos = System.nanoTime();
     private final Process process;
     private final Path errors;
-    private final Path console;
     /** Its disk was full at some time: it may end by itself, and say so. */
     volatile boolean excused;
     volatile boolean diskIsFull;
@@ -51,7 +50,7 @@ final class ChaosPeer {
         Files.createDirectories(logDir);
         errors = logDir.resolve("stderr.txt");
         // Not the log file: that begins anew each day, and clocks here jump by days.
-        console = logDir.resolve("console.txt");
+        Path console = logDir.resolve("console.txt");
         log = new LogTail(console);
         List<String> all = new ArrayList<>(command);
         all.addAll(List.of("--peer-id", id(), "--data-dir", dataDir.toString(), "--log-dir", logDir.toString()));
@@ -92,11 +91,6 @@ final class ChaosPeer {
     /** Waits for the end; null if it does not come. */
     Integer exitCode(long millis) throws InterruptedException {
         return process.waitFor(millis, TimeUnit.MILLISECONDS) ? process.exitValue() : null;
-    }
-
-    /** Whether SIGTERM has ended Java before the peer ran in it. On a busy machine that can be seconds after the start. */
-    boolean endedBeforeItBegan() throws IOException {
-        return exitCode() == 128 + 15 && Files.size(console) == 0;
     }
 
     /** Ended now, it leaves some of the files that it was to clear, nobody knows which: the next has nothing to find. */

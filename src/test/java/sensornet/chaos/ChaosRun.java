@@ -63,7 +63,7 @@ final class ChaosRun {
         return violations.texts();
     }
 
-    /** They are valid by every wrong clock of the run. */
+    /** The certificates are valid however wrong the clock of a host is. */
     private void makeCertificates() {
         TestCa ca = new TestCa("chaos");
         for (int host = 1; host <= plan.hosts(); host++) {

@@ -168,7 +168,7 @@ final class Hosts implements AutoCloseable {
             violations.add("exit", peer + " was asked to leave and is still there after " + LEAVE_MS + " ms");
             peer.destroy();
             peer.exitCode(5_000);
-        } else if (code != 0 && !peer.excused && !peer.endedBeforeItBegan()) {
+        } else if (code != 0 && !peer.excused) {
             violations.add("exit", peer + " was asked to leave and ended with exit code " + code + ": "
                     + peer.stderr());
         }
