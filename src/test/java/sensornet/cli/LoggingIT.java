@@ -122,7 +122,8 @@ class LoggingIT {
             first.destroyForcibly();
         }
         try (var files = Files.list(logFile().getParent())) {
-            assertTrue(files.anyMatch(f -> f.getFileName().toString().matches("p_log\\.txt\\.\\d{4}-\\d\\d-\\d\\d\\.0\\.gz")));
+            List<String> names = files.map(f -> f.getFileName().toString()).toList();
+            assertTrue(names.stream().anyMatch(name -> name.matches("p_log\\.txt\\.\\d{4}-\\d\\d-\\d\\d\\.0\\.gz")), names::toString);
         }
     }
 
