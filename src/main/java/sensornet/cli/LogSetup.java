@@ -55,7 +55,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         file.setFile(Logging.file().toString());
         file.setEncoder(encoder(logging, "%ex"));
         SizeAndTimeBasedRollingPolicy<ILoggingEvent> rolling = new SizeAndTimeBasedRollingPolicy<>();
-        rolling.setContext(logging);
+        rolling.setContext(new LogCleanUp(logging));
         rolling.setParent(file);
         rolling.setFileNamePattern(Logging.file() + ".%d{yyyy-MM-dd,UTC}.%i.gz");
         rolling.setMaxFileSize(Logging.limits().file());
