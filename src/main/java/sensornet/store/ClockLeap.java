@@ -15,6 +15,8 @@ final class ClockLeap {
     private final Disk disk;
     private final LongSupplier nanos;
     private boolean known;
+    /** Whether {@link #wall} is from the clock. At first it is from a reading, which is also old if the host was off or has half a copy. */
+    private boolean watched;
     private long wall;
     private long passed;
     private long distrustedUntil = Long.MIN_VALUE;
@@ -53,9 +55,10 @@ final class ClockLeap {
         if (ahead > Math.max(keepForMs / 10, Math.min(DAY_MS, keepForMs / 2))) { // a host may be off at night
             long wait = Math.min(DAY_MS, keepForMs);
             distrustedUntil = time + wait;
-            LOG.warn("{}: the clock of this host went ahead by {} s, so no reading is taken for too old in the next {} s: set the clock if "
-                    + "it is wrong", disk, ahead / 1_000, wait / 1_000);
+            LOG.warn("{}: the clock of this host {} by {} s, so no reading is taken for too old in the next {} s: set the clock if it is wrong",
+                    disk, watched ? "went ahead" : "is ahead of its newest reading", ahead / 1_000, wait / 1_000);
         }
+        watched = true;
         wall = now;
         passed = time;
         return time >= distrustedUntil;
