@@ -109,8 +109,7 @@ record Defect(String name, Path path, String title, String attack, long seed, lo
 
     /** The same file with another seed as the hint. */
     void rewriteSeed(long found) throws IOException {
-        String text = Files.readString(path);
-        Files.writeString(path, seed == 0 ? text.replaceFirst("(?m)^within: ", "seed: " + found + "\nwithin: ")
-                : text.replaceFirst("(?m)^seed: .*$", "seed: " + found));
+        String withoutSeed = Files.readString(path).replaceAll("(?m)^seed: .*\n", "");
+        Files.writeString(path, withoutSeed.replaceFirst("(?m)^within: ", "seed: " + found + "\nwithin: "));
     }
 }
