@@ -52,9 +52,18 @@ class LauncherIT {
 
     /** As when the terminal is closed, or {@code timeout} ends the script. */
     @Test
-    void aSignalToTheWholeGroupLetsThePeersLeaveCleanly() {
-        String said = Commands.output("bash", "-c", "timeout 15 scripts/start-peers.sh 1 --broadcast-port $0 --data-dir $1/data --log-dir $1/logs; true",
-                "" + peers.broadcastPort(), peers.dir().toString());
+    void aSignalToTheWholeGroupLetsThePeersLeaveCleanly() throws Exception {
+        Path console = peers.dir().resolve("launcher.out");
+        Process timeout = new ProcessBuilder("timeout", "600", "scripts/start-peers.sh", "1", "--broadcast-port", "" + peers.broadcastPort(),
+                "--data-dir", peers.dir() + "/data", "--log-dir", peers.dir() + "/logs")
+                .redirectErrorStream(true).redirectOutput(console.toFile()).start();
+        try {
+            Await.until("the peer is a member", () -> text(console).contains("Updated group view"));
+        } finally {
+            timeout.destroy(); // it passes the signal on to its whole process group
+        }
+        Await.until("the script has ended", () -> !timeout.isAlive());
+        String said = text(console);
         assertTrue(said.contains("Peer peer1 has left the network") && !said.contains("a second signal: "), said);
     }
 
@@ -62,6 +71,17 @@ class LauncherIT {
     void aNumberOfPeersBehindTheOptionsIsSaidOnceAndNotByEachPeer() {
         assertEquals("start-peers: the number of peers must come first: start-peers.sh 2 --sensor-interval 1s",
                 Commands.output("bash", "-c", "scripts/start-peers.sh --sensor-interval 1s 2 2>&1; true"));
+    }
+
+    /** Java ignores an archive that does not fit, and says nothing. */
+    @Test
+    void theCommandPeerLoadsItsClassesFromTheArchiveThatItMakes() {
+        String loaded = Commands.output("bash", "-c", "CACHE_DIRECTORY=$1 PEER_BROADCAST_PORT=$0 JAVA_OPTS=-Xlog:class+load scripts/peer --version"
+                + " | grep -e 'PeerCommand source' -e 'CommandLine source'", "" + peers.broadcastPort(), peers.dir().toString());
+        assertTrue(loaded.contains("sensornet.cli.PeerCommand source: shared objects file"), loaded);
+        if (Runtime.version().feature() <= 21) { // Java 25 leaves out classes of so old a format
+            assertTrue(loaded.contains("picocli.CommandLine source: shared objects file"), loaded);
+        }
     }
 
     /** As under cron. Without a locale Java reads the name of the directory as j??rg, and looks for everything there. */
