@@ -135,7 +135,6 @@ class ChaosCheckTest {
         ledger.lost(2);
         ledger.lost(3);
         assertEquals(known, check());
-        assertEquals(1, ledger.excused());
     }
 
     private List<String> known = List.of();

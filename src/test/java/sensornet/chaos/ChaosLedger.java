@@ -19,6 +19,7 @@ final class ChaosLedger {
     static final class Source {
         final int host;
         final int run;
+        final long startedNanos = System.nanoTime();
         /** How many were handed to the process, and how many more were on their way when it ended. */
         private int fed;
         private int tried;
@@ -143,7 +144,7 @@ final class ChaosLedger {
     /** Why that reading has to be there, or null if it may be gone. */
     synchronized String reason(Source source, int number) {
         if (source.alive && number <= source.fed) {
-            return "was fed to a peer that never died";
+            return "was fed to a peer that is still running";
         }
         if (number > source.highest || source.guardians[number - 1] == 0) {
             return null;
@@ -185,16 +186,5 @@ final class ChaosLedger {
     /** How many readings were fed in all. */
     synchronized long fed() {
         return all().stream().mapToLong(s -> s.fed).sum();
-    }
-
-    /** How many were shown once and may be gone by the contract, since all who had them lost their data. */
-    synchronized long excused() {
-        long n = 0;
-        for (Source source : all()) {
-            for (int i = 0; i < source.highest; i++) {
-                n += source.guardians[i] == SEEN ? 1 : 0;
-            }
-        }
-        return n;
     }
 }

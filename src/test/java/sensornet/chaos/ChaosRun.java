@@ -21,6 +21,7 @@ final class ChaosRun {
     private final Consumer<String> out;
     private final Violations violations;
     private final ChaosLedger ledger;
+    private final Survival survival;
     private final ChaosPlan plan;
     private final ChaosReport report;
     private final Instant started = Instant.now();
@@ -30,6 +31,7 @@ final class ChaosRun {
         this.out = out;
         violations = new Violations(text -> out.accept("VIOLATION " + text));
         ledger = new ChaosLedger(settings.quorum(), violations);
+        survival = new Survival(ledger, violations, settings.keepForSeconds());
         plan = ChaosPlan.make(settings.seed(), settings.quorum(), settings.millis());
         report = new ChaosReport(settings);
     }
@@ -74,7 +76,7 @@ final class ChaosRun {
     private void weather(Hosts hosts, ChaosReaders readers) throws IOException, InterruptedException {
         Director director;
         try (Watcher watcher = new Watcher(hosts, readers, ledger, violations, out)) {
-            director = new Director(hosts, violations, watcher, report::story);
+            director = new Director(hosts, violations, watcher, survival, report::story);
             director.run(plan.events(), settings.millis() * 5 / 4 + LEVEL_MS);
             director.calm();
             level(hosts);
@@ -137,8 +139,10 @@ final class ChaosRun {
         } else {
             check.check(dirs);
         }
-        report.figure("rows at the end", check.rows() + " of " + ledger.fed() + " fed; " + ledger.excused()
-                + " were shown once and may be gone, since all who had them lost their data");
+        report.figure("rows at the end", check.rows() + " of " + ledger.fed() + " fed");
+        report.figure("looked for in the calms", survival.found() + " readings were there; " + survival.excused()
+                + " were gone with the data of every peer that had them"
+                + (settings.trims() ? "; with --keep-for, one reading in " + ChaosRow.STAMPED + " is looked for" : ""));
         List<String> verify = new ArrayList<>(List.of(settings.java().get(0), "-Xmx64m", "-jar",
                 settings.jar().toString(), "verify"));
         dirs.forEach(dir -> verify.add(dir.toString()));

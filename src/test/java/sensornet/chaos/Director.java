@@ -14,6 +14,7 @@ final class Director {
     private final Hosts hosts;
     private final Violations violations;
     private final Watcher watcher;
+    private final Survival survival;
     private final Consumer<String> story;
     private final Settling settling;
     private final ChaosProbes probes;
@@ -26,10 +27,11 @@ final class Director {
     private boolean well;
 
     /** @param story gets everything that is done */
-    Director(Hosts hosts, Violations violations, Watcher watcher, Consumer<String> story) {
+    Director(Hosts hosts, Violations violations, Watcher watcher, Survival survival, Consumer<String> story) {
         this.hosts = hosts;
         this.violations = violations;
         this.watcher = watcher;
+        this.survival = survival;
         this.story = story;
         settling = new Settling(hosts);
         probes = new ChaosProbes(hosts, settling, violations);
@@ -128,9 +130,19 @@ final class Director {
         well = missing == null;
         story.accept("            " + (well ? "all well after " + took + " ms" : "NOT well after " + took + " ms: "
                 + missing));
-        if (!well) {
+        if (well) {
+            awaitReadings();
+        } else {
             violations.add("liveness", "all faults ended " + took + " ms ago, and not all are one group with new rows: "
                     + missing);
+        }
+    }
+
+    private void awaitReadings() throws IOException, InterruptedException {
+        long before = survival.excused();
+        settling.awaitReadings(survival, SETTLE_MS);
+        if (survival.excused() > before) {
+            story.accept("            " + (survival.excused() - before) + " readings are gone with the data of every peer that had them");
         }
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,11 +26,14 @@ final class GrowingCsv {
         byte[] before = {};
         long last;
         int failures;
+        /** The numbers of the readings in it, by the run that was fed them. */
+        final Map<Integer, BitSet> numbers = new HashMap<>();
 
         void again() {
             offset = 0;
             before = new byte[0];
             last = 0;
+            numbers.clear();
         }
     }
 
@@ -123,6 +127,7 @@ final class GrowingCsv {
                     return wrong(file, "G1", path + ": sequence " + row.sequence() + " after " + file.last);
                 }
                 file.last = row.sequence();
+                file.numbers.computeIfAbsent(row.run(), run -> new BitSet()).set(row.number());
                 rows.accept(row);
                 start = i + 1;
             }
@@ -137,6 +142,12 @@ final class GrowingCsv {
         }
         file.again();
         return false;
+    }
+
+    /** The numbers of that source's readings that they hold now; a copy. */
+    BitSet held(ChaosLedger.Source source) {
+        Followed file = files.getOrDefault(ChaosRow.sensor(source.host) + ".csv", new Followed());
+        return (BitSet) file.numbers.getOrDefault(source.run, new BitSet()).clone();
     }
 
     /** The highest sequence number in them. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /** One host: its disk, its clock, the processes that have run on it, and what was seen of them. */
@@ -99,6 +100,11 @@ final class Host {
 
     synchronized long last() {
         return csv.last();
+    }
+
+    /** The numbers of that source's readings that its CSV files held at the last look; a copy. */
+    synchronized BitSet held(ChaosLedger.Source source) {
+        return csv.held(source);
     }
 
     /** Bytes on disk that its peer holds. */

@@ -1,6 +1,7 @@
 package sensornet.chaos;
 
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,6 +56,27 @@ final class Settling {
             }
             Thread.sleep(LOOK_MS);
         }
+    }
+
+    /** Waits until all that are up hold every reading that has to be there. What is missing after that time is a violation. */
+    void awaitReadings(Survival survival, long millis) throws IOException, InterruptedException {
+        long until = System.nanoTime() + millis * 1_000_000;
+        survival.begin();
+        while (!survival.isComplete(this::heldByAll, System.nanoTime())) {
+            if (System.nanoTime() > until) {
+                survival.giveUp();
+                return;
+            }
+            Thread.sleep(LOOK_MS);
+            hosts.pollAll();
+        }
+    }
+
+    private BitSet heldByAll(ChaosLedger.Source source) {
+        return hosts.up().stream().map(host -> host.held(source)).reduce((all, one) -> {
+            all.and(one);
+            return all;
+        }).orElseGet(BitSet::new);
     }
 
     /** Where everybody stands. */
