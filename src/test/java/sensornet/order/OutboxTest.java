@@ -10,6 +10,7 @@ import static sensornet.group.GroupFixture.C;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import sensornet.base.LogLines;
 import sensornet.group.GroupFixture;
 import sensornet.group.Membership;
 import sensornet.journal.StoreEvents.KeptResult;
@@ -158,6 +159,15 @@ class OutboxTest {
         assertTrue(outbox.add(readings(run - 1), run));
     }
 
+    /** G10. */
+    @Test
+    void readingsThatWaitToShareAMessageCountTowardsTheBound() {
+        while (outbox.add(readings(999), 1_000)) {
+            assertTrue(outbox.waitingBytes() <= (1 << 20) + 1, "and one separator");
+        }
+        assertTrue(outbox.waitingBytes() > (1 << 20) - 1_000);
+    }
+
     @Test
     void whatHasNotGotOnSinceTheLastHeartbeatIsSentAgain() {
         member.install(A, A, B, C);
@@ -180,6 +190,27 @@ class OutboxTest {
         StoreOp.Park park = (StoreOp.Park) member.stored(member.stored() - 1);
         assertEquals(List.of(4L), park.runs().stream().map(Run::firstN).toList());
         assertEquals(2, park.runs().get(0).count());
+    }
+
+    /** Without {@code --keep-data}, this line is all that is left of them. */
+    @Test
+    void theWarningAtTheEndCountsOwnAndKeptReadingsThatTheJournalLacks() {
+        member.install(A, A, B, C);
+        outbox.add(readings(2), 3);
+        outbox.onCut(10);
+        outbox.pump();
+        assertLeavesWith(3 + 10);
+        outbox.onKept(new KeptResult(0, List.of(GroupFixture.run(C, 1, 2), GroupFixture.run(A, 1, 8)), 100, true));
+        member.group().journal().append(new Entries(1, GroupFixture.run(A, 1, 8)));
+        assertLeavesWith(3 + 2);
+    }
+
+    private void assertLeavesWith(int readings) {
+        try (LogLines log = new LogLines(Outbox.class)) {
+            outbox.onEnd();
+            assertEquals(List.of("Leaving with " + readings + " readings that the group has not taken; with --keep-data they are put in at "
+                    + "the next start"), log.all());
+        }
     }
 
     /** Sensors of this peer go on while what a merge has cut is put in again. */

@@ -24,6 +24,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.base.LogLines;
 import sensornet.journal.StoreOp;
 import sensornet.model.Base;
 import sensornet.model.Entries;
@@ -282,10 +283,17 @@ class ArchiveTest {
         store.execute(new StoreOp.Commit(20), events);
         store.execute(new StoreOp.Trim(10), events);
         store.sync();
-        while (store.deliver(100)) {
-            assertTrue(store.hasBacklog());
+        String trouble = "old readings stay, because 64 MB have to be free to remove them, and 1 MB are: make room";
+        try (LogLines log = new LogLines(TrimGate.class)) {
+            for (int look = 0; look < 2; look++) {
+                nanos += 3_600_000_000_000L;
+                while (store.deliver(100)) {
+                    assertTrue(store.hasBacklog());
+                }
+            }
+            assertEquals(List.of(disk + ": " + trouble), log.all(), "it is said once");
         }
-        assertEquals("old readings stay, because 64 MB have to be free to remove them, and 1 MB are: make room", store.trimTrouble());
+        assertEquals(trouble, store.trimTrouble());
         free[0] = 1 << 30;
         assertFalse(store.isLookDue(), "it looks again after some minutes");
         nanos += 3_600_000_000_000L;

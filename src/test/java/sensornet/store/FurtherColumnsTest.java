@@ -134,6 +134,21 @@ class FurtherColumnsTest {
         assertFiles();
     }
 
+    /** G10: a start adds all missing rows in one go, however many there are. */
+    @Test
+    void rowsDoNotWaitForAnotherColumnWithoutABound() throws IOException {
+        put(payload("s1", 1));
+        commit();
+        byte[] wide = (payload("s1", 2) + "|co2_ppm=612").getBytes(StandardCharsets.US_ASCII);
+        Row row = new Row();
+        row.read(wide, 0, wide.length);
+        CsvFiles files = new CsvFiles(f.disk, Integer.MAX_VALUE);
+        for (int seq = 2; seq < 250_000; seq++) { // 12 MB
+            files.add(seq, row);
+        }
+        assertTrue(f.disk.content("s1.csv").length > 8 << 20);
+    }
+
     @Test
     void afterARestartAFileWithItsColumnsIsNotCopiedAgain() throws IOException {
         for (int i = 1; i <= 100; i++) {

@@ -1,6 +1,7 @@
 package sensornet.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.store.StoreFixture.A;
 import static sensornet.store.StoreFixture.run;
 
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import sensornet.model.Entries;
+import sensornet.model.Run;
 
 class RecentRunsTest {
     private final RecentRuns runs = new RecentRuns();
@@ -30,5 +32,18 @@ class RecentRunsTest {
         assertEquals(-1, runs.indexOf(10_000 - 4_096));
         assertEquals(0, runs.indexOf(10_001 - 4_096));
         assertEquals(4_095, runs.indexOf(10_000));
+    }
+
+    /** G10. If the count of bytes drifted, a peer that runs for long would keep ever more, or read every row from its file. */
+    @Test
+    void asManyLargeRunsStayAfterALongTimeAsAtFirst() {
+        byte[] payloads = new byte[50_000];
+        int atFirst = 0;
+        for (int n = 1; n <= 10_000; n++) {
+            runs.add(new Entries(n, new Run(A, n, 1, payloads)));
+            atFirst = n == 1_000 ? runs.size() : atFirst;
+        }
+        assertTrue(atFirst > 1 && atFirst * payloads.length <= 8 << 20, "runs: " + atFirst);
+        assertEquals(atFirst, runs.size());
     }
 }

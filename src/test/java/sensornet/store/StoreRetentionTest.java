@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import sensornet.base.LogLines;
 import sensornet.journal.JournalSnapshot;
 import sensornet.journal.StoreOp;
 import sensornet.model.Base;
@@ -338,7 +339,10 @@ class StoreRetentionTest {
             joiner.execute(new StoreOp.Age(10 * DAY));
             joiner.finish();
             String rows = joiner.csv("s1");
-            joiner.execute(new StoreOp.Adopt(f.base()));
+            try (LogLines log = new LogLines(Store.class)) {
+                joiner.execute(new StoreOp.Adopt(f.base()));
+                assertEquals(young, log.all().toString().contains("check the clocks of all hosts"), log.all()::toString);
+            }
             joiner.disk.crash(new Random(1), MemoryDisk.Loss.UNFORCED); // no other file has them
             assertEquals(young ? rows : null, joiner.text("s1.leaving-1"));
             assertEquals(Map.of(), joiner.actualCsv());
