@@ -123,7 +123,7 @@ final class Host {
             return;
         }
         peer.rowsBefore = 0;
-        if (peer.log.recovered() < before) {
+        if (peer.log.recovered() < peer.log.hasToRecover(before)) {
             violations.add("G8", peer + (peer.log.startedEmpty() ? " started empty" : " recovered "
                     + "the readings to " + peer.log.recovered()) + ", although its host had shown those to " + before);
         }

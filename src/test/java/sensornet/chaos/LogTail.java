@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 final class LogTail {
     private static final Pattern FAILED = Pattern.compile("Peer (\\S+) failed$");
     private static final Pattern RECOVERED = Pattern.compile("recovered sequence \\d+\\.\\.(\\d+), (\\d+) of them");
+    private static final Pattern COMPLETED_CUT = Pattern.compile("completed a cut to sequence (\\d+)");
     /** From here on, until the next view, this peer has what others have not, and the other way round. */
     private static final Pattern LEAVES = Pattern.compile(
             "Leaving the view led by|Merging into the group of|is not in the group's view|Cut \\d+ readings");
@@ -30,6 +31,7 @@ final class LogTail {
     private final List<String> failed = new ArrayList<>();
     private final List<String> bad = new ArrayList<>();
     private long recovered = -1;
+    private long cutAtStart = Long.MAX_VALUE;
     private int merges;
     private int elections;
     private boolean empty;
@@ -84,11 +86,14 @@ final class LogTail {
         } else if (line.contains("Listening on ")) {
             open = true;
         } else {
-            Matcher m = RECOVERED.matcher(line);
-            if (m.find()) {
-                recovered = Long.parseLong(m.group(1));
-            }
+            recovered = number(RECOVERED, line, recovered);
+            cutAtStart = number(COMPLETED_CUT, line, cutAtStart);
         }
+    }
+
+    private static long number(Pattern pattern, String line, long otherwise) {
+        Matcher m = pattern.matcher(line);
+        return m.find() ? Long.parseLong(m.group(1)) : otherwise;
     }
 
     synchronized List<ViewLine> views() {
@@ -117,6 +122,14 @@ final class LogTail {
     /** How far its journal was at its start; -1 if it has not said so. */
     synchronized long recovered() {
         return recovered;
+    }
+
+    /**
+     * How many of the rows that its host had shown it has to recover. If the process before it died in the middle of a merge, the
+     * start completes the cut. The rows behind it are kept readings then, and {@link Survival} waits for them.
+     */
+    synchronized long hasToRecover(long shown) {
+        return Math.min(shown, cutAtStart);
     }
 
     synchronized boolean startedEmpty() {

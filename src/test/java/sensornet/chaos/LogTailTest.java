@@ -43,4 +43,16 @@ class LogTailTest {
         assertEquals(719_058, tail.recovered());
         assertFalse(tail.startedEmpty());
     }
+
+    /** As in a run with seed 901, in which a peer was killed just after it had lost a merge. */
+    @Test
+    void rowsBehindACutThatTheStartCompletesNeedNotBeRecovered() throws IOException {
+        Path log = dir.resolve("console.txt");
+        LogTail tail = new LogTail(log);
+        assertEquals(553_962, tail.hasToRecover(553_962));
+        Files.writeString(log, "INFO  [main] data/p3: completed a cut to sequence 553224 that was under way\n");
+        tail.poll();
+        assertEquals(553_224, tail.hasToRecover(553_962));
+        assertEquals(500_000, tail.hasToRecover(500_000));
+    }
 }
