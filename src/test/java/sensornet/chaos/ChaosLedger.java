@@ -39,6 +39,8 @@ final class ChaosLedger {
     /** By sequence number, if that never changes. */
     private long[] rows = new long[1024];
     private long lastRow;
+    /** Hosts that have lost their data and have not started since. Their last rows and views may still be read after that. */
+    private int gone;
     private final Violations violations;
 
     /** @param rowsNeverChange with a quorum: what was seen at a sequence number stays there */
@@ -56,6 +58,7 @@ final class ChaosLedger {
     synchronized Source started(int host) {
         Source source = new Source(host, sources.get(host).size() + 1);
         sources.get(host).add(source);
+        gone &= ~bit(host);
         return source;
     }
 
@@ -89,7 +92,7 @@ final class ChaosLedger {
         if (i >= source.guardians.length) {
             source.guardians = Arrays.copyOf(source.guardians, Math.max(i + 1, 2 * source.guardians.length));
         }
-        source.guardians[i] |= (byte) (guardians | SEEN);
+        source.guardians[i] |= (byte) (guardians & ~gone | SEEN);
         source.highest = Math.max(source.highest, row.number());
         if (rowsNeverChange) {
             seenAt(where, row);
@@ -111,6 +114,7 @@ final class ChaosLedger {
 
     /** That host's data are gone, or will never be there again. */
     synchronized void lost(int host) {
+        gone |= bit(host);
         byte rest = (byte) ~bit(host);
         for (List<Source> ofHost : sources) {
             for (Source source : ofHost) {

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** One host: its disk, its clock, the processes that have run on it, and what was seen of them. */
 final class Host {
-    /** A view that was seen that soon after a member lost its data may be an older one, with that member's old data. */
+    /** A view that was logged that soon after a member lost its data may be an older one, with that member's old data. */
     private static final long UNSURE_NANOS = 2_000_000_000L;
 
     final int number;
@@ -77,20 +77,23 @@ final class Host {
         peer.log.poll();
         // Shown in one of the views since the look before this one, it is not known which: only who is in all of them.
         List<LogTail.Company> company = peer.log.company();
-        int guardians = 0x7f;
-        for (LogTail.Company c : company.subList(Math.max(0, companySeen - 1), company.size())) {
-            guardians &= bits(c, all);
+        synchronized (ledger) { // else a host could lose its data in between, and be entered as a guardian after that
+            int guardians = 0x7f;
+            for (LogTail.Company c : company.subList(Math.max(0, companySeen - 1), company.size())) {
+                guardians &= bits(c, all);
+            }
+            int self = peer.startedNanos > lostNanos ? ChaosLedger.bit(number) : 0;
+            int sure = (company.isEmpty() ? 0 : guardians) | self;
+            String where = peer.toString();
+            rows.forEach(row -> ledger.seen(where, row, sure));
         }
         companySeen = company.size();
-        int self = peer.startedNanos > lostNanos ? ChaosLedger.bit(number) : 0;
-        int sure = (company.isEmpty() ? 0 : guardians) | self;
-        rows.forEach(row -> ledger.seen(peer.toString(), row, sure));
     }
 
     private static int bits(LogTail.Company company, List<Host> all) {
         int bits = 0;
         for (Host host : all) {
-            boolean sure = host.lostNanos == 0 || company.seenNanos() - host.lostNanos > UNSURE_NANOS;
+            boolean sure = host.lostNanos == 0 || company.afterNanos() - host.lostNanos > UNSURE_NANOS;
             if (company.members().contains("p" + host.number) && sure) {
                 bits |= ChaosLedger.bit(host.number);
             }

@@ -20,12 +20,17 @@ final class LogTail {
             "Leaving the view led by|Merging into the group of|is not in the group's view|Cut \\d+ readings");
     private static final int CHUNK = 1 << 16;
 
-    /** With whom a peer was level from some time on: the members of a view, or nobody. Nanoseconds of this process. */
-    record Company(List<String> members, long seenNanos) {
+    /**
+     * With whom a peer was level from some time on: the members of a view, or nobody.
+     *
+     * @param afterNanos the last look at which the log did not say so yet; on a busy machine, the next one comes many seconds later
+     */
+    record Company(List<String> members, long afterNanos) {
     }
 
     private final Path path;
     private long offset;
+    private long lookedNanos = System.nanoTime();
     private final List<ViewLine> views = new ArrayList<>();
     private final List<Company> company = new ArrayList<>();
     private final List<String> failed = new ArrayList<>();
@@ -42,9 +47,14 @@ final class LogTail {
     }
 
     synchronized void poll() throws IOException {
-        if (!Files.exists(path)) {
-            return;
+        long now = System.nanoTime();
+        if (Files.exists(path)) {
+            read();
         }
+        lookedNanos = now;
+    }
+
+    private void read() throws IOException {
         try (RandomAccessFile in = new RandomAccessFile(path.toFile(), "r")) {
             byte[] buffer = new byte[CHUNK];
             while (true) {
@@ -68,11 +78,11 @@ final class LogTail {
     private void line(String line) {
         ViewLine view = ViewLine.parse(line);
         if (LEAVES.matcher(line).find()) {
-            company.add(new Company(List.of(), System.nanoTime()));
+            company.add(new Company(List.of(), lookedNanos));
         }
         if (view != null) {
             views.add(view);
-            company.add(new Company(view.members(), System.nanoTime()));
+            company.add(new Company(view.members(), lookedNanos));
         } else if (FAILED.matcher(line).find()) {
             failed.add(line);
         } else if (line.contains(" ERROR ") || line.contains("OutOfMemoryError")) {

@@ -32,6 +32,18 @@ class LogTailTest {
         assertTrue(tail.isOpen());
     }
 
+    /** Else a view from before a host lost its data would count as a later one, if it is read late. */
+    @Test
+    void aViewIsAsOldAsItCanBe() throws IOException {
+        Path log = dir.resolve("console.txt");
+        LogTail tail = new LogTail(log);
+        tail.poll();
+        long written = System.nanoTime();
+        Files.writeString(log, "INFO  [store] Updated group view: view_id=1265 leader=p7 members=[p7]\n");
+        tail.poll();
+        assertTrue(written - tail.company().get(0).afterNanos() >= 0);
+    }
+
     @Test
     void whatAPeerRecoveredIsRead() throws IOException {
         Path log = dir.resolve("console.txt");

@@ -78,6 +78,20 @@ class SurvivalTest {
         assertEquals(3, survival.excused());
     }
 
+    /** As in a run with seed 901: a guest had left for good before its last rows were read. */
+    @Test
+    void aHostThatIsGoneGuardsNothingUntilItStartsAgain() throws IOException {
+        ChaosRow last = new ChaosRow(FED + 1, 1, 1, FED + 1, ChaosRow.TIME);
+        ledger.ended(source);
+        ledger.lost(1);
+        ledger.seen("p1", last, ChaosLedger.bit(1));
+        survival.begin();
+        assertTrue(isComplete(1, FED, 0));
+        ledger.started(1);
+        ledger.seen("p1", last, ChaosLedger.bit(1));
+        assertFalse(isComplete(1, FED, 0));
+    }
+
     @Test
     void aReadingOfALivingPeerIsMissedThoughNobodyHasShownIt() throws IOException {
         ledger.fed(source, FED + 1);
