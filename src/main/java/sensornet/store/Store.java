@@ -29,7 +29,7 @@ public final class Store {
     private static final int BYTES_OF_ROW = 40;
     /** Bytes that are copied instead of writing one row: both take about the same time. */
     private static final int BYTES_PER_ROW = 128;
-    /** With so many new entries in a batch the store is busy, and seals nothing after it. */
+    /** With so many new entries since the last call, the store is too busy for {@link #tidy}. */
     private static final int BUSY = 2_000;
     /** Rows that are made again at a time for the {@link CsvNote}: a few milliseconds of work. */
     private static final int NOTED_ROWS = 4_096;
@@ -63,7 +63,7 @@ public final class Store {
     private long added;
     /** Nothing is sealed before this time. */
     private long sealAt;
-    /** The journal's last entry at the end of the batch before. */
+    /** The journal's last entry at the last call of {@link #tidy}. */
     private long lastSeen;
 
     /**
@@ -406,8 +406,13 @@ public final class Store {
 
     /** Whether {@link #deliver} has work. */
     public boolean hasBacklog() {
+        return hasBacklog(true);
+    }
+
+    /** @param orOld whether the work of {@link #tidy} counts too */
+    boolean hasBacklog(boolean orOld) {
         return hasRows() || ages.isSearching() || trimTo > 0 && !gate.isWaiting() || csv.trim().isUnderWay() && !gate.isFull()
-                || hasOldRows();
+                || orOld && hasOldRows();
     }
 
     /** Whether {@link #deliver} has rows to write. Its other work can wait until the next start. */
@@ -418,12 +423,14 @@ public final class Store {
     /**
      * Whether it is time for {@link #deliver} to check whether other programs have removed or changed files, or to go on with what had
      * to wait for the archive.
+     *
+     * @param orOld whether the work of {@link #tidy} counts too
      */
-    boolean isLookDue() throws IOException {
+    boolean isLookDue(boolean orOld) throws IOException {
         if (trimTo == 0) {
             gate.retry();
         }
-        return watch.isDue(delivered) || hasBacklog();
+        return watch.isDue(delivered) || hasBacklog(orOld);
     }
 
     /**
@@ -432,6 +439,13 @@ public final class Store {
      * more to do.
      */
     public boolean deliver(int maxRows) throws IOException {
+        deliverRows(maxRows);
+        tidy(maxRows);
+        return hasBacklog();
+    }
+
+    /** {@link #deliver} without {@link #tidy}. */
+    void deliverRows(int maxRows) throws IOException {
         addRows(maxRows);
         if (csv.isChangingWidths()) {
             csv.changeWidths((long) maxRows * BYTES_PER_ROW);
@@ -454,12 +468,17 @@ public final class Store {
         if (ages.isSearching()) {
             ages.run(maxRows);
         }
-        if (journal.last() - lastSeen < BUSY && hasOldRows()) {
+    }
+
+    /** Compresses or notes a piece of what is old, unless the store is busy. True if it did. */
+    boolean tidy(int maxRows) throws IOException {
+        boolean due = journal.last() - lastSeen < BUSY && hasOldRows();
+        if (due) {
             watch.look(); // this makes files, which needs the directory
-            tidy(maxRows);
+            sealOrNote(maxRows);
         }
         lastSeen = journal.last();
-        return hasBacklog();
+        return due;
     }
 
     private void addRows(int maxRows) throws IOException {
@@ -480,7 +499,7 @@ public final class Store {
         return nanos.getAsLong() - sealAt >= 0 && journal.isSealing(delivered);
     }
 
-    private void tidy(int maxRows) throws IOException {
+    private void sealOrNote(int maxRows) throws IOException {
         if (isSealing() && disk.free() < journal.roomToSeal()) {
             journal.stopSealing(); // what room there is, is for new readings
             sealAt = nanos.getAsLong() + NO_ROOM_NANOS;

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.journal.StoreEvents;
@@ -15,7 +16,7 @@ import sensornet.model.Run;
 /**
  * Does a peer's disk work, one batch after another. A batch is everything that was queued while the one before was
  * written: the busier the disk, the larger the batches. After every batch and its acknowledgement, a limited number of CSV
- * rows is written.
+ * rows is written, and a piece of what is old is compressed.
  *
  * <p>The thread {@code store} does the work, with one exception: if the disk is idle and there are only a few small
  * entries, the thread that brought them writes them. This saves a single reading two changes of threads. Only one thread
@@ -42,12 +43,14 @@ public final class StoreThread implements AutoCloseable {
      * An idle store checks its files so often, because the last rows may have gone into a file that somebody has just
      * removed.
      */
-    private static final long LOOK_MS = 1000;
+    private static final long LOOK_NANOS = 1_000_000_000L;
 
     private final Store store;
     private final StoreEvents events;
+    /** Decides only how long to rest. */
+    private final LongSupplier nanos;
     private final Thread thread;
-    /** Guards the queue and the flags; never held during disk work or calls to others. */
+    /** Guards the queue, the flags and the paces; never held during disk work or calls to others. */
     private final Object lock = new Object();
     private final ArrayDeque<StoreOp> queue = new ArrayDeque<>();
     private int queuedBytes;
@@ -58,6 +61,8 @@ public final class StoreThread implements AutoCloseable {
     private boolean backlog;
     private boolean closing;
     private boolean failed;
+    private final ForcePace forcePace = new ForcePace();
+    private final TidyPace tidyPace;
     /** What is being carried out and does not count as stored yet. Only the working thread uses it. */
     private List<StoreOp> unstored = List.of();
     private volatile boolean idle = true;
@@ -66,6 +71,12 @@ public final class StoreThread implements AutoCloseable {
 
     /** @param store already opened */
     public StoreThread(Store store, StoreEvents events) {
+        this(store, events, System::nanoTime);
+    }
+
+    StoreThread(Store store, StoreEvents events, LongSupplier nanos) {
+        this.nanos = nanos;
+        this.tidyPace = new TidyPace(nanos.getAsLong());
         this.store = store;
         this.events = events;
         this.delivered = store.deliveredUpTo();
@@ -86,6 +97,7 @@ public final class StoreThread implements AutoCloseable {
             if (failed ? op instanceof StoreOp.Park : !closing) {
                 queue.add(op);
                 count(op, 1);
+                tidyPace.onOffered(op);
             }
         }
     }
@@ -116,7 +128,7 @@ public final class StoreThread implements AutoCloseable {
             take(batch);
         }
         try {
-            work(batch);
+            work(batch, false);
         } finally {
             synchronized (lock) {
                 done();
@@ -157,7 +169,7 @@ public final class StoreThread implements AutoCloseable {
     private void run() {
         List<StoreOp> batch = new ArrayList<>();
         while (awaitWork(batch)) {
-            work(batch);
+            work(batch, true);
             batch.clear();
             synchronized (lock) {
                 done();
@@ -177,12 +189,12 @@ public final class StoreThread implements AutoCloseable {
     /** Waits for work and takes it; false when there will be none any more. */
     private boolean awaitWork(List<StoreOp> batch) {
         synchronized (lock) {
-            while (working || queue.isEmpty() && !backlog) {
+            for (long wait = nanosToWait(); wait > 0; wait = nanosToWait()) {
                 if (!working && (closing || failed)) {
                     return false;
                 }
                 try {
-                    lock.wait(LOOK_MS);
+                    TimeUnit.NANOSECONDS.timedWait(lock, wait);
                     backlog |= !working && !failed && isLookDue();
                 } catch (InterruptedException e) {
                     // Nobody uses an interrupt to stop this thread: it would close the journal's channel.
@@ -194,10 +206,25 @@ public final class StoreThread implements AutoCloseable {
         }
     }
 
+    /** 0 if the thread should work now. The caller holds the lock. */
+    private long nanosToWait() {
+        long now = nanos.getAsLong();
+        if (working || queue.isEmpty() && !backlog) {
+            long rest = tidyPace.nanosLeft(now);
+            return rest > 0 ? Math.min(rest, LOOK_NANOS) : LOOK_NANOS;
+        }
+        return backlog || closing ? 0 : forcePace.nanosToWait(queue, queuedBytes, now);
+    }
+
+    /** The caller holds the lock. */
+    private boolean hasRested() {
+        return tidyPace.nanosLeft(nanos.getAsLong()) == 0;
+    }
+
     /** The caller holds the lock, and no thread is working. */
     private boolean isLookDue() {
         try {
-            return store.isLookDue();
+            return store.isLookDue(hasRested());
         } catch (IOException e) {
             return true; // the work will then fail in the same way, and report it
         }
@@ -221,11 +248,12 @@ public final class StoreThread implements AutoCloseable {
     /** The caller holds the lock. */
     private void done() {
         working = false;
-        backlog = !failed && (closing ? store.hasRows() : store.hasBacklog());
+        backlog = !failed && (closing ? store.hasRows() : store.hasBacklog(hasRested()));
         idle = failed || queue.isEmpty() && !backlog;
     }
 
-    private void work(List<StoreOp> batch) {
+    /** @param mayTidy false for a thread that has other work */
+    private void work(List<StoreOp> batch, boolean mayTidy) {
         unstored = batch;
         try {
             if (store.forces()) {
@@ -245,14 +273,17 @@ public final class StoreThread implements AutoCloseable {
                 progress();
             }
             if (!batch.isEmpty()) {
-                store.sync();
+                sync(batch);
                 progress();
                 unstored = List.of();
                 events.onStored(store.executed());
             }
             execute(reads); // last: a peer that catches up can wait, but the group waits for the acknowledgement
-            store.deliver(ROWS_AT_A_TIME);
+            store.deliverRows(ROWS_AT_A_TIME);
             delivered = store.deliveredUpTo();
+            if (mayTidy) {
+                tidy();
+            }
             progress();
         } catch (ChangedByOthers e) {
             fail(e, store + ": " + e.getMessage() + " while this peer was writing it; nothing more is stored or acknowledged; start again, and"
@@ -262,6 +293,30 @@ public final class StoreThread implements AutoCloseable {
                     + "; nothing more is stored or acknowledged; free space or repair it and start again");
         } catch (RuntimeException | OutOfMemoryError e) {
             fail(e, "the store stopped on a defect: " + e + "; nothing more is stored or acknowledged");
+        }
+    }
+
+    private void sync(List<StoreOp> batch) throws IOException {
+        long began = nanos.getAsLong();
+        store.sync();
+        if (store.forces()) {
+            synchronized (lock) {
+                forcePace.onForced(batch, began, nanos.getAsLong());
+            }
+        }
+    }
+
+    private void tidy() throws IOException {
+        synchronized (lock) {
+            if (!tidyPace.begin(nanos.getAsLong())) {
+                return;
+            }
+        }
+        boolean did = store.tidy(ROWS_AT_A_TIME);
+        synchronized (lock) {
+            if (did && !queue.isEmpty()) {
+                tidyPace.rest(nanos.getAsLong());
+            }
         }
     }
 

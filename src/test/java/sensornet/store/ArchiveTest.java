@@ -174,7 +174,7 @@ class ArchiveTest {
 
         Files.delete(dir.resolve("archive"));
         nanos += 2 * 60_000_000_000L;
-        assertTrue(store.isLookDue());
+        assertTrue(store.isLookDue(true));
         store.deliver(100);
         assertEquals(List.of(), events.trimmed);
         await(archive);
@@ -295,7 +295,7 @@ class ArchiveTest {
         }
         assertEquals(trouble, store.trimTrouble());
         free[0] = 1 << 30;
-        assertFalse(store.isLookDue(), "it looks again after some minutes");
+        assertFalse(store.isLookDue(true), "it looks again after some minutes");
         nanos += 3_600_000_000_000L;
         while (store.deliver(100)) {
             assertTrue(store.hasBacklog());
@@ -341,7 +341,7 @@ class ArchiveTest {
                 + " until it can", store.trimTrouble());
         Files.delete(dir.resolve("archive"));
         nanos += 2 * 60_000_000_000L;
-        store.isLookDue();
+        store.isLookDue(true);
         await(archive);
         assertNull(store.trimTrouble());
         store.close();
@@ -429,7 +429,7 @@ class ArchiveTest {
         for (int i = 0; events.trimmed.isEmpty(); i++) {
             assertTrue(i < 100);
             nanos += 60_000_000_000L;
-            assertTrue(store.isLookDue());
+            assertTrue(store.isLookDue(true));
             store.deliver(100);
             await(archive);
         }

@@ -371,13 +371,13 @@ class FileWatchTest {
         rows(1);
         Files.delete(data.resolve("s0.csv"));
         row();
-        assertFalse(store.isLookDue());
+        assertFalse(store.isLookDue(true));
         nanos += 1_000_000_000;
-        assertTrue(store.isLookDue());
+        assertTrue(store.isLookDue(true));
         while (store.deliver(7)) {
             assertTrue(store.hasBacklog());
         }
         assertWhole();
-        assertFalse(store.isLookDue());
+        assertFalse(store.isLookDue(true));
     }
 }

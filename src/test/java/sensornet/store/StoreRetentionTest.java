@@ -179,10 +179,10 @@ class StoreRetentionTest {
 
             looks[0] = Integer.MAX_VALUE;
             disk.fillUp(Long.MAX_VALUE);
-            assertFalse(f.store.isLookDue());
+            assertFalse(f.store.isLookDue(true));
             if (variant < 2) {
                 f.nanos += 3_600_000_000_000L;
-                assertTrue(f.store.isLookDue());
+                assertTrue(f.store.isLookDue(true));
                 f.finish();
                 assertNull(f.store.trimTrouble());
             } else {

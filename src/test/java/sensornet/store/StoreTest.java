@@ -454,6 +454,6 @@ class StoreTest {
         f.nanos += 3_600_000_000_000L;
         f.commit(3);
         f.nanos += 3_600_000_000_000L;
-        assertFalse(f.store.isLookDue());
+        assertFalse(f.store.isLookDue(true));
     }
 }

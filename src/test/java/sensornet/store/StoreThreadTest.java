@@ -18,7 +18,7 @@ import sensornet.model.Entries;
 
 class StoreThreadTest {
 
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
+    static void await(String what, BooleanSupplier condition) throws InterruptedException {
         long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
         while (!condition.getAsBoolean()) {
             assertTrue(System.nanoTime() < deadline, "never: " + what);
@@ -26,7 +26,7 @@ class StoreThreadTest {
         }
     }
 
-    private static StoreOp append(long n) {
+    static StoreOp append(long n) {
         return new StoreOp.Append(new Entries(n, StoreFixture.run(StoreFixture.A, n, n)));
     }
 

@@ -1,0 +1,150 @@
+package sensornet.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static sensornet.store.StoreThreadTest.append;
+import static sensornet.store.StoreThreadTest.await;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import sensornet.journal.StoreOp;
+
+/** When the store's thread rests, so that rows come sooner. Time passes only when the disk works, or when a test says so. */
+class StorePaceTest {
+    private static final long MS = 1_000_000;
+    private static final int OLD = 500;
+
+    private final AtomicLong passed = new AtomicLong();
+    private final AtomicInteger pieces = new AtomicInteger();
+    private volatile Runnable duringAPiece = () -> { };
+
+    /** A store with work for many pieces of sealing. Each piece asks for the free space once, and takes a millisecond. */
+    private StoreFixture withOldEntries() throws IOException {
+        StoreFixture f = new StoreFixture(new MemoryDisk() {
+            @Override
+            public long free() {
+                passed.addAndGet(MS);
+                duringAPiece.run();
+                pieces.incrementAndGet();
+                return Long.MAX_VALUE;
+            }
+        }, false);
+        f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
+        for (int n = 1; n <= OLD; n++) {
+            f.execute(append(n));
+        }
+        return f;
+    }
+
+    private static void bring(StoreThread thread, StoreOp... ops) {
+        List.of(ops).forEach(thread::offer);
+        thread.flush(false);
+    }
+
+    @Test
+    void afterAReadingHadToWaitForSealingTheNextOnesDoNot() throws Exception {
+        StoreFixture f = withOldEntries();
+        try (StoreThread thread = new StoreThread(f.store, f.events, passed::get)) {
+            duringAPiece = () -> bring(thread, append(OLD + 1), new StoreOp.Commit(OLD + 1));
+            bring(thread, new StoreOp.Commit(OLD));
+            thread.start();
+            await("the row that had to wait", () -> thread.deliveredUpTo() == OLD + 1 && thread.idle());
+            duringAPiece = () -> { };
+
+            passed.addAndGet(4 * MS - 1);
+            bring(thread, append(OLD + 2), new StoreOp.Commit(OLD + 2));
+            await("the next row", () -> thread.deliveredUpTo() == OLD + 2 && thread.idle());
+            assertEquals(1, pieces.get());
+
+            passed.incrementAndGet();
+            await("sealing goes on though nothing comes", () -> pieces.get() > 1 && thread.idle());
+        }
+        assertFalse(f.store.hasBacklog(), "it does not rest when nobody waits");
+        assertEquals(List.of(), f.events.failures);
+    }
+
+    @Test
+    void sealingDoesNotRestWhileTheJournalGrowsFasterThanItCouldFollow() throws Exception {
+        StoreFixture f = withOldEntries();
+        AtomicInteger last = new AtomicInteger(OLD);
+        try (StoreThread thread = new StoreThread(f.store, f.events, passed::get)) {
+            duringAPiece = () -> {
+                for (int i = 0; pieces.get() < 3 && i < TidyPace.GROWTH_BYTES / TidyPace.OVERHEAD; i++) {
+                    bring(thread, append(last.incrementAndGet()));
+                }
+            };
+            bring(thread, new StoreOp.Commit(OLD));
+            thread.start();
+            await("further pieces, though no time passes between them", () -> pieces.get() > 3);
+        }
+    }
+
+    @Test
+    void aThreadThatBringsALittleLeavesSealingToTheStore() throws Exception {
+        StoreFixture f = withOldEntries();
+        StoreThread thread = new StoreThread(f.store, f.events, passed::get); // not started
+        thread.offer(new StoreOp.Commit(OLD));
+        thread.flush(true);
+        assertEquals(OLD, thread.deliveredUpTo());
+        assertEquals(0, pieces.get());
+        assertFalse(thread.idle());
+    }
+
+    @Test
+    void theNextBatchIsForcedWhenTheLastOneIsCommittedOrAfterAsLongAsThatTook() throws Exception {
+        StoreFixture f = new StoreFixture(new MemoryDisk(), true);
+        AtomicInteger looks = new AtomicInteger();
+        try (StoreThread thread = new StoreThread(f.store, f.events, () -> {
+            looks.incrementAndGet();
+            return passed.get() + MS * f.disk.changes();
+        })) {
+            thread.start();
+            bring(thread, append(1));
+            await("the first is stored", () -> f.events.stored == 1);
+            bring(thread, append(2));
+            int before = looks.get();
+            await("the thread has thought about it", () -> looks.get() > before + 20);
+            assertEquals(1, f.events.stored);
+
+            bring(thread, new StoreOp.Commit(1));
+            await("the second, after the commit", () -> f.events.stored == 3);
+
+            bring(thread, append(3));
+            passed.addAndGet(ForcePace.MOST_NANOS);
+            await("the third, though no commit comes", () -> f.events.stored == 4);
+
+            bring(thread, append(4));
+        }
+        assertEquals(5, f.events.stored, "the end waits for no commit");
+    }
+
+    @Test
+    void onlyAFewEntriesAndEarlierCommitsWait() {
+        ForcePace pace = new ForcePace();
+        pace.onForced(List.of(new StoreOp.Commit(3), append(4), append(5), append(6)), 0, 10);
+        assertEquals(8, pace.nanosToWait(List.of(append(7), new StoreOp.Commit(4)), ForcePace.MUCH_BYTES - 1, 12), "the others had 4 before");
+        assertEquals(0, pace.nanosToWait(List.of(append(7)), ForcePace.MUCH_BYTES, 12), "a flood");
+        assertEquals(0, pace.nanosToWait(List.of(append(7), new StoreOp.Commit(5)), 1, 12), "another member's batch ended at 5");
+        assertEquals(0, pace.nanosToWait(List.of(append(7), new StoreOp.Mark(StoreFixture.mark(2, 8))), 1, 12), "a new view");
+        assertEquals(0, pace.nanosToWait(List.of(append(7)), 1, 21), "as long as the batch took");
+    }
+
+    @Test
+    void aPeerThatCatchesUpWaitsForNoCommitThatItHasAlready() {
+        ForcePace pace = new ForcePace();
+        pace.onForced(List.of(append(1), new StoreOp.Commit(1)), 0, 10);
+        assertEquals(0, pace.nanosToWait(List.of(append(2)), 1, 10));
+    }
+
+    @Test
+    void aBatchWithoutEntriesHoldsNothingUpAndADiskThatHungOnlyALittle() {
+        ForcePace pace = new ForcePace();
+        pace.onForced(List.of(append(1)), 0, 5_000 * MS);
+        assertEquals(ForcePace.MOST_NANOS, pace.nanosToWait(List.of(append(2)), 1, 5_000 * MS));
+        pace.onForced(List.of(new StoreOp.Commit(1)), 5_000 * MS, 5_001 * MS);
+        assertEquals(0, pace.nanosToWait(List.of(append(2)), 1, 5_001 * MS));
+    }
+}
