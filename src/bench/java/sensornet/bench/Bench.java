@@ -68,12 +68,16 @@ public final class Bench {
         for (Map.Entry<String, Section> e : SECTIONS.entrySet()) {
             if (chosen.isEmpty() || chosen.contains(e.getKey())) {
                 long start = System.nanoTime();
+                double busy = Machine.busySeconds();
+                double stolen = Machine.stolenSeconds();
                 try {
                     e.getValue().run(results, scale);
                 } catch (Exception failure) {
                     say("%s failed: %s", e.getKey(), failure);
                     results.failed(e.getKey(), failure.toString());
                 }
+                results.put("machine", e.getKey(), "withheld by the host", "%",
+                        100 * (Machine.stolenSeconds() - stolen) / (Machine.busySeconds() - busy));
                 say("%s took %.0f s", e.getKey(), (System.nanoTime() - start) / 1e9);
             }
         }

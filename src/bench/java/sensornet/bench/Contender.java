@@ -29,6 +29,8 @@ abstract class Contender {
     static final Contender FLOOR = floor("floor", "plain");
     /** Bare sockets, and no row before everybody has said that it has the reading. */
     static final Contender FLOOR_ACKED = floor("floor-acked", "acked");
+    /** As {@link #FLOOR_ACKED}, and nobody says so before it has forced the reading to a file: one fsync for all that have come. */
+    static final Contender FLOOR_FSYNC = floor("floor-fsync", "forced");
 
     static final Contender JGROUPS_TCP = jgroups("tcp", 1);
     static final Contender JGROUPS_NIO = jgroups("nio", 1);

@@ -1,6 +1,7 @@
 package sensornet.bench;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,12 +9,16 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 
 /**
  * The floor: the least that three processes must do to have one order of all readings in CSV files everywhere. The last
@@ -21,34 +26,40 @@ import java.util.List;
  * the CSV files: it guarantees nothing, and stops for good when one of them stops.
  *
  * <p>In the mode {@code acked} nobody writes a row before everybody has said that it has the reading: the least that
- * safe delivery needs.
+ * safe delivery needs. In the mode {@code forced} each process first writes everything that has come to a bare file, and forces it.
  *
- * <p>{@code FloorPeer id dataDirectory host port id,id,... plain|acked}: the last of the ids is the sequencer, at that address.
+ * <p>{@code FloorPeer id dataDirectory host port id,id,... plain|acked|forced}: the last of the ids is the sequencer, at that address.
  */
 final class FloorPeer {
     private static final long PATIENCE_NANOS = 20_000_000_000L;
+    private static final int MOST_UNFORCED = 65_536;
     private final RowWriter rows;
     private final List<String> ids;
     private final List<OutputStream> members = new ArrayList<>();
     private final boolean acked;
+    /** Blocks that are still to be forced; null unless the mode is {@code forced}. */
+    private final BlockingQueue<Held> unforced;
+    private final Path dir;
     private long nextSequence = 1;
     /** Blocks that not everybody has yet, in order. Guarded by {@link #members}. */
     private final Deque<Held> held = new ArrayDeque<>();
-    /** The last sequence number that each member has. Guarded by {@link #members}. */
+    /** The last sequence number that each member has, and then the one that the sequencer has forced. Guarded by {@link #members}. */
     private long[] has = {};
 
     private record Held(long first, long last, byte[] block) {
     }
 
-    private FloorPeer(Path dir, List<String> ids, boolean acked) throws IOException {
+    private FloorPeer(Path dir, List<String> ids, String mode) throws IOException {
+        this.dir = dir;
         this.ids = ids;
-        this.acked = acked;
+        acked = !mode.equals("plain");
+        unforced = mode.equals("forced") ? new ArrayBlockingQueue<>(MOST_UNFORCED) : null;
         rows = new RowWriter(dir, 64);
     }
 
     public static void main(String[] args) throws Exception {
         List<String> ids = Arrays.asList(args[4].split(","));
-        FloorPeer peer = new FloorPeer(Path.of(args[1], args[0]), ids, args[5].equals("acked"));
+        FloorPeer peer = new FloorPeer(Path.of(args[1], args[0]), ids, args[5]);
         InetSocketAddress sequencer = new InetSocketAddress(args[2], Integer.parseInt(args[3]));
         if (args[0].equals(ids.get(ids.size() - 1))) {
             peer.lead(sequencer);
@@ -73,11 +84,12 @@ final class FloorPeer {
                 sockets.add(socket);
                 members.add(socket.getOutputStream());
             }
-            has = new long[sockets.size()];
+            has = new long[sockets.size() + (unforced == null ? 0 : 1)];
+            force(last -> acknowledged(sockets.size(), last));
             // One empty block tells everybody that all are here.
             order(new byte[0]);
             ready();
-            for (int i = 0; i < has.length; i++) {
+            for (int i = 0; i < sockets.size(); i++) {
                 int member = i;
                 start("order", () -> receive(sockets.get(member), (first, block) -> {
                     if (first > 0) {
@@ -128,11 +140,12 @@ final class FloorPeer {
         Socket socket = dial(sequencer);
         socket.setTcpNoDelay(true);
         OutputStream out = socket.getOutputStream();
+        force(last -> out.write(frame(last, new byte[0])));
         start("rows-in", () -> receive(socket, (first, block) -> {
             if (block.length > 0) {
                 int count = InputBlocks.countLines(block);
                 hold(first, count, block);
-                if (acked) {
+                if (acked && unforced == null) {
                     out.write(frame(first + count - 1, new byte[0]));
                 }
             } else if (has.length == 0) {
@@ -167,7 +180,11 @@ final class FloorPeer {
 
     private void hold(long first, int count, byte[] block) throws InterruptedException {
         if (acked) {
-            held.add(new Held(first, first + count - 1, block));
+            Held next = new Held(first, first + count - 1, block);
+            held.add(next);
+            if (unforced != null) {
+                unforced.add(next);
+            }
         } else {
             rows.put(block, 0, block.length, first);
         }
@@ -178,6 +195,30 @@ final class FloorPeer {
             Held next = held.poll();
             rows.put(next.block, 0, next.block.length, next.first);
         }
+    }
+
+    /** On a thread of its own, so that neither new blocks nor rows wait for the disk. */
+    private void force(Acknowledgement forced) {
+        if (unforced == null) {
+            return;
+        }
+        start("force", () -> {
+            try (FileChannel file = FileChannel.open(dir.resolve("journal"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                while (true) {
+                    List<Held> batch = new ArrayList<>(List.of(unforced.take()));
+                    unforced.drainTo(batch);
+                    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+                    batch.forEach(each -> bytes.writeBytes(each.block));
+                    file.write(ByteBuffer.wrap(bytes.toByteArray()));
+                    file.force(false);
+                    forced.upTo(batch.get(batch.size() - 1).last);
+                }
+            }
+        });
+    }
+
+    private interface Acknowledgement {
+        void upTo(long last) throws IOException, InterruptedException;
     }
 
     private interface BlockSink {

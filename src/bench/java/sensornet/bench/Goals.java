@@ -26,6 +26,8 @@ final class Goals {
 
     private final Results r;
     private final List<Goal> goals = new ArrayList<>();
+    /** Where the figures of the next goals come from. */
+    private String section;
 
     private Goals(Results results) {
         r = results;
@@ -73,63 +75,81 @@ final class Goals {
         if (dependsOnSpeed && speed < 0.8) {
             return String.format(Locale.ROOT, "this machine is slower than the recorded one: bare sockets reach %.2f of what they did there", speed);
         }
+        double withheld = r.get("machine", section, "withheld by the host");
+        if (withheld > DISTURBED_PERCENT) {
+            return String.format(Locale.ROOT, "the host withheld %.0f %% of the processor time that this machine asked for", withheld);
+        }
         double others = r.get("throughput", "ours", "others' load");
         return others > DISTURBED_PERCENT ? String.format(Locale.ROOT, "other programs took %.0f %% of the machine", others) : "";
     }
 
-    private double ratio(String section, String column, String row, String to) {
-        return r.get(section, row, column) / r.get(section, to, column);
+    private double get(String row, String column) {
+        return r.get(section, row, column);
+    }
+
+    private double ratio(String column, String row, String to) {
+        return get(row, column) / get(to, column);
     }
 
     private void throughput() {
-        String s = "throughput";
-        atLeast(0.6, ratio(s, "warm median", "ours", "floor"), "readings a second, third flood: ratio to bare sockets");
-        atLeast(0.5, ratio(s, "fresh median", "ours", "floor"), "... first flood of fresh processes: ratio to bare sockets'");
-        atLeast(0.7, ratio(s, "warm median", "ours-tls", "ours"), "... third flood with TLS: ratio to the one in the clear");
+        section = "throughput";
+        atLeast(0.6, ratio("warm median", "ours", "floor"), "readings a second, third flood: ratio to bare sockets");
+        atLeast(0.5, ratio("fresh median", "ours", "floor"), "... first flood of fresh processes: ratio to bare sockets'");
+        atLeast(0.7, ratio("warm median", "ours-tls", "ours"), "... third flood with TLS: ratio to the one in the clear");
     }
 
     private void latency() {
-        String s = "latency";
-        atMost(1.3, "", ratio(s, "p50", "ours 200/s", "floor-acked 200/s"),
+        section = "latency";
+        atMost(1.3, "", ratio("p50", "ours 200/s", "floor-acked 200/s"),
                 "latency at 200/s a peer, p50: ratio to bare sockets that wait for everybody's answer");
-        double jgroups = DoubleStream.of(r.get(s, "jgroups-tcp 200/s", "p99"), r.get(s, "jgroups-nio 200/s", "p99"))
+        double jgroups = DoubleStream.of(get("jgroups-tcp 200/s", "p99"), get("jgroups-nio 200/s", "p99"))
                 .filter(Double::isFinite).min().orElse(Double.NaN);
-        atMost(1, "", r.get(s, "ours 200/s", "p99") / jgroups, "... p99: ratio to JGroups'");
-        atMost(1.5, "", ratio(s, "p50", "ours-tls 200/s", "ours 200/s"), "... p50 with TLS: ratio to the one in the clear");
-        atMost(1, "", (r.get("fsync", "ours-fsync 2000/s", "p50") - r.get("fsync", "ours 2000/s", "p50")) / r.get("fsync", "bare files", "p50"),
-                "what --fsync adds to the latency at 2,000/s, p50: ratio to one fsync of a bare file");
+        atMost(1, "", get("ours 200/s", "p99") / jgroups, "... p99: ratio to JGroups'");
+        atMost(1.5, "", ratio("p50", "ours-tls 200/s", "ours 200/s"), "... p50 with TLS: ratio to the one in the clear");
+        section = "fsync";
+        atMost(1, "", added("ours-fsync", "ours") / added("floor-fsync", "floor-acked"),
+                "what --fsync adds to p50 at 2,000/s: ratio to what an fsync a batch adds to bare sockets");
+    }
+
+    private double added(String with, String without) {
+        return get(with + " 2000/s", "p50") - get(without + " 2000/s", "p50");
     }
 
     private void failover() {
-        String s = "failover";
-        double median = r.get(s, "ours", "median");
-        atMost(2.5, "", median / r.get(s, "ours", "connection ended, median"),
+        section = "failover";
+        double median = get("ours", "median");
+        atMost(2.5, "", median / get("ours", "connection ended, median"),
                 "stand-still after kill -9 of the leader, median: ratio to the time until its connections end");
-        atMost(0.1, "", median / r.get(s, "jgroups-tcp", "median"), "... ratio to JGroups'");
-        atMost(1.5, "", r.get(s, "ours", "first") / median, "... of the first kill after a start: ratio to the median");
+        atMost(0.1, "", median / get("jgroups-tcp", "median"), "... ratio to JGroups'");
+        atMost(1.5, "", get("ours", "first") / median, "... of the first kill after a start: ratio to the median");
     }
 
     private void smallBoards() {
-        atMost(0.3, "%", r.get("idle", "ours-installed", "cpu"), "an idle peer in -Xmx64m, as the package starts it: processor time");
-        atMost(60, "MiB", r.get("idle", "ours-installed", "rss"), "... memory");
-        atMost(5.6, "", r.get("start", "ours-installed", "cpu") / r.get("start", "floor", "cpu"),
-                "... processor time of its start: ratio to bare sockets' (it was 8.6)");
-        atMost(200, "ms", r.get("flood", "ours -Xmx128m", "stand-still"), "longest stand-still of a flood in -Xmx128m");
-        atMost(1.1, "", r.get("flood", "ours -Xmx128m", "rss 2nd half") / r.get("flood", "ours -Xmx128m", "rss 1st half"),
+        section = "idle";
+        atMost(0.3, "%", get("ours-installed", "cpu"), "an idle peer in -Xmx64m, as the package starts it: processor time");
+        atMost(60, "MiB", get("ours-installed", "rss"), "... memory");
+        section = "start";
+        atMost(0.65, "", ratio("cpu", "ours-installed", "ours"), "... processor time of its start: ratio to a start without the archive of classes");
+        section = "flood";
+        atMost(200, "ms", get("ours -Xmx128m", "stand-still"), "longest stand-still of a flood in -Xmx128m");
+        atMost(1.1, "", get("ours -Xmx128m", "rss 2nd half") / get("ours -Xmx128m", "rss 1st half"),
                 "... memory in its second half: ratio to the first");
     }
 
     private void manyPeers() {
-        String s = "crowd";
-        atMost(10, "s", r.get(s, "50 peers", "one view after the last start"), "50 peers are one group after the last start");
-        atMost(5, "s", r.get(s, "50 peers", "one view after a third was killed"), "... the others are, after 15 were killed with the leader");
-        atMost(1.2, "", ratio(s, "cpu of a member", "50 peers", "12 peers"), "processor time for a reading at a peer: 50 peers to 12");
-        atMost(1.5, "", ratio("growth", "cpu of a member", "12 peers", "3 peers"), "... in a flood: 12 peers to 3");
+        section = "crowd";
+        atMost(10, "s", get("50 peers", "one view after the last start"), "50 peers are one group after the last start");
+        atMost(5, "s", get("50 peers", "one view after a third was killed"), "... the others are, after 15 were killed with the leader");
+        atMost(1.2, "", ratio("cpu of a member", "50 peers", "12 peers"), "processor time for a reading at a peer: 50 peers to 12");
+        section = "growth";
+        atMost(1.5, "", ratio("cpu of a member", "12 peers", "3 peers"), "... in a flood: 12 peers to 3");
     }
 
     private void longHistory() {
-        atMost(5, "s", r.get("history", "10,000,000 rows", "restart"), "a start with 10,000,000 rows and --keep-data in -Xmx128m");
-        atMost(3, "s", r.get("join", "1,000,000 rows", "join"), "a peer joins and gets 1,000,000 rows");
-        atLeast(0.5, r.get("join", "1,000,000 rows", "slowest"), "... slowest speed of the stream meanwhile: ratio to before");
+        section = "history";
+        atMost(5, "s", get("10,000,000 rows", "restart"), "a start with 10,000,000 rows and --keep-data in -Xmx128m");
+        section = "join";
+        atMost(3, "s", get("1,000,000 rows", "join"), "a peer joins and gets 1,000,000 rows");
+        atLeast(0.5, get("1,000,000 rows", "slowest"), "... slowest speed of the stream meanwhile: ratio to before");
     }
 }

@@ -3,7 +3,10 @@ package sensornet.bench;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import sensornet.chaos.Air;
 import sensornet.chaos.CutNetwork;
 import sensornet.chaos.Weather;
@@ -17,26 +20,19 @@ final class Latency {
     private static final int PEERS = 3;
     private static final int SLOW = 200;
     private static final int FAST = 2_000;
+    private static final int TURNS = 10;
 
     private Latency() {
     }
 
     static void run(Results results, Scale scale) throws Exception {
         Certificates.make();
-        for (Contender c : List.of(Contender.OURS, Contender.OURS_TLS, Contender.FLOOR_ACKED, Contender.FLOOR, Contender.JGROUPS_TCP,
-                Contender.JGROUPS_NIO)) {
-            if (!Bench.measures(c)) {
-                continue;
-            }
-            try (Group group = Group.started(c, PEERS, Bench.HEAP)) {
-                // The virtual machines compile; nothing is measured.
-                at(group, 0, FAST, scale.latencyWarmSeconds());
-                record(results, SECTION, c.name + " " + SLOW + "/s", at(group, PEERS, SLOW, scale.latencySlowSeconds()));
-                record(results, SECTION, c.name + " " + FAST + "/s", at(group, 2 * PEERS, FAST, scale.latencyFastSeconds()));
-            } catch (IllegalStateException failed) {
-                Bench.say("latency %s: %s", c.name, failed.getMessage());
-                results.failed("latency of " + c.name, failed.getMessage());
-            }
+        try (Turns turns = new Turns(results, SECTION)) {
+            turns.start(List.of(Contender.OURS, Contender.OURS_TLS, Contender.FLOOR_ACKED, Contender.FLOOR, Contender.JGROUPS_TCP,
+                    Contender.JGROUPS_NIO), scale.latencyWarmSeconds());
+            turns.measure(SLOW, scale.latencySlowSeconds(), TURNS);
+            // In one piece: what a peer does only now and then, such as compressing, has to fall into its own time.
+            turns.measure(FAST, scale.latencyFastSeconds(), 1);
         }
     }
 
@@ -59,7 +55,7 @@ final class Latency {
                 try (CutNetwork network = new CutNetwork("bench" + ProcessHandle.current().pid(), PEERS, Bench.dir, weather, 1);
                      Group group = Group.started(network, c, PEERS, Bench.HEAP)) {
                     at(group, 0, SLOW, scale.latencyFastSeconds());
-                    record(results, "delay", c.name + " " + ms + " ms", at(group, PEERS, SLOW, scale.latencyFastSeconds()));
+                    record(results, "delay", c.name + " " + ms + " ms", List.of(at(group, PEERS, SLOW, scale.latencyFastSeconds())));
                 } catch (IllegalStateException failed) {
                     Bench.say("delay %s: %s", c.name, failed.getMessage());
                 }
@@ -67,13 +63,12 @@ final class Latency {
         }
     }
 
-    /** With {@code --fsync}, without it, and what the disk itself takes when three write at once. */
+    /** Ours and bare sockets, with an fsync for each batch and without; and what the disk itself takes when three write at once. */
     static void forced(Results results, Scale scale) throws Exception {
-        for (Contender c : List.of(Contender.OURS, Contender.OURS_FSYNC)) {
-            try (Group group = Group.started(c, PEERS, Bench.HEAP)) {
-                at(group, 0, FAST, scale.latencyWarmSeconds() + scale.latencySlowSeconds()); // Java compiles for longer at this rate
-                record(results, "fsync", c.name + " " + FAST + "/s", at(group, PEERS, FAST, scale.latencyFastSeconds()));
-            }
+        try (Turns turns = new Turns(results, "fsync")) {
+            turns.start(List.of(Contender.OURS, Contender.OURS_FSYNC, Contender.FLOOR_ACKED, Contender.FLOOR_FSYNC),
+                    scale.latencyWarmSeconds() + scale.latencyFastSeconds());
+            turns.measure(FAST, scale.latencyFastSeconds(), TURNS);
         }
         double[] disk = Machine.forceMillis(PEERS, scale.latencySlowSeconds() / 5.0);
         results.put("fsync", "bare files", "p50", "ms", Stats.percentile(50, disk));
@@ -82,10 +77,64 @@ final class Latency {
         Bench.say("fsync of a bare file: p50 %.3f ms, p99 %.3f ms", Stats.percentile(50, disk), Stats.percentile(99, disk));
     }
 
+    /** Groups that run at the same time and get readings in turn. The speed of a machine changes within seconds, and then for all alike. */
+    static final class Turns implements AutoCloseable {
+        private final Results results;
+        private final String section;
+        private final List<Group> groups = new ArrayList<>();
+        /** Each turn has sources of its own, so that its rows are not taken for those of the one before. */
+        private int source;
+
+        Turns(Results results, String section) {
+            this.results = results;
+            this.section = section;
+        }
+
+        /** Each group gets readings for so long, while Java compiles and nothing is measured. */
+        void start(List<Contender> contenders, int warmSeconds) throws Exception {
+            for (Contender c : contenders.stream().filter(Bench::measures).toList()) {
+                try {
+                    groups.add(Group.started(c, PEERS, Bench.HEAP));
+                    at(groups.get(groups.size() - 1), 0, FAST, warmSeconds);
+                } catch (IllegalStateException failed) {
+                    giveUp(c, failed);
+                }
+            }
+        }
+
+        /** @param seconds of one group in all its turns together */
+        void measure(int perSecond, double seconds, int turns) throws Exception {
+            Map<Group, List<Measured>> measured = new HashMap<>();
+            for (int turn = 0; turn < turns; turn++) {
+                source += PEERS;
+                for (Group group : List.copyOf(groups)) {
+                    try {
+                        measured.computeIfAbsent(group, g -> new ArrayList<>()).add(at(group, source, perSecond, seconds / turns));
+                    } catch (IllegalStateException failed) {
+                        giveUp(group.contender, failed);
+                    }
+                }
+            }
+            groups.forEach(group -> record(results, section, group.contender.name + " " + perSecond + "/s", measured.get(group)));
+        }
+
+        private void giveUp(Contender c, IllegalStateException why) {
+            Bench.say("%s %s: %s", section, c.name, why.getMessage());
+            results.failed(section + " of " + c.name, why.getMessage());
+            groups.stream().filter(group -> group.contender == c).forEach(Group::close);
+            groups.removeIf(group -> group.contender == c);
+        }
+
+        @Override
+        public void close() {
+            groups.forEach(Group::close);
+        }
+    }
+
     private record Measured(double[] ms, double lagMs, Watch watch) {
     }
 
-    private static Measured at(Group group, int firstSource, int perSecond, int seconds) throws Exception {
+    private static Measured at(Group group, int firstSource, int perSecond, double seconds) throws Exception {
         List<Paced> feeds = new ArrayList<>();
         for (int i = 0; i < PEERS; i++) {
             feeds.add(new Paced(group.nodes.get(i), firstSource + i, perSecond, (double) i / PEERS));
@@ -95,7 +144,7 @@ final class Latency {
         }
         // Rows of the first moment are left out; those that came before the watch looked have no time.
         try (Watch watch = new Watch(group.nodes.stream().map(n -> n.csv(Paced.SENSOR)).toList(), true)) {
-            WaitUntil.until("readings fed", seconds + 30, () -> feeds.get(0).fed() >= seconds * perSecond);
+            WaitUntil.until("readings fed", (int) seconds + 30, () -> feeds.get(0).fed() >= seconds * perSecond);
             for (Paced feed : feeds) {
                 feed.finish();
             }
@@ -138,17 +187,18 @@ final class Latency {
         return ms.stream().mapToDouble(Double::doubleValue).toArray();
     }
 
-    private static void record(Results results, String s, String row, Measured m) {
-        results.put(s, row, "p50", "ms", Stats.percentile(50, m.ms));
-        results.put(s, row, "p99", "ms", Stats.percentile(99, m.ms));
-        results.put(s, row, "p99.9", "ms", Stats.percentile(99.9, m.ms));
-        results.put(s, row, "max", "ms", Stats.max(m.ms));
-        results.put(s, row, "readings", "", m.ms.length);
-        results.put(s, row, "fed late, max", "ms", m.lagMs);
-        results.put(s, row, "looks every", "us", m.watch.lookEveryMicros());
-        results.put(s, row, "blind, max", "ms", m.watch.longestBlindMs());
-        results.put(s, row, "watch cpu", "%", m.watch.cpuPercent());
-        Bench.say("%s %s: p50 %.3f ms, p99 %.3f ms, p99.9 %.3f ms of %d", s, row, Stats.percentile(50, m.ms),
-                Stats.percentile(99, m.ms), Stats.percentile(99.9, m.ms), m.ms.length);
+    private static void record(Results results, String s, String row, List<Measured> turns) {
+        double[] ms = turns.stream().flatMapToDouble(m -> Arrays.stream(m.ms)).toArray();
+        results.put(s, row, "p50", "ms", Stats.percentile(50, ms));
+        results.put(s, row, "p99", "ms", Stats.percentile(99, ms));
+        results.put(s, row, "p99.9", "ms", Stats.percentile(99.9, ms));
+        results.put(s, row, "max", "ms", Stats.max(ms));
+        results.put(s, row, "readings", "", ms.length);
+        results.put(s, row, "fed late, max", "ms", turns.stream().mapToDouble(Measured::lagMs).max().orElseThrow());
+        results.put(s, row, "looks every", "us", turns.stream().mapToDouble(m -> m.watch.lookEveryMicros()).average().orElseThrow());
+        results.put(s, row, "blind, max", "ms", turns.stream().mapToDouble(m -> m.watch.longestBlindMs()).max().orElseThrow());
+        results.put(s, row, "watch cpu", "%", turns.stream().mapToDouble(m -> m.watch.cpuPercent()).average().orElseThrow());
+        Bench.say("%s %s: p50 %.3f ms, p99 %.3f ms, p99.9 %.3f ms of %d", s, row, Stats.percentile(50, ms),
+                Stats.percentile(99, ms), Stats.percentile(99.9, ms), ms.length);
     }
 }

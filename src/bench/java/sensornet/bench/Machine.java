@@ -102,7 +102,7 @@ final class Machine {
 
     /** All processors together, since the start of the system: whatever was not idle, taken by other guests included. */
     static double busySeconds() throws IOException {
-        String[] f = Files.readString(Path.of("/proc/stat")).lines().findFirst().orElseThrow().trim().split("\\s+");
+        String[] f = ticks();
         long ticks = 0;
         for (int i = 1; i <= 8 && i < f.length; i++) {
             if (i != 4 && i != 5) { // idle, waiting for a disk
@@ -110,6 +110,15 @@ final class Machine {
             }
         }
         return ticks / TICKS_A_SECOND;
+    }
+
+    /** The part of {@link #busySeconds} for which this virtual machine had work, and its host gave the processor to others. */
+    static double stolenSeconds() throws IOException {
+        return Long.parseLong(ticks()[8]) / TICKS_A_SECOND;
+    }
+
+    private static String[] ticks() throws IOException {
+        return Files.readString(Path.of("/proc/stat")).lines().findFirst().orElseThrow().trim().split("\\s+");
     }
 
     /** What was written is on the disk then: so that one measurement does not pay for the one before. */

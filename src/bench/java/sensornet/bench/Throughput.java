@@ -18,7 +18,7 @@ final class Throughput {
     private static final int MAX_TRIES = 3;
     private static final int FURTHER = 8;
     /** No run is begun later than that. */
-    private static final int SECTION_SECONDS = 600;
+    private static final int SECTION_SECONDS = 780;
 
     /** Of fresh processes, and of warm ones. */
     private record Run(Flood fresh, Flood warm) {
@@ -50,7 +50,9 @@ final class Throughput {
                 if (System.nanoTime() > end) {
                     break;
                 }
-                runs.computeIfAbsent(e.getKey(), c -> new ArrayList<>());
+                if (runs.computeIfAbsent(e.getKey(), c -> new ArrayList<>()).isEmpty() && run > 0) {
+                    continue; // it was stuck in its first run; more of that would take the time of the others
+                }
                 try {
                     Run pair = undisturbed(e.getKey(), e.getValue());
                     Flood warm = pair.warm;
