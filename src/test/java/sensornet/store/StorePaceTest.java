@@ -11,6 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.StoreOp;
+import sensornet.model.Entries;
+import sensornet.model.Run;
 
 /** When the store's thread rests, so that rows come sooner. Time passes only when the disk works, or when a test says so. */
 class StorePaceTest {
@@ -83,6 +85,16 @@ class StorePaceTest {
     }
 
     @Test
+    void aRestIsFourTimesAsLongAsItsPieceAndEndsWhenTheJournalHasGrown() {
+        TidyPace pace = new TidyPace(0);
+        pace.begin(100);
+        pace.rest(110);
+        assertEquals(40, pace.nanosLeft(110));
+        pace.onOffered(new StoreOp.Append(new Entries(1, new Run(StoreFixture.A, 1, 1, new byte[TidyPace.GROWTH_BYTES - TidyPace.OVERHEAD]))));
+        assertEquals(0, pace.nanosLeft(110));
+    }
+
+    @Test
     void aThreadThatBringsALittleLeavesSealingToTheStore() throws Exception {
         StoreFixture f = withOldEntries();
         StoreThread thread = new StoreThread(f.store, f.events, passed::get); // not started
@@ -124,12 +136,12 @@ class StorePaceTest {
     @Test
     void onlyAFewEntriesAndEarlierCommitsWait() {
         ForcePace pace = new ForcePace();
-        pace.onForced(List.of(new StoreOp.Commit(3), append(4), append(5), append(6)), 0, 10);
-        assertEquals(8, pace.nanosToWait(List.of(append(7), new StoreOp.Commit(4)), ForcePace.MUCH_BYTES - 1, 12), "the others had 4 before");
-        assertEquals(0, pace.nanosToWait(List.of(append(7)), ForcePace.MUCH_BYTES, 12), "a flood");
-        assertEquals(0, pace.nanosToWait(List.of(append(7), new StoreOp.Commit(5)), 1, 12), "another member's batch ended at 5");
-        assertEquals(0, pace.nanosToWait(List.of(append(7), new StoreOp.Mark(StoreFixture.mark(2, 8))), 1, 12), "a new view");
-        assertEquals(0, pace.nanosToWait(List.of(append(7)), 1, 21), "as long as the batch took");
+        pace.onForced(List.of(new StoreOp.Commit(3), append(4), append(5), append(6)), 100, 110);
+        assertEquals(8, pace.nanosToWait(List.of(append(7), new StoreOp.Commit(4)), ForcePace.MUCH_BYTES - 1, 112), "the others had 4 before");
+        assertEquals(0, pace.nanosToWait(List.of(append(7)), ForcePace.MUCH_BYTES, 112), "a flood");
+        assertEquals(0, pace.nanosToWait(List.of(append(7), new StoreOp.Commit(5)), 1, 112), "another member's batch ended at 5");
+        assertEquals(0, pace.nanosToWait(List.of(append(7), new StoreOp.Mark(StoreFixture.mark(2, 8))), 1, 112), "a new view");
+        assertEquals(0, pace.nanosToWait(List.of(append(7)), 1, 121), "as long as the batch took");
     }
 
     @Test
