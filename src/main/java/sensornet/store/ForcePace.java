@@ -6,7 +6,7 @@ import sensornet.journal.StoreOp;
 /**
  * Tells when the next batch is forced, with {@code --fsync}. The commit of a batch comes a moment after its acknowledgement. If the next
  * batch is being forced by then, the rows wait for a second fsync. So the next batch waits for that commit, but no longer than the last
- * one took. This changes only when things are done, never their order. Not thread-safe; times are monotonic nanoseconds.
+ * one took. The order of the operations stays the same. Not thread-safe; times are monotonic nanoseconds.
  */
 final class ForcePace {
     /** A disk that hung once must not make the next batch wait as long. */

@@ -16,7 +16,7 @@ import sensornet.model.Run;
 /**
  * Does a peer's disk work, one batch after another. A batch is everything that was queued while the one before was
  * written: the busier the disk, the larger the batches. After every batch and its acknowledgement, a limited number of CSV
- * rows is written, and a piece of what is old is compressed.
+ * rows is written, and a piece of what is old is compressed if {@link TidyPace} allows it.
  *
  * <p>The thread {@code store} does the work, with one exception: if the disk is idle and there are only a few small
  * entries, the thread that brought them writes them. This saves a single reading two changes of threads. Only one thread
