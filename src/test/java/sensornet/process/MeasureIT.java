@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.sensor.device.FakeSysfs;
@@ -50,8 +49,13 @@ class MeasureIT {
 
         WrittenRows csv = Peers.awaitSame("all of it", three, c -> c.rowCount("cellar") == 20 && c.rowCount("Acurite-Tower-11041-B") == 9);
         assertEquals(Set.of("attic", "cpu", "cellar", "Acurite-Tower-11041-B"), csv.bySensor().keySet());
-        assertEquals(Set.of("20.670,46.333007812,1013.25378906"), values(csv, "attic"));
-        assertEquals(Set.of("48.000,,"), values(csv, "cpu"));
+        // A device that is unplugged between two of its channels leaves a last row with the values read until then.
+        List<String> inTheAttic = values(csv, "attic");
+        String whole = "20.670,46.333007812,1013.25378906";
+        String last = inTheAttic.get(inTheAttic.size() - 1);
+        assertEquals(Set.of(whole), Set.copyOf(inTheAttic.subList(0, inTheAttic.size() - 1)));
+        assertTrue(Set.of(whole, "20.670,46.333007812,", "20.670,,").contains(last), last);
+        assertEquals(Set.of("48.000,,"), Set.copyOf(values(csv, "cpu")));
         assertEquals("20.50,60,1013.2", csv.readings("cellar").get(19).replaceFirst(".*?,", ""));
         String radioRow = csv.readings("Acurite-Tower-11041-B").get(8).replaceFirst(".*?,", "");
         assertTrue(radioRow.startsWith("-3.900,81,"), radioRow); // and what the radio says of its battery
@@ -82,8 +86,8 @@ class MeasureIT {
         assertTrue(System.nanoTime() - began < 6_000_000_000L, "the leave waited for the device");
     }
 
-    private static Set<String> values(WrittenRows csv, String sensor) {
-        return new TreeSet<>(csv.readings(sensor).stream().map(r -> r.replaceFirst(".*?,", "")).toList());
+    private static List<String> values(WrittenRows csv, String sensor) {
+        return csv.readings(sensor).stream().map(r -> r.replaceFirst(".*?,", "")).toList();
     }
 
     private Path script(String name, String... lines) throws IOException {

@@ -15,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.sensor.guard.Spells;
 import sensornet.sensor.source.HumidityUnit;
 import sensornet.sensor.source.Reading;
@@ -99,6 +101,24 @@ class DevicePollTest {
         assertThrows(IOException.class, () -> poll.read(Instant.EPOCH));
         sysfs.iio(7, "1-0076", "bme280", "in_temp_input", "22000");
         assertEquals("22.000", poll.read(Instant.EPOCH).get(0).temperature());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"in_temp_input, 21.370||", "in_humidityrelative_input, 21.370|46.5|"})
+    void aDeviceThatIsUnpluggedDuringAReadGivesTheValuesReadUntilThen(String lastRead, String values) throws Exception {
+        Path device = new FakeSysfs(dir).iio(0, "1-0076", "bme280", "in_temp_input", "21370", "in_humidityrelative_input", "46.5",
+                "in_pressure_input", "101.3");
+        DevicePoll poll = poll(file -> {
+            String text = Sysfs.text(file);
+            if (file.endsWith(lastRead)) {
+                FakeSysfs.remove(device);
+            }
+            return text;
+        });
+        Reading r = poll.read(Instant.EPOCH).get(0);
+        assertEquals(values, r.temperature() + "|" + r.humidity() + "|" + r.pressure());
+        assertTrue(log.get(log.size() - 1).startsWith("Sensor attic: no pressure from bme280"), log.toString());
+        assertThrows(IOException.class, () -> poll.read(Instant.EPOCH));
     }
 
     @Test
