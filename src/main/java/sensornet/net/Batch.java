@@ -5,8 +5,6 @@ import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
-import sensornet.wire.Codec;
-import sensornet.wire.Message;
 
 /** Encoded messages that leave in one write. Not thread-safe. */
 final class Batch {
@@ -65,13 +63,5 @@ final class Batch {
             bytes = ByteBuffer.allocate(FIRST);
         }
         bytes.position(0).limit(0);
-    }
-
-    /** One message as a line with its LF. */
-    static byte[] framed(Message message) {
-        byte[] line = Codec.encode(message);
-        byte[] framed = Arrays.copyOf(line, line.length + 1);
-        framed[line.length] = '\n';
-        return framed;
     }
 }

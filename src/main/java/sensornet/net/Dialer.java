@@ -47,8 +47,8 @@ final class Dialer {
         this.counters = counters;
         this.transport = transport;
         this.holdsFurther = holdsFurther;
-        this.hello = Batch.framed(new Message.Hello(Message.VERSION, group, self));
-        this.helloWithFurther = Batch.framed(new Message.Hello(Message.WITH_FURTHER, group, self));
+        this.hello = Codec.framed(new Message.Hello(Message.VERSION, group, self));
+        this.helloWithFurther = Codec.framed(new Message.Hello(Message.WITH_FURTHER, group, self));
     }
 
     Member self() {

@@ -1,6 +1,7 @@
 package sensornet.net;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import sensornet.wire.Codec;
 import sensornet.wire.Message;
 
 /** A message on its way out. It is encoded once, when the first link writes it, however many links send it. */
@@ -31,7 +32,7 @@ final class Frame {
     /** The line with its LF. Throws IllegalArgumentException for a message that cannot be written as one. */
     synchronized byte[] line() {
         if (line == null) {
-            line = Batch.framed(message);
+            line = Codec.framed(message);
         }
         return line;
     }

@@ -244,6 +244,6 @@ final class Inbound {
     }
 
     private void answer(Message message) throws IOException {
-        talk.getOutputStream().write(Batch.framed(message));
+        talk.getOutputStream().write(Codec.framed(message));
     }
 }

@@ -134,14 +134,18 @@ final class LinkWriter {
             }
             beingWritten = backlog.drainTo(taken, BATCH_BYTES);
         }
-        taken.forEach(batch::add);
+        for (Frame frame : taken) { // with forEach, Java compiled all of the encoding once more, for up to a second
+            batch.add(frame);
+        }
         ping();
         return true;
     }
 
     /** They are written, or lost. */
     private void releaseTaken() {
-        taken.forEach(space::release);
+        for (Frame frame : taken) {
+            space.release(frame);
+        }
         taken.clear();
     }
 

@@ -151,10 +151,21 @@ public final class Codec {
      * view with so many members that it does not fit.
      */
     public static byte[] encode(Message m) {
+        return written(m).toLine(0);
+    }
+
+    /** As {@link #encode}, with the line feed. */
+    public static byte[] framed(Message m) {
+        byte[] line = written(m).toLine(1);
+        line[line.length - 1] = '\n';
+        return line;
+    }
+
+    private static LineWriter written(Message m) {
         Form<?> form = BY_TYPE.get(m.getClass());
         LineWriter writer = new LineWriter(form.word);
         form.write(writer, m);
-        return writer.toLine();
+        return writer;
     }
 
     /**

@@ -422,8 +422,9 @@ public final class LineReader {
         return pos < limit ? buf[pos] : END;
     }
 
+    @SuppressWarnings("deprecation") // the same as ISO 8859-1; the constructor for all character sets takes long to compile
     private String ascii(int start) {
-        return new String(buf, start, pos - start, StandardCharsets.ISO_8859_1);
+        return new String(buf, 0, start, pos - start);
     }
 
     private static void check(boolean fine, String reason) throws WireException {

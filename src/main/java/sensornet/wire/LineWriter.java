@@ -1,9 +1,7 @@
 package sensornet.wire;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -23,6 +21,8 @@ import sensornet.payload.Ids;
  * Writes one line: {@code WORD:field field field}, without the line feed. Each public method writes whole fields and
  * returns this writer; {@link LineReader} has a counterpart with the same name. A value that no reader would accept is a
  * bug of the caller, and causes an IllegalArgumentException. Not thread-safe.
+ *
+ * <p>It joins no strings: Java took long to compile that, in the middle of the first flood.
  */
 public final class LineWriter {
     /** Bytes that are left free for the fields after a list of spans. */
@@ -39,11 +39,15 @@ public final class LineWriter {
         put(word);
     }
 
-    /** The line; throws IllegalArgumentException if it is longer than {@link Codec#MAX_LINE}. */
-    public byte[] toLine() {
+    /**
+     * The line; throws IllegalArgumentException if it is longer than {@link Codec#MAX_LINE}.
+     *
+     * @param spare how many bytes to leave free behind it
+     */
+    public byte[] toLine(int spare) {
         int total = length + payloads.length;
         check(total <= Codec.MAX_LINE, "line too long", total);
-        byte[] line = new byte[total];
+        byte[] line = new byte[total + spare];
         int after = payloadsAt + payloads.length;
         System.arraycopy(text, 0, line, 0, payloadsAt);
         System.arraycopy(payloads, 0, line, payloadsAt, payloads.length);
@@ -52,7 +56,7 @@ public final class LineWriter {
     }
 
     public LineWriter number(long n) {
-        return field(numberText(n));
+        return separator().putNumber(n);
     }
 
     /**
@@ -69,7 +73,7 @@ public final class LineWriter {
 
     /** An id, or another name of the same grammar. */
     public LineWriter id(String id) {
-        return field(idText(id));
+        return separator().putId(id);
     }
 
     /** A boolean as one of two words. */
@@ -94,38 +98,36 @@ public final class LineWriter {
     }
 
     public LineWriter identity(Identity identity) {
-        return field(identityText(identity));
+        return separator().putIdentity(identity);
     }
 
     public LineWriter view(ViewId id) {
-        return field(viewText(id));
+        return separator().putView(id);
     }
 
     public LineWriter member(Member member) {
-        return field(memberText(member));
+        return separator().putMember(member);
     }
 
     public LineWriter memberOrNone(Member member) {
-        return field(member == null ? "-" : memberText(member));
+        return member == null ? field("-") : member(member);
     }
 
     public LineWriter ids(List<String> ids) {
-        return list(ids, id -> put(idText(id)));
+        return list(ids, this::putId);
     }
 
     /** Writes the spans. If they do not fit, it writes only the newest ones. */
     public LineWriter spans(List<ViewSpan> spans) {
-        Deque<String> fitting = new ArrayDeque<>();
+        int first = spans.size();
         int room = Codec.MAX_LINE - length - AFTER_SPANS;
-        for (int i = spans.size() - 1; i >= 0 && fitting.size() < Grammar.MAX_LIST; i--) {
-            String span = spanText(spans.get(i));
-            room -= span.length() + 1;
+        for (; first > 0 && spans.size() - first < Grammar.MAX_LIST; first--) {
+            room -= new LineWriter(",").putSpan(spans.get(first - 1)).length;
             if (room < 0) {
                 break;
             }
-            fitting.addFirst(span);
         }
-        return list(List.copyOf(fitting), this::put);
+        return list(spans.subList(first, spans.size()), this::putSpan);
     }
 
     public LineWriter standing(Standing standing) {
@@ -139,7 +141,7 @@ public final class LineWriter {
 
     public LineWriter wholeView(View view) {
         return view(view.id()).either(view.quorate(), "quorate", "small")
-                .list(view.members(), m -> put(memberText(m)));
+                .list(view.members(), this::putMember);
     }
 
     public LineWriter mark(ViewMark mark) {
@@ -153,7 +155,7 @@ public final class LineWriter {
 
     /** The highest counter of each origin. */
     public LineWriter counters(Map<Identity, Long> lastOf) {
-        return list(List.copyOf(lastOf.entrySet()), e -> put(identityText(e.getKey()) + ':' + numberText(e.getValue())));
+        return list(List.copyOf(lastOf.entrySet()), e -> putIdentity(e.getKey()).put(':').putNumber(e.getValue()));
     }
 
     public LineWriter runHeader(Run run) {
@@ -168,34 +170,34 @@ public final class LineWriter {
         return this;
     }
 
-    private static String numberText(long n) {
+    private LineWriter putNumber(long n) {
         check(n >= 0 && n <= Grammar.MAX_NUMBER, "number out of range", n);
-        return Long.toString(n);
+        return put(Long.toString(n));
     }
 
-    private static String idText(String id) {
+    private LineWriter putId(String id) {
         check(Ids.isId(id), "not an id", id);
-        return id;
+        return put(id);
     }
 
-    private static String identityText(Identity identity) {
-        return idText(identity.id()) + '/' + Long.toHexString(identity.incarnation());
+    private LineWriter putIdentity(Identity identity) {
+        return putId(identity.id()).put('/').put(Long.toHexString(identity.incarnation()));
     }
 
-    private static String viewText(ViewId id) {
-        return id.isNone() ? "0/-/0" : numberText(id.epoch()) + '/' + identityText(id.leader());
+    private LineWriter putView(ViewId id) {
+        return id.isNone() ? put("0/-/0") : putNumber(id.epoch()).put('/').putIdentity(id.leader());
     }
 
-    private static String memberText(Member member) {
+    private LineWriter putMember(Member member) {
         String host = member.host();
         check(Grammar.isHost(host), "not a host", host);
         check(Grammar.isPort(member.port()), "not a port", member.port());
-        String shown = host.indexOf(':') < 0 ? host : '[' + host + ']';
-        return identityText(member.identity()) + '@' + shown + ':' + member.port();
+        putIdentity(member.identity()).put('@');
+        return (host.indexOf(':') < 0 ? put(host) : put('[').put(host).put(']')).put(':').putNumber(member.port());
     }
 
-    private static String spanText(ViewSpan span) {
-        return viewText(span.id()) + ':' + numberText(span.first()) + ".." + numberText(span.end());
+    private LineWriter putSpan(ViewSpan span) {
+        return putView(span.id()).put(':').putNumber(span.first()).put("..").putNumber(span.end());
     }
 
     private <T> LineWriter list(List<T> items, Consumer<T> putItem) {
@@ -206,7 +208,7 @@ public final class LineWriter {
         separator();
         for (int i = 0; i < items.size(); i++) {
             if (i > 0) {
-                put((byte) ',');
+                put(',');
             }
             putItem.accept(items.get(i));
         }
@@ -214,27 +216,27 @@ public final class LineWriter {
     }
 
     private LineWriter field(String s) {
-        separator();
-        put(s);
+        return separator().put(s);
+    }
+
+    private LineWriter separator() {
+        put(inFields ? ' ' : ':');
+        inFields = true;
         return this;
     }
 
-    private void separator() {
-        put((byte) (inFields ? ' ' : ':'));
-        inFields = true;
-    }
-
-    private void put(String ascii) {
+    @SuppressWarnings("deprecation") // it takes the low byte of each character, which is right for ASCII
+    private LineWriter put(String ascii) {
         room(ascii.length());
-        for (int i = 0; i < ascii.length(); i++) {
-            text[length + i] = (byte) ascii.charAt(i);
-        }
+        ascii.getBytes(0, ascii.length(), text, length);
         length += ascii.length();
+        return this;
     }
 
-    private void put(byte b) {
+    private LineWriter put(int b) {
         room(1);
-        text[length++] = b;
+        text[length++] = (byte) b;
+        return this;
     }
 
     private void room(int more) {

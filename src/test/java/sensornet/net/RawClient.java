@@ -25,7 +25,7 @@ final class RawClient implements AutoCloseable {
     }
 
     void say(Message message) throws IOException {
-        socket.getOutputStream().write(Batch.framed(message));
+        socket.getOutputStream().write(Codec.framed(message));
     }
 
     void say(String text) throws IOException {

@@ -36,6 +36,7 @@ import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.tls.TestCa;
 import sensornet.tls.Tls;
+import sensornet.wire.Codec;
 import sensornet.wire.Message;
 
 /** Who is kept out, and at what price. That members are let in and links work through TLS is {@link TlsLinksTest}'s. */
@@ -92,7 +93,7 @@ class TlsTest {
     private String heard(Listener listener, SSLContext context) throws Exception {
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(Loopback.HOST, listener.port())) {
             socket.setSoTimeout(15_000);
-            socket.getOutputStream().write(Batch.framed(RawClient.hello("a", 1)));
+            socket.getOutputStream().write(Codec.framed(RawClient.hello("a", 1)));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } catch (java.net.SocketTimeoutException e) {
             throw e;
@@ -183,9 +184,9 @@ class TlsTest {
         open.add(socket);
         socket.setSoTimeout(15_000);
         LineInput lines = new LineInput(socket, 4_096);
-        socket.getOutputStream().write(Batch.framed(RawClient.hello("a", 1)));
+        socket.getOutputStream().write(Codec.framed(RawClient.hello("a", 1)));
         assertTrue(lines.next(0));
-        socket.getOutputStream().write(Batch.framed(RawClient.hello("b", 1)));
+        socket.getOutputStream().write(Codec.framed(RawClient.hello("b", 1)));
         Until.until(() -> counters.get("undecodable_line") == 1, () -> counters.snapshot().toString());
     }
 
@@ -217,7 +218,7 @@ class TlsTest {
         Until.until(() -> counters.get("tls_expired") == 1, () -> counters.snapshot().toString());
         Connection stands = ((DialResult.Up) before).connection();
         Batch batch = new Batch(counters);
-        batch.addLine(Batch.framed(Loopback.number(5)));
+        batch.addLine(Codec.framed(Loopback.number(5)));
         stands.write(batch);
         seen.await("a:ok5");
     }

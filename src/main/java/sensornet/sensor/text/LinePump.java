@@ -20,7 +20,7 @@ public final class LinePump {
     static final String UTF16 = "this is UTF-16, in which nothing can be read here: convert it with iconv -f UTF-16 -t UTF-8, or in"
             + " PowerShell with Out-File -Encoding utf8";
     static final String CR = "it holds several lines with a carriage return alone between them: convert them with tr '\\r' '\\n'";
-    /** A block of typical lines makes one put. */
+    /** The least room for a read. Together with that for an unfinished line, it is as much as a pipe holds on Linux. */
     private static final int BLOCK = 48 * 1024;
     private static final Logger LOG = LoggerFactory.getLogger(LinePump.class);
 
@@ -56,6 +56,8 @@ public final class LinePump {
     /** Whether this is inside a line that is too long. Everything up to its end is skipped. */
     private boolean skipping;
     private boolean saidUtf16;
+    /** Whether the last read brought more than one put takes. */
+    private boolean overflowed;
     /** Since when this waits for the stream, in nanoseconds; 0 while it does not wait. */
     private volatile long waitsSince;
 
@@ -74,13 +76,21 @@ public final class LinePump {
     /** Returns at the end of the stream. */
     public void run(ReadingSink sink) throws InterruptedException, IOException {
         int held = 0;
-        int read = read(0);
-        while (read >= 0) {
-            held = splitLines(held, held + read, sink);
+        try {
+            for (int read = read(0); read >= 0; read = read(held)) {
+                overflowed = false;
+                held = splitLines(held, held + read, sink);
+                // A full pipe holds a little more than one put. That rest would double the messages of a flood if it went alone.
+                if (!overflowed || in.available() == 0) {
+                    out.drainTo(sink);
+                }
+                bad.tellIfDue();
+            }
+        } catch (IOException e) {
             out.drainTo(sink);
-            bad.tellIfDue();
-            read = read(held);
+            throw e;
         }
+        out.drainTo(sink);
         if (skipping) {
             lines++;
         } else if (held > 0 && ending.isWhole()) {
@@ -168,6 +178,7 @@ public final class LinePump {
             return;
         }
         if (!out.hasRoom()) {
+            overflowed = true;
             out.drainTo(sink);
         }
         try {

@@ -1,11 +1,13 @@
 package sensornet.sensor.text;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PipedInputStream;
@@ -30,6 +32,9 @@ import sensornet.sensor.source.SensorOptions;
 
 class StdinSourceTest {
     private static final String TIME = "2024-01-01T00:00:00Z";
+    private static final String LINE = "DATA|s1|" + TIME + "|1||\n";
+    /** So many lines are more than one put, and come in one read. */
+    private static final int FULL_PIPE = 65_536 / LINE.length();
 
     @Test
     void theOrderAndDigitsOfTheInputAreKept() throws Exception {
@@ -42,6 +47,64 @@ class StdinSourceTest {
         TakenReadings taken = run(new ByteArrayInputStream(bytes(input.toString())));
         assertEquals(expected, taken.payloads());
         assertTrue(taken.puts.size() < 10, "a flood goes in few puts, not " + taken.puts.size());
+    }
+
+    @Test
+    void aFloodGoesInFullPuts() throws Exception {
+        List<String> puts = run(new ByteArrayInputStream(bytes(LINE.repeat(20_000)))).puts;
+        List<Integer> sizes = puts.subList(0, puts.size() - 1).stream().map(String::length).toList();
+        assertTrue(sizes.size() > 5 && sizes.stream().allMatch(size -> size > Run.MAX_BYTES / 2), sizes.toString());
+    }
+
+    @Test
+    void theEndOfAFloodIsHandedOverBeforeTheNextReadWaits() {
+        assertEquals(List.of(0, FULL_PIPE), takenBeforeEachRead(0, LINE.repeat(FULL_PIPE)));
+    }
+
+    @Test
+    void theEndOfAFloodDoesNotWaitBehindAFloodWithoutReadings() {
+        List<Integer> taken = takenBeforeEachRead(1, LINE.repeat(FULL_PIPE), "\n".repeat(60_000));
+        assertEquals(FULL_PIPE, taken.get(2));
+    }
+
+    @Test
+    void theEndOfAFloodIsHandedOverIfTheStreamFails() {
+        TakenReadings taken = new TakenReadings();
+        InputStream in = new ByteArrayInputStream(bytes(LINE.repeat(FULL_PIPE)));
+        InputStream closed = new FilterInputStream(in) {
+            @Override
+            public int available() throws IOException {
+                throw new IOException("Stream closed");
+            }
+        };
+        assertThrows(IOException.class, () -> new StdinSource(closed, "p", SensorOptions.NONE, Clock.systemUTC()).run(taken));
+        assertEquals(FULL_PIPE, taken.payloads().size());
+    }
+
+    /** Each read brings one of the blocks, and the stream always says that so many bytes wait. Checks that all readings arrive. */
+    private static List<Integer> takenBeforeEachRead(int available, String... blocks) {
+        TakenReadings taken = new TakenReadings();
+        List<Integer> counts = new ArrayList<>();
+        InputStream in = new FilterInputStream(null) {
+            @Override
+            public int read(byte[] b, int off, int len) {
+                counts.add(taken.payloads().size());
+                return counts.size() > blocks.length ? -1 : new ByteArrayInputStream(bytes(blocks[counts.size() - 1])).read(b, off, len);
+            }
+
+            @Override
+            public int available() {
+                return available;
+            }
+        };
+        assertDoesNotThrow(() -> new StdinSource(in, "p", SensorOptions.NONE, Clock.systemUTC()).run(taken));
+        assertEquals(FULL_PIPE, taken.payloads().size());
+        return counts;
+    }
+
+    @Test
+    void theEndOfAFloodIsHandedOverIfTheStreamEndsThoughItPromisedMore() {
+        assertTrue(takenBeforeEachRead(1, LINE.repeat(FULL_PIPE)).get(1) < FULL_PIPE);
     }
 
     @Test
