@@ -141,8 +141,9 @@ public final class Peer {
         protocol = new PeerProtocol(config.settings(), self, recovered, new RealEffects(),
                 clock, new Random());
         protocol.group().addListener(() -> firstView.complete(true));
-        timer = new TimerThread(protocol::onTick, protocol::restMs);
+        timer = new TimerThread(this::tick, protocol::restMs);
         storeThread = new StoreThread(store, protocol);
+        rates = new Rates(storeThread::deliveredUpTo);
         space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
         space.start();
         if (http != null) {
@@ -156,6 +157,11 @@ public final class Peer {
         protocol.start();
         hasStarted = true;
         measure();
+    }
+
+    private void tick() {
+        protocol.onTick();
+        rates.onTick(System.nanoTime());
     }
 
     /** Waits for the first view: before it there is no leader to lose, and the start needs the processor. */
@@ -212,7 +218,6 @@ public final class Peer {
     private void keepStatus(Store store) {
         Timeline timeline = new Timeline(protocol.group());
         protocol.group().addListener(timeline);
-        rates = new Rates(storeThread::deliveredUpTo);
         status = new StatusSource(protocol, timeline, new StatusSource.Gauges(storeThread::deliveredUpTo,
                 storeThread::queued, to -> whereabouts.network().queuedBytes(to), () -> counted(store),
                 whereabouts::trouble, this::silent, space::room, () -> warnings(store)), rates, config.mockSensors());
@@ -297,9 +302,6 @@ public final class Peer {
         }
         if (space != null) {
             space.close();
-        }
-        if (rates != null) {
-            rates.close();
         }
         if (sensors != null) {
             sensors.close();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import sensornet.base.Threads;
 
 /**
@@ -27,6 +28,9 @@ final class StalledAnswers implements AutoCloseable {
         watch = Threads.start("http-stalled", () -> {
             while (Threads.sleep(Math.max(10, limitMs / 20))) {
                 progress.keySet().forEach(this::endIfStalled);
+                if (progress.isEmpty()) {
+                    LockSupport.park(); // most peers are not looked at most of the time
+                }
             }
         });
     }
@@ -34,6 +38,7 @@ final class StalledAnswers implements AutoCloseable {
     /** Call it before anything is written to the exchange, and {@link #end} after all, by the same thread. */
     void begin(HttpExchange exchange) {
         progress.put(Thread.currentThread(), System.nanoTime());
+        LockSupport.unpark(watch);
         exchange.setStreams(null, new Pieces(exchange.getResponseBody()));
     }
 

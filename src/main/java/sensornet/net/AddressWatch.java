@@ -93,7 +93,8 @@ public final class AddressWatch implements AutoCloseable {
     private void look() throws SocketException {
         BindAddress next;
         try {
-            next = isThere() ? better(BindAddress.at(current.address())) : another();
+            NetworkInterface holder = holder();
+            next = holder != null ? better(BindAddress.at(current.address(), holder)) : another();
         } catch (NetException e) {
             seen = null;
             missing(e.getMessage());
@@ -109,13 +110,14 @@ public final class AddressWatch implements AutoCloseable {
         boolean lesser = Interfaces.kind(next.address()) > Interfaces.kind(current.address());
         if (times >= (lesser && current != BindAddress.NOWHERE ? TIMES_LESSER : TIMES)) {
             move(next);
-        } else if (!isThere()) {
+        } else if (holder() == null) {
             trouble = gone() + "; the new address is " + next.address().getHostAddress();
         }
     }
 
-    private boolean isThere() throws SocketException {
-        return current != BindAddress.NOWHERE && NetworkInterface.getByInetAddress(current.address()) != null;
+    /** The interface that has the address; null if it is gone. Java lists all interfaces for each such question, so a usual look asks once. */
+    private NetworkInterface holder() throws SocketException {
+        return current == BindAddress.NOWHERE ? null : NetworkInterface.getByInetAddress(current.address());
     }
 
     private BindAddress another() throws NetException {
@@ -126,7 +128,7 @@ public final class AddressWatch implements AutoCloseable {
     }
 
     private BindAddress better(BindAddress present) throws NetException {
-        if (!followsInterface || nic(text) == null || !bound.isAlone()) {
+        if (!followsInterface || Interfaces.kind(present.address()) == 0 || !bound.isAlone() || nic(text) == null) {
             return present;
         }
         try {

@@ -72,17 +72,18 @@ public record BindAddress(InetAddress address, InetAddress broadcast) {
     public static BindAddress find(String text) throws NetException {
         try {
             NetworkInterface named = NetworkInterface.getByName(text);
-            return at(named != null ? best(named, text) : local(text));
+            InetAddress address = named != null ? best(named, text) : local(text);
+            return at(address, NetworkInterface.getByInetAddress(address));
         } catch (SocketException e) {
             throw unreadable(e);
         }
     }
 
-    /** With the broadcast address that belongs to it now. */
-    static BindAddress at(InetAddress address) throws SocketException, NetException {
+    /** With the broadcast address that belongs to it on {@code holder}, the interface that has it; null if none has. */
+    static BindAddress at(InetAddress address, NetworkInterface holder) throws SocketException, NetException {
         // The loopback interface does not say that it has one, but it delivers it.
         boolean loopback = address instanceof Inet4Address && address.isLoopbackAddress();
-        return new BindAddress(address, loopback ? literal("127.255.255.255") : Interfaces.broadcastOf(address));
+        return new BindAddress(address, loopback ? literal("127.255.255.255") : Interfaces.broadcastOf(address, holder));
     }
 
     private static NetException unreadable(SocketException e) {

@@ -96,8 +96,12 @@ public final class Interfaces {
 
     /** Null where there is none: IPv6, point-to-point. */
     public static InetAddress broadcastOf(InetAddress address) throws SocketException {
-        NetworkInterface nic = address instanceof Inet4Address ? NetworkInterface.getByInetAddress(address) : null;
-        if (nic == null || nic.isPointToPoint()) {
+        return broadcastOf(address, NetworkInterface.getByInetAddress(address));
+    }
+
+    /** @param nic the interface that has the address, or null */
+    static InetAddress broadcastOf(InetAddress address, NetworkInterface nic) throws SocketException {
+        if (!(address instanceof Inet4Address) || nic == null || nic.isPointToPoint()) {
             return null;
         }
         for (InterfaceAddress a : nic.getInterfaceAddresses()) {

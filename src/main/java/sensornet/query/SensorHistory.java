@@ -184,7 +184,7 @@ public final class SensorHistory implements AutoCloseable {
     private void keepUp() {
         boolean awake = true;
         while (awake) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*{" + CSV + "," + SUFFIX + "}")) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, SensorHistory::isCsvOrIndex)) {
                 for (Path file : files) {
                     String name = directory.relativize(file).toString();
                     String sensor = name.substring(0, name.lastIndexOf('.'));
@@ -199,6 +199,11 @@ public final class SensorHistory implements AutoCloseable {
             }
             awake = awake && Threads.sleep(LOOK_EVERY_MS);
         }
+    }
+
+    /** A pattern would be compiled anew at every look. */
+    private static boolean isCsvOrIndex(Path file) {
+        return file.toString().endsWith(CSV) || file.toString().endsWith(SUFFIX);
     }
 
     /** @return false if interrupted */

@@ -2,39 +2,31 @@ package sensornet.status;
 
 import java.util.function.LongSupplier;
 
-/** Measures how fast a number grows. Its own thread reads it once a second, and the values of a minute are kept. */
-public final class Rates implements AutoCloseable {
+/** Measures how fast a number grows. It reads the number once a second, and keeps the values of a minute. Any thread. */
+public final class Rates {
     private static final int SECONDS = 60;
+    private static final long SECOND_NANOS = 1_000_000_000L;
 
     private final LongSupplier counter;
     private final long[] values = new long[SECONDS + 1];
     private final long[] nanos = new long[SECONDS + 1];
     private int taken;
-    private final Thread thread;
 
     public Rates(LongSupplier counter) {
         this.counter = counter;
-        take(System.nanoTime());
-        thread = new Thread(this::run, "rates");
-        thread.setDaemon(true);
-        thread.start();
     }
 
-    private void run() {
-        try {
-            while (true) {
-                Thread.sleep(1_000);
-                take(System.nanoTime());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    /**
+     * Call it several times a second. It has no thread of its own, because waking one up costs an idle peer more than the work.
+     *
+     * @param now monotonic nanoseconds
+     */
+    public synchronized void onTick(long now) {
+        if (taken == 0 || now - nanos[(taken - 1) % nanos.length] >= SECOND_NANOS) {
+            values[taken % values.length] = counter.getAsLong();
+            nanos[taken % nanos.length] = now;
+            taken++;
         }
-    }
-
-    private synchronized void take(long now) {
-        values[taken % values.length] = counter.getAsLong();
-        nanos[taken % values.length] = now;
-        taken++;
     }
 
     /** The growth per second, over at most that many seconds; 0 if the number fell, as when a merge cuts the journal. */
@@ -47,10 +39,5 @@ public final class Rates implements AutoCloseable {
         int oldest = (taken - 1 - back) % values.length;
         double elapsed = (nanos[newest] - nanos[oldest]) / 1e9;
         return elapsed <= 0 ? 0 : Math.max(0, (values[newest] - values[oldest]) / elapsed);
-    }
-
-    @Override
-    public void close() {
-        thread.interrupt();
     }
 }
