@@ -3,6 +3,7 @@ package sensornet.store;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.journal.JournalSnapshot;
@@ -254,14 +255,15 @@ final class Journal {
      * {@code delivered} are in the CSV files.
      *
      * @param bytes about how many bytes to copy at most
+     * @param goesOn as in {@link Sealer#run}
      */
-    void seal(long delivered, long bytes) throws IOException {
+    void seal(long delivered, long bytes, BooleanSupplier goesOn) throws IOException {
         if (past.isChecking()) {
             past.check();
             return;
         }
         flush();
-        JournalCopy shorter = past.seal(file, delivered, bytes);
+        JournalCopy shorter = past.seal(file, delivered, bytes, goesOn);
         if (shorter != null) {
             replaceBy(shorter);
             past.replaced(shorter);

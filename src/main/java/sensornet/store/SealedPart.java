@@ -3,6 +3,7 @@ package sensornet.store;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.model.Base;
@@ -148,11 +149,12 @@ final class SealedPart {
      * Seals the next block. When nothing is left to seal, it makes a growing file without what is sealed.
      *
      * @param bytes about how many bytes to copy at most
+     * @param goesOn as in {@link Sealer#run}
      * @return that file when it is complete, else null
      */
-    JournalCopy seal(DiskFile growing, long delivered, long bytes) throws IOException {
+    JournalCopy seal(DiskFile growing, long delivered, long bytes, BooleanSupplier goesOn) throws IOException {
         if (shorter == null && sealer.hasWork(end(delivered))) {
-            sealer.run(growing, numbers.views());
+            sealer.run(growing, numbers.views(), goesOn);
             return null;
         }
         if (shorter == null) {

@@ -3,6 +3,7 @@ package sensornet.store;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.BooleanSupplier;
 import sensornet.journal.ViewList;
 import sensornet.model.Base;
 
@@ -13,6 +14,8 @@ import sensornet.model.Base;
 final class Sealer implements AutoCloseable {
     /** Compressing so much takes a few milliseconds, and acknowledgements may have to wait for it. */
     private static final int BLOCK = 64 * 1024;
+    /** Of one call. Between two calls the store looks at its files and at the free space. */
+    private static final int MOST_BLOCKS = 16;
 
     /**
      * @param end where the following entries begin in the growing file
@@ -51,12 +54,31 @@ final class Sealer implements AutoCloseable {
         return end - began >= size;
     }
 
-    /** Seals the next block. */
-    void run(DiskFile growing, ViewList views) throws IOException {
+    /**
+     * Seals the next blocks, or finishes a file. That needs the directory, so it is the first thing after the caller has looked at it.
+     *
+     * @param goesOn asked after a block: whether another one may follow
+     */
+    void run(DiskFile growing, ViewList views, BooleanSupplier goesOn) throws IOException {
         if (writer == null) {
             writer = new SealedWriter(disk, base);
         }
+        if (isFull()) {
+            finish(views);
+            return;
+        }
         LineScanner scanner = new LineScanner(growing, at);
+        int blocks = 0;
+        do {
+            seal(scanner);
+        } while (++blocks < MOST_BLOCKS && !isFull() && goesOn.getAsBoolean());
+    }
+
+    private boolean isFull() {
+        return at >= began + size;
+    }
+
+    private void seal(LineScanner scanner) throws IOException {
         long enough = Math.min(at + Math.min(BLOCK, size / 4 + 1), began + size);
         while (at < enough || line.kind != JournalLine.ENTRIES) { // the item of a view stands in the file of its first entry
             JournalLines.read(scanner, line);
@@ -69,9 +91,6 @@ final class Sealer implements AutoCloseable {
             at = scanner.nextOffset();
         }
         writer.endBlock(count.seq() + 1, count.hash());
-        if (at >= began + size) {
-            finish(views);
-        }
     }
 
     private void finish(ViewList views) throws IOException {

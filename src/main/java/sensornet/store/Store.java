@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -440,7 +441,7 @@ public final class Store {
      */
     public boolean deliver(int maxRows) throws IOException {
         deliverRows(maxRows);
-        tidy(maxRows);
+        tidy(maxRows, () -> false);
         return hasBacklog();
     }
 
@@ -470,12 +471,16 @@ public final class Store {
         }
     }
 
-    /** Compresses or notes a piece of what is old, unless the store is busy. True if it did. */
-    boolean tidy(int maxRows) throws IOException {
+    /**
+     * Compresses or notes a piece of what is old, unless the store is busy. True if it did.
+     *
+     * @param goesOn asked after a piece of compressing, if the store has no other work: whether the next one may follow at once
+     */
+    boolean tidy(int maxRows, BooleanSupplier goesOn) throws IOException {
         boolean due = journal.last() - lastSeen < BUSY && hasOldRows();
         if (due) {
             watch.look(); // this makes files, which needs the directory
-            sealOrNote(maxRows);
+            sealOrNote(maxRows, hasBacklog(false) ? () -> false : goesOn);
         }
         lastSeen = journal.last();
         return due;
@@ -499,12 +504,12 @@ public final class Store {
         return nanos.getAsLong() - sealAt >= 0 && journal.isSealing(delivered);
     }
 
-    private void sealOrNote(int maxRows) throws IOException {
+    private void sealOrNote(int maxRows, BooleanSupplier goesOn) throws IOException {
         if (isSealing() && disk.free() < journal.roomToSeal()) {
             journal.stopSealing(); // what room there is, is for new readings
             sealAt = nanos.getAsLong() + NO_ROOM_NANOS;
         } else if (isSealing()) {
-            journal.seal(delivered, Math.min(FORCED_PIECE, (long) maxRows * BYTES_PER_ROW));
+            journal.seal(delivered, Math.min(FORCED_PIECE, (long) maxRows * BYTES_PER_ROW), goesOn);
         } else if (csv.isNoteDue(delivered)) {
             csv.note().run(journal, delivered, Math.min(maxRows, NOTED_ROWS));
         }

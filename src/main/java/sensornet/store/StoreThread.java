@@ -312,11 +312,18 @@ public final class StoreThread implements AutoCloseable {
                 return;
             }
         }
-        boolean did = store.tidy(ROWS_AT_A_TIME);
+        boolean did = store.tidy(ROWS_AT_A_TIME, this::beginsAnotherPiece);
         synchronized (lock) {
             if (did && !queue.isEmpty()) {
                 tidyPace.rest(nanos.getAsLong());
             }
+        }
+    }
+
+    private boolean beginsAnotherPiece() {
+        progress();
+        synchronized (lock) {
+            return queue.isEmpty() && !closing && tidyPace.begin(nanos.getAsLong());
         }
     }
 

@@ -2,6 +2,7 @@ package sensornet.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.store.StoreThreadTest.append;
 import static sensornet.store.StoreThreadTest.await;
 
@@ -82,6 +83,57 @@ class StorePaceTest {
             thread.start();
             await("further pieces, though no time passes between them", () -> pieces.get() > 3);
         }
+    }
+
+    @Test
+    void blocksFollowEachOtherWithoutALookOnlyWhileNothingWaits() throws Exception {
+        assertEquals(looksUntilAllIsSealed(false) + 1, looksUntilAllIsSealed(true));
+    }
+
+    private int looksUntilAllIsSealed(boolean disturbed) throws Exception {
+        StoreFixture f = withOldEntries();
+        pieces.set(0);
+        try (StoreThread thread = new StoreThread(f.store, f.events, () -> 0)) { // no time passes, so no rest takes any
+            duringAPiece = () -> {
+                if (disturbed && pieces.get() == 0) {
+                    bring(thread, new StoreOp.Commit(OLD));
+                }
+            };
+            bring(thread, new StoreOp.Commit(OLD));
+            thread.start();
+            await("all is sealed", () -> pieces.get() > 0 && thread.idle());
+        }
+        return pieces.get();
+    }
+
+    @Test
+    void theStoreLooksAtItsDirectoryAfterSixteenBlocksAndBeforeItNamesAFile() throws Exception {
+        StoreFixture f = new StoreFixture(new MemoryDisk(), false, 20 * 64 * 1024);
+        f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
+        for (int n = 1; n < 40_000; n += 10) {
+            f.append(n, StoreFixture.run(StoreFixture.A, n, n + 9));
+        }
+        f.execute(new StoreOp.Commit(40_000));
+        f.store.sync();
+        f.store.deliverRows(39_999);
+        assertEquals(0, furtherBlocks(f), "it is busy");
+        assertEquals(0, furtherBlocks(f), "a row waits");
+        f.store.deliverRows(1);
+        assertEquals(15, furtherBlocks(f));
+        assertEquals(2, furtherBlocks(f));
+        assertFalse(hasSealedFile(f));
+        assertEquals(0, furtherBlocks(f));
+        assertTrue(hasSealedFile(f));
+    }
+
+    private static int furtherBlocks(StoreFixture f) throws IOException {
+        AtomicInteger asked = new AtomicInteger();
+        f.store.tidy(1_000, () -> asked.incrementAndGet() > 0);
+        return asked.get();
+    }
+
+    private static boolean hasSealedFile(StoreFixture f) {
+        return f.disk.list().stream().anyMatch(name -> name.startsWith("sealed-"));
     }
 
     @Test
