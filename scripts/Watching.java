@@ -37,7 +37,7 @@ public class Watching {
     static final int WARM_UP_SECONDS = 20;
     static final long SETTLE_MILLIS = 300;
     static final long ENOUGH_BYTES = 5L << 30;
-    static final String HTTP_THREADS = "http-\\d+|HTTP-Dispatcher|rates";
+    static final String HTTP_THREADS = "http-\\d+|HTTP-Dispatcher";
     static final String INDEX_THREAD = "history";
     static final List<Process> RUNNING = new ArrayList<>();
     static final List<String> PAGES = new ArrayList<>();

@@ -29,7 +29,7 @@ public final class Rates {
         }
     }
 
-    /** The growth per second, over at most that many seconds; 0 if the number fell, as when a merge cuts the journal. */
+    /** The growth per second, over about that many seconds; 0 if the number fell, as when a merge cuts the journal. */
     public synchronized double perSecond(int seconds) {
         int back = Math.min(seconds, taken - 1);
         if (back < 1) {

@@ -146,7 +146,7 @@ final class SealedPart {
     }
 
     /**
-     * Seals the next block. When nothing is left to seal, it makes a growing file without what is sealed.
+     * Continues to seal. When nothing is left to seal, it makes a growing file without what is sealed.
      *
      * @param bytes about how many bytes to copy at most
      * @param goesOn as in {@link Sealer#run}

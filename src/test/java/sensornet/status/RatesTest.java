@@ -12,7 +12,7 @@ class RatesTest {
     private final Rates rates = new Rates(() -> rows);
 
     @Test
-    void aRateCoversItsSecondsHoweverOftenTheTimerTicks() {
+    void aRateCoversSecondsAndNotTicks() {
         rates.onTick(now);
         assertEquals(0, rates.perSecond(10));
         pass(110, 1);

@@ -11,8 +11,8 @@ import sensornet.sensor.source.ReadingSink;
 /**
  * Takes readings from a stream, one a line. It reads everything that has arrived, and hands over all complete lines
  * together. It never waits for more while it has a complete line, so a single line is handed over at once, and a flood in
- * batches. It continues to read only when the sink has accepted the lines. So memory is bounded, and a writer that is too
- * fast has to wait. Not thread-safe.
+ * batches. It continues to read only when the sink has accepted the lines, except for a rest that fits into one put. So memory is
+ * bounded, and a writer that is too fast has to wait. Not thread-safe.
  */
 public final class LinePump {
     /** In bytes, without the end of the line. A longer line is skipped, and is never in memory as a whole. */
