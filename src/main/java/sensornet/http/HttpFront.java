@@ -40,7 +40,6 @@ public final class HttpFront implements AutoCloseable {
         // The JDK's server reads these once, when its first class is loaded. Values that the user has set stay.
         setByDefault("jdk.httpserver.maxConnections", "64");
         setByDefault("sun.net.httpserver.maxReqTime", "10"); // seconds; otherwise a stranger could hold a thread for ever
-        setByDefault("sun.net.httpserver.timerMillis", "2000"); // a thread wakes up so often to check that
         setByDefault("sun.net.httpserver.maxReqHeaders", "50");
         setByDefault("sun.net.httpserver.idleInterval", "20");
         setByDefault("sun.net.httpserver.nodelay", "true");

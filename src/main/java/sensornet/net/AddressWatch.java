@@ -128,6 +128,7 @@ public final class AddressWatch implements AutoCloseable {
     }
 
     private BindAddress better(BindAddress present) throws NetException {
+        // No address is better than one of kind 0.
         if (!followsInterface || Interfaces.kind(present.address()) == 0 || !bound.isAlone() || nic(text) == null) {
             return present;
         }

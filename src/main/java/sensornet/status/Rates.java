@@ -17,7 +17,7 @@ public final class Rates {
     }
 
     /**
-     * Call it several times a second. It has no thread of its own, because waking one up costs an idle peer more than the work.
+     * Call it several times a second. This class has no thread of its own, because waking one up costs an idle peer more than the work.
      *
      * @param now monotonic nanoseconds
      */

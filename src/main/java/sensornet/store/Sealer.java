@@ -14,7 +14,7 @@ import sensornet.model.Base;
 final class Sealer implements AutoCloseable {
     /** Compressing so much takes a few milliseconds, and acknowledgements may have to wait for it. */
     private static final int BLOCK = 64 * 1024;
-    /** Of one call. Between two calls the store looks at its files and at the free space. */
+    /** The most blocks that one call seals. Between two calls the store looks at its files and at the free space. */
     private static final int MOST_BLOCKS = 16;
 
     /**
@@ -55,7 +55,7 @@ final class Sealer implements AutoCloseable {
     }
 
     /**
-     * Seals the next blocks, or finishes a file. That needs the directory, so it is the first thing after the caller has looked at it.
+     * Seals the next blocks, or finishes a file. It never does both: finishing needs the directory, which the caller has just looked at.
      *
      * @param goesOn asked after a block: whether another one may follow
      */
