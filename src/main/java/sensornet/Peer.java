@@ -61,6 +61,7 @@ public final class Peer {
     private DataDirectory directory;
     private Whereabouts whereabouts;
     private StoreThread storeThread;
+    private GroupCommit groupCommit;
     private PeerProtocol protocol;
     private TimerThread timer;
     /** Null until the peer has a place in the group; asked by other threads. */
@@ -142,7 +143,8 @@ public final class Peer {
                 clock, new Random());
         protocol.group().addListener(() -> firstView.complete(true));
         timer = new TimerThread(this::tick, protocol::restMs);
-        storeThread = new StoreThread(store, protocol);
+        groupCommit = new GroupCommit(() -> whereabouts.network().flush(), () -> storeThread.gathers(), System::nanoTime);
+        storeThread = new StoreThread(store, protocol, groupCommit::release);
         rates = new Rates(storeThread::deliveredUpTo);
         space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
         space.start();
@@ -356,6 +358,7 @@ public final class Peer {
         @Override
         public void send(Member to, Message message) {
             whereabouts.network().send(to, message);
+            groupCommit.onQueued(message);
         }
 
         @Override
@@ -391,7 +394,7 @@ public final class Peer {
         /** Messages first: other peers begin their work while this one does its own. */
         @Override
         public void flush(boolean patient) {
-            whereabouts.network().flush();
+            groupCommit.flush();
             storeThread.flush(patient);
             timer.hurry();
         }

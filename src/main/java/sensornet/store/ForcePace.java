@@ -5,10 +5,12 @@ import sensornet.journal.StoreOp;
 
 /**
  * Tells when the next batch is forced, with {@code --fsync}. The commit of a batch comes a moment after its acknowledgement. If the next
- * batch is being forced by then, the rows wait for a second fsync. So the next batch waits for that commit, but no longer than the last
- * one took. The order of the operations stays the same. Not thread-safe; times are monotonic nanoseconds.
+ * batch is being forced by then, the rows wait for a second fsync. So the next batch waits for that commit, for a bounded
+ * time. The order of the operations stays the same. Not thread-safe; times are monotonic nanoseconds.
  */
 final class ForcePace {
+    /** The wait is at most so many times as long as the last fsync. The members begin later than the leader, and may be slower. */
+    private static final int FORCES = 3;
     /** A disk that hung once must not make the next batch wait as long. */
     static final long MOST_NANOS = 100_000_000;
     /** With so many bytes in the queue, it matters more to keep the disk busy. */
@@ -36,7 +38,7 @@ final class ForcePace {
         }
         long middle = (first + last) / 2;
         awaited = committed < middle ? middle : 0; // a peer that catches up gets entries that are committed already
-        until = now + Math.min(now - began, MOST_NANOS);
+        until = now + Math.min(FORCES * (now - began), MOST_NANOS);
     }
 
     /** How long the queued operations should still wait; 0 if they should not. Only entries and earlier commits ever wait. */

@@ -47,6 +47,7 @@ public final class StoreThread implements AutoCloseable {
 
     private final Store store;
     private final StoreEvents events;
+    private final Runnable beforeForce;
     /** Decides only how long to rest. */
     private final LongSupplier nanos;
     private final Thread thread;
@@ -71,10 +72,16 @@ public final class StoreThread implements AutoCloseable {
 
     /** @param store already opened */
     public StoreThread(Store store, StoreEvents events) {
-        this(store, events, System::nanoTime);
+        this(store, events, () -> { });
     }
 
-    StoreThread(Store store, StoreEvents events, LongSupplier nanos) {
+    /** @param beforeForce with {@code --fsync}, run by the thread {@code store} when it has taken a batch; must not block */
+    public StoreThread(Store store, StoreEvents events, Runnable beforeForce) {
+        this(store, events, beforeForce, System::nanoTime);
+    }
+
+    StoreThread(Store store, StoreEvents events, Runnable beforeForce, LongSupplier nanos) {
+        this.beforeForce = beforeForce;
         this.nanos = nanos;
         this.tidyPace = new TidyPace(nanos.getAsLong());
         this.store = store;
@@ -136,6 +143,19 @@ public final class StoreThread implements AutoCloseable {
                     lock.notifyAll(); // there is more to do by now, and it may be much
                 }
             }
+        }
+    }
+
+    /**
+     * Whether a few operations wait for a later fsync. If so, {@code beforeForce} is still to be run for them, unless the disk hangs or
+     * fails. Any thread.
+     */
+    public boolean gathers() {
+        if (!store.forces()) {
+            return false;
+        }
+        synchronized (lock) {
+            return !queue.isEmpty() && queuedBytes <= LITTLE_BYTES && nanosToWait() > 0;
         }
     }
 
@@ -257,6 +277,7 @@ public final class StoreThread implements AutoCloseable {
         unstored = batch;
         try {
             if (store.forces()) {
+                beforeForce.run();
                 store.deliverAhead(batch, ROWS_AHEAD);
             }
             List<StoreOp> reads = new ArrayList<>();

@@ -8,6 +8,7 @@ import static sensornet.store.StoreThreadTest.await;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import sensornet.model.Run;
 class StorePaceTest {
     private static final long MS = 1_000_000;
     private static final int OLD = 500;
+    private static final Runnable NOTHING = () -> { };
 
     private final AtomicLong passed = new AtomicLong();
     private final AtomicInteger pieces = new AtomicInteger();
@@ -50,7 +52,7 @@ class StorePaceTest {
     @Test
     void afterAReadingHadToWaitForSealingTheNextOnesDoNot() throws Exception {
         StoreFixture f = withOldEntries();
-        try (StoreThread thread = new StoreThread(f.store, f.events, passed::get)) {
+        try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, passed::get)) {
             duringAPiece = () -> bring(thread, append(OLD + 1), new StoreOp.Commit(OLD + 1));
             bring(thread, new StoreOp.Commit(OLD));
             thread.start();
@@ -73,7 +75,7 @@ class StorePaceTest {
     void sealingDoesNotRestWhileTheJournalGrowsFasterThanItCouldFollow() throws Exception {
         StoreFixture f = withOldEntries();
         AtomicInteger last = new AtomicInteger(OLD);
-        try (StoreThread thread = new StoreThread(f.store, f.events, passed::get)) {
+        try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, passed::get)) {
             duringAPiece = () -> {
                 for (int i = 0; pieces.get() < 3 && i < TidyPace.GROWTH_BYTES / TidyPace.OVERHEAD; i++) {
                     bring(thread, append(last.incrementAndGet()));
@@ -93,7 +95,7 @@ class StorePaceTest {
     private int looksUntilAllIsSealed(boolean disturbed) throws Exception {
         StoreFixture f = withOldEntries();
         pieces.set(0);
-        try (StoreThread thread = new StoreThread(f.store, f.events, () -> 0)) { // no time passes, so no rest takes any
+        try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, () -> 0)) { // no time passes, so no rest takes any
             duringAPiece = () -> {
                 if (disturbed && pieces.get() == 0) {
                     bring(thread, new StoreOp.Commit(OLD));
@@ -149,7 +151,7 @@ class StorePaceTest {
     @Test
     void aThreadThatBringsALittleLeavesSealingToTheStore() throws Exception {
         StoreFixture f = withOldEntries();
-        StoreThread thread = new StoreThread(f.store, f.events, passed::get); // not started
+        StoreThread thread = new StoreThread(f.store, f.events, NOTHING, passed::get); // not started
         thread.offer(new StoreOp.Commit(OLD));
         thread.flush(true);
         assertEquals(OLD, thread.deliveredUpTo());
@@ -158,10 +160,10 @@ class StorePaceTest {
     }
 
     @Test
-    void theNextBatchIsForcedWhenTheLastOneIsCommittedOrAfterAsLongAsThatTook() throws Exception {
+    void theNextBatchIsForcedWhenTheLastOneIsCommittedOrAfterABoundedTime() throws Exception {
         StoreFixture f = new StoreFixture(new MemoryDisk(), true);
         AtomicInteger looks = new AtomicInteger();
-        try (StoreThread thread = new StoreThread(f.store, f.events, () -> {
+        try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, () -> {
             looks.incrementAndGet();
             return passed.get() + MS * f.disk.changes();
         })) {
@@ -172,6 +174,7 @@ class StorePaceTest {
             int before = looks.get();
             await("the thread has thought about it", () -> looks.get() > before + 20);
             assertEquals(1, f.events.stored);
+            assertTrue(thread.gathers(), "what waits for the commit");
 
             bring(thread, new StoreOp.Commit(1));
             await("the second, after the commit", () -> f.events.stored == 3);
@@ -186,14 +189,57 @@ class StorePaceTest {
     }
 
     @Test
+    void aFewEntriesGatherWhileABatchIsForcedAndAreAnnouncedBeforeTheyAreWritten() throws Exception {
+        StoreFixture f = new StoreFixture(new MemoryDisk(), true);
+        List<String> seen = new CopyOnWriteArrayList<>();
+        StoreThread[] thread = {null};
+        thread[0] = new StoreThread(f.store, f.events, () -> {
+            seen.add("carried out: " + f.store.executed());
+            if (seen.size() == 1) {
+                seen.add("nothing: " + thread[0].gathers());
+                thread[0].offer(append(2));
+                seen.add("a few: " + thread[0].gathers());
+                for (int n = 3; n <= 2_000; n++) {
+                    thread[0].offer(append(n));
+                }
+                seen.add("a flood: " + thread[0].gathers());
+            }
+        }, () -> 0);
+        try (StoreThread store = thread[0]) {
+            store.offer(append(1));
+            assertFalse(store.gathers(), "an idle disk takes it at once");
+            store.start();
+            await("all are stored", () -> f.events.stored == 2_000);
+        }
+        assertEquals(List.of("carried out: 0", "nothing: false", "a few: true", "a flood: false", "carried out: 1"), seen);
+    }
+
+    @Test
+    void withoutFsyncNothingGathers() throws Exception {
+        StoreFixture f = withOldEntries();
+        List<Boolean> gathers = new CopyOnWriteArrayList<>();
+        try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, passed::get)) {
+            duringAPiece = () -> {
+                duringAPiece = NOTHING;
+                thread.offer(append(OLD + 1));
+                gathers.add(thread.gathers());
+            };
+            thread.start();
+            bring(thread, new StoreOp.Commit(OLD));
+            await("the store was asked while it worked", () -> !gathers.isEmpty());
+        }
+        assertEquals(List.of(false), gathers);
+    }
+
+    @Test
     void onlyAFewEntriesAndEarlierCommitsWait() {
         ForcePace pace = new ForcePace();
         pace.onForced(List.of(new StoreOp.Commit(3), append(4), append(5), append(6)), 100, 110);
-        assertEquals(8, pace.nanosToWait(List.of(append(7), new StoreOp.Commit(4)), ForcePace.MUCH_BYTES - 1, 112), "the others had 4 before");
+        assertEquals(28, pace.nanosToWait(List.of(append(7), new StoreOp.Commit(4)), ForcePace.MUCH_BYTES - 1, 112), "the others had 4 before");
         assertEquals(0, pace.nanosToWait(List.of(append(7)), ForcePace.MUCH_BYTES, 112), "a flood");
         assertEquals(0, pace.nanosToWait(List.of(append(7), new StoreOp.Commit(5)), 1, 112), "another member's batch ended at 5");
         assertEquals(0, pace.nanosToWait(List.of(append(7), new StoreOp.Mark(StoreFixture.mark(2, 8))), 1, 112), "a new view");
-        assertEquals(0, pace.nanosToWait(List.of(append(7)), 1, 121), "as long as the batch took");
+        assertEquals(0, pace.nanosToWait(List.of(append(7)), 1, 141), "three times as long as the batch took");
     }
 
     @Test
