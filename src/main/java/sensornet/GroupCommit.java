@@ -7,13 +7,14 @@ import sensornet.wire.Message;
 /**
  * Decides when the links write what is queued. Usually they do so after each event. But with {@code --fsync}, new entries that have to wait for
  * the leader's next batch cannot be committed before it anyway. So they go to the members together when that batch begins. This saves
- * most writes, and all members force the same entries at the same time: group commit, as in DeWitt et al., Implementation Techniques for
- * Main Memory Database Systems. Any other message goes at once, and takes along what is queued before it.
+ * most writes, and keeps the members' batches in step: group commit, as in DeWitt et al., Implementation Techniques for Main Memory Database
+ * Systems. Any other message goes at once, and takes along what is queued before it. Nothing waits for a slow disk: the leader's own
+ * readings would be lost if it died meanwhile.
  *
  * <p>Any thread. The fields need no lock, because a thread that resets them writes to the links afterwards.
  */
 final class GroupCommit {
-    /** Entries that have waited for so long go with the next event, a tick at the latest. The disk may be slow, or hang. */
+    /** Entries that have waited for so long go with the next event, a tick at the latest. A quick disk may begin to hang. */
     static final long MOST_NANOS = 2_000_000;
 
     private final Runnable write;

@@ -15,6 +15,8 @@ final class ForcePace {
     static final long MOST_NANOS = 100_000_000;
     /** With so many bytes in the queue, it matters more to keep the disk busy. */
     static final int MUCH_BYTES = 256 * 1024;
+    /** A disk is quick if it forces entries within this time. */
+    static final long QUICK_NANOS = 2_000_000;
 
     /**
      * The entry in the middle of the batch that was forced last; 0 if nothing is awaited. The batches of the members begin and end at slightly
@@ -22,6 +24,7 @@ final class ForcePace {
      */
     private long awaited;
     private long until;
+    private boolean quick = true;
 
     /** Call it when a batch is forced, before that is acknowledged. */
     void onForced(List<StoreOp> batch, long began, long now) {
@@ -39,6 +42,14 @@ final class ForcePace {
         long middle = (first + last) / 2;
         awaited = committed < middle ? middle : 0; // a peer that catches up gets entries that are committed already
         until = now + Math.min(FORCES * (now - began), MOST_NANOS);
+        if (last > 0) { // a commit mark alone is not forced
+            quick = now - began < QUICK_NANOS;
+        }
+    }
+
+    /** Whether the last entries were forced quickly. */
+    boolean isQuick() {
+        return quick;
     }
 
     /** How long the queued operations should still wait; 0 if they should not. Only entries and earlier commits ever wait. */

@@ -75,7 +75,7 @@ public final class StoreThread implements AutoCloseable {
         this(store, events, () -> { });
     }
 
-    /** @param beforeForce with {@code --fsync}, run by the thread {@code store} when it has taken a batch; must not block */
+    /** @param beforeForce with {@code --fsync}, run by the thread {@code store} when it has taken operations; must not block */
     public StoreThread(Store store, StoreEvents events, Runnable beforeForce) {
         this(store, events, beforeForce, System::nanoTime);
     }
@@ -147,15 +147,15 @@ public final class StoreThread implements AutoCloseable {
     }
 
     /**
-     * Whether a few operations wait for a later fsync. If so, {@code beforeForce} is still to be run for them, unless the disk hangs or
-     * fails. Any thread.
+     * Whether a few operations wait for a later fsync of a quick disk. If so, {@code beforeForce} is still to be run for them, unless the disk
+     * hangs or fails. Any thread.
      */
     public boolean gathers() {
         if (!store.forces()) {
             return false;
         }
         synchronized (lock) {
-            return !queue.isEmpty() && queuedBytes <= LITTLE_BYTES && nanosToWait() > 0;
+            return !queue.isEmpty() && queuedBytes <= LITTLE_BYTES && forcePace.isQuick() && nanosToWait() > 0;
         }
     }
 
@@ -277,7 +277,9 @@ public final class StoreThread implements AutoCloseable {
         unstored = batch;
         try {
             if (store.forces()) {
-                beforeForce.run();
+                if (!batch.isEmpty()) { // the store may have work of its own before the peer has a network
+                    beforeForce.run();
+                }
                 store.deliverAhead(batch, ROWS_AHEAD);
             }
             List<StoreOp> reads = new ArrayList<>();

@@ -174,7 +174,6 @@ class StorePaceTest {
             int before = looks.get();
             await("the thread has thought about it", () -> looks.get() > before + 20);
             assertEquals(1, f.events.stored);
-            assertTrue(thread.gathers(), "what waits for the commit");
 
             bring(thread, new StoreOp.Commit(1));
             await("the second, after the commit", () -> f.events.stored == 3);
@@ -212,6 +211,43 @@ class StorePaceTest {
             await("all are stored", () -> f.events.stored == 2_000);
         }
         assertEquals(List.of("carried out: 0", "nothing: false", "a few: true", "a flood: false", "carried out: 1"), seen);
+    }
+
+    @Test
+    void entriesThatWaitForACommitGatherOnlyIfTheDiskIsQuick() throws Exception {
+        for (long took : new long[] {ForcePace.QUICK_NANOS - 1, ForcePace.QUICK_NANOS}) {
+            StoreFixture f = new StoreFixture(new MemoryDisk(), true);
+            long before = f.disk.changes();
+            try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, () -> f.disk.changes() > before ? took : 0)) {
+                thread.start();
+                bring(thread, append(1));
+                await("the first is stored", () -> f.events.stored == 1 && thread.idle());
+                bring(thread, append(2));
+                assertEquals(took < ForcePace.QUICK_NANOS, thread.gathers(), "an fsync took " + took);
+            }
+        }
+    }
+
+    @Test
+    void aBatchThatIsNotForcedDoesNotMakeASlowDiskQuick() {
+        ForcePace pace = new ForcePace();
+        pace.onForced(List.of(append(1)), 0, 5 * MS);
+        pace.onForced(List.of(new StoreOp.Commit(1)), 5 * MS, 5 * MS);
+        assertFalse(pace.isQuick());
+    }
+
+    @Test
+    void workThatNobodyOfferedIsNotAnnounced() throws Exception {
+        StoreFixture f = new StoreFixture(new MemoryDisk(), true);
+        AtomicInteger announced = new AtomicInteger();
+        try (StoreThread thread = new StoreThread(f.store, f.events, announced::incrementAndGet)) {
+            f.store.execute(append(1), f.events);
+            f.store.execute(new StoreOp.Commit(1), f.events);
+            f.store.sync();
+            thread.start();
+            await("the row that was left over", () -> thread.deliveredUpTo() == 1);
+        }
+        assertEquals(0, announced.get());
     }
 
     @Test
