@@ -219,6 +219,8 @@ final class Journal {
             past.writeAnew(); // first, because the growing file does not count without what comes before
             replaceBy(copy);
             past.begin();
+        } catch (JournalLines.BadLine e) {
+            throw new ChangedByOthers(NAME); // its name had another length, so the disk is not to blame
         }
     }
 

@@ -5,6 +5,15 @@ import java.io.IOException;
 
 /** Reads the runs of a journal in order, from its sealed files and then from the growing one. Every line is checked again. */
 final class JournalLines implements Closeable {
+    /** The disk gave the bytes, but they are no line of the journal. */
+    static final class BadLine extends IOException {
+        private static final long serialVersionUID = 1;
+
+        BadLine(long at) {
+            super("the journal is damaged at byte " + at);
+        }
+    }
+
     final JournalLine line = new JournalLine();
     private final SealedFiles sealed;
     private final DiskFile growing;
@@ -57,7 +66,7 @@ final class JournalLines implements Closeable {
 
     static void read(LineScanner scanner, JournalLine line) throws IOException {
         if (!scanner.next() || !scanner.complete || !line.parse(scanner.buf, scanner.from, scanner.to)) {
-            throw new IOException("the journal is damaged at byte " + scanner.nextOffset());
+            throw new BadLine(scanner.nextOffset());
         }
     }
 

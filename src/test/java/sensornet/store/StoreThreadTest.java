@@ -2,6 +2,7 @@ package sensornet.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -276,6 +277,17 @@ class StoreThreadTest {
             }
             await("idle", thread::idle);
         }
+    }
+
+    /** As the next test, but the store looks at its files before it writes again. */
+    @Test
+    void aJournalThatWasWrittenIntoIsNotCalledDamagedByALook(@TempDir Path dir) throws Exception {
+        Store store = new Store(new RealDisk(dir), true, false);
+        store.open();
+        store.execute(append(1), new RecordedEvents());
+        store.sync();
+        Files.writeString(dir.resolve("journal"), "older");
+        assertThrows(ChangedByOthers.class, () -> store.deliver(1));
     }
 
     /** Somebody restores a backup under a running peer. */
