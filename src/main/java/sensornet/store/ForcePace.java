@@ -5,8 +5,8 @@ import sensornet.journal.StoreOp;
 
 /**
  * Tells when the next batch is forced, with {@code --fsync}. The commit of a batch comes a moment after its acknowledgement. If the next
- * batch is being forced by then, the rows wait for a second fsync. So the next batch waits for that commit, for a bounded
- * time. The order of the operations stays the same. Not thread-safe; times are monotonic nanoseconds.
+ * batch is being forced by then, the rows wait for a second fsync. So the next batch waits for that commit, but not for
+ * long. The order of the operations stays the same. Not thread-safe; times are monotonic nanoseconds.
  */
 final class ForcePace {
     /** The wait is at most so many times as long as the last fsync. The members begin later than the leader, and may be slower. */

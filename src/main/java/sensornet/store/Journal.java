@@ -220,7 +220,7 @@ final class Journal {
             replaceBy(copy);
             past.begin();
         } catch (JournalLines.BadLine e) {
-            throw new ChangedByOthers(NAME); // its name had another length, so the disk is not to blame
+            throw new ChangedByOthers(NAME); // another program has touched the file, or there would be no copy
         }
     }
 
