@@ -4,12 +4,15 @@ import java.util.Arrays;
 
 /**
  * Parses a reading as it is sent and stored: {@code DATA|sensor_id|timestamp|temperature|humidity|pressure}, and then
- * {@code |name=value} for each further quantity, in the order of the names. It parses in place, in one pass and without
- * objects. One instance reads any number of payloads, one after the other. Not thread-safe.
+ * {@code |name=value} for each further quantity, in the order of the names. It parses in place and in one pass.
+ * One instance reads any number of payloads, one after the other. Not thread-safe.
  *
  * <p>A reading that has a sequence number cannot be skipped any more. Its sensor id becomes a file name, and its fields
  * become a row that people open with a spreadsheet. So every field is checked before the reading is ordered, even if
  * another peer sent it. Only the peer that takes the reading also checks whether the day exists.
+ *
+ * <p>A sensor's next reading usually differs from the one before only in digits. No rule depends on their values, except in the names of
+ * quantities. So such a reading is valid too, and has its fields at the same places. Comparing it with a {@link Shape} shows that faster.
  */
 public final class Payload {
     /** Between two payloads of a run. No field contains it. */
@@ -30,6 +33,8 @@ public final class Payload {
     /** The length of the longest payload, in bytes. */
     public static final int MAX_LENGTH = 4 + 1 + Ids.MAX_LENGTH + 1 + Times.MAX_LENGTH + 3 * (1 + Numbers.MAX_LENGTH)
             + MOST_FURTHER * (1 + QuantityNames.MAX_LENGTH + 1 + Numbers.MAX_LENGTH);
+    /** A shape is made after so many payloads in a row had the length of the one before. Without that sign it rarely pays. */
+    static final int ALIKE = 8;
     private static final byte[] WORD = {'D', 'A', 'T', 'A', BAR};
 
     /** Where each field starts, and at the end where the next one would start. */
@@ -40,6 +45,15 @@ public final class Payload {
     private int further;
     private byte[] buf;
     private String fault;
+    /** The places above are those of the payload that was parsed last, which began here. */
+    private int parsedAt;
+    /** What has to be added to them for the present payload. */
+    private int shift;
+    /** Of the payload that was parsed last, or null. */
+    private Shape shape;
+    /** The length of the last valid payload that was parsed, and how many that were parsed in a row had it before. */
+    private int length;
+    private int alike;
 
     /**
      * Reads the payload that begins at {@code from}, and returns its end. This is {@code to}, or the first byte that
@@ -48,6 +62,20 @@ public final class Payload {
      */
     public int read(byte[] bytes, int from, int to) {
         buf = bytes;
+        shift = from - parsedAt;
+        int end = shape == null ? -1 : shape.end(bytes, from, to);
+        if (end < 0 || !isEnd(bytes, end, to)) {
+            return parse(bytes, from, to);
+        }
+        alike = 0;
+        return end;
+    }
+
+    /** In one piece: Java would compile a shorter method into each caller of {@link #read}, although it is rarely needed. */
+    private int parse(byte[] bytes, int from, int to) {
+        shape = null;
+        parsedAt = from;
+        shift = 0;
         if (!isWord(bytes, from, to)) {
             return refused("payload does not start with DATA|");
         }
@@ -77,8 +105,28 @@ public final class Payload {
         if (isBar(bytes, end, to)) {
             end = readFurther(bytes, end, to);
         }
-        return end < 0 || end == to || bytes[end] == SEPARATOR || bytes[end] == ' ' ? end
-                : refused("payload with a bad number or not six fields");
+        if (end < 0 || !isEnd(bytes, end, to)) {
+            return end < 0 ? end : refused("payload with a bad number or not six fields");
+        }
+        alike = end - from == length ? alike + 1 : 0;
+        length = end - from;
+        if (alike >= ALIKE && Integer.bitCount(alike) == 1) { // ever more rarely, as long as no shape fits
+            shape = shape(bytes, from, end);
+        }
+        return end;
+    }
+
+    /** Of the payload that was just parsed. The digits of names must stay, or the names might not ascend. */
+    private Shape shape(byte[] bytes, int from, int end) {
+        byte[] free = Arrays.copyOfRange(bytes, from, end);
+        for (int i = 0; i < further; i++) {
+            Arrays.fill(free, nameFrom(i) - from, nameTo(i) - from, BAR);
+        }
+        return new Shape(bytes, from, free);
+    }
+
+    private static boolean isEnd(byte[] bytes, int at, int to) {
+        return at == to || bytes[at] == SEPARATOR || bytes[at] == ' ';
     }
 
     /** Reads all {@code |name=value}, from the first bar on. */
@@ -136,12 +184,12 @@ public final class Payload {
 
     /** Where that field starts. */
     public int from(int field) {
-        return starts[field];
+        return shift + starts[field];
     }
 
     /** Where that field ends, exclusive. */
     public int to(int field) {
-        return starts[field + 1] - 1;
+        return shift + starts[field + 1] - 1;
     }
 
     /** How many further quantities the payload has. */
@@ -151,22 +199,22 @@ public final class Payload {
 
     /** Where the name of a further quantity starts, 0 for the first; it ends in front of the {@code =}. */
     public int nameFrom(int quantity) {
-        return names[quantity];
+        return shift + names[quantity];
     }
 
     /** Where that name ends, exclusive. */
     public int nameTo(int quantity) {
-        return values[quantity] - 1;
+        return shift + values[quantity] - 1;
     }
 
     /** Where the value of a further quantity starts; it is never empty. */
     public int valueFrom(int quantity) {
-        return values[quantity];
+        return shift + values[quantity];
     }
 
     /** Where that value ends, exclusive. */
     public int valueTo(int quantity) {
-        return names[quantity + 1] - 1;
+        return shift + names[quantity + 1] - 1;
     }
 
     /** Whether the payload has no value. */

@@ -63,10 +63,16 @@ final class UsualField {
      * character that is not a digit must not differ. A byte that would carry into the next one has itself bits that are
      * not allowed.
      */
-    private static long strange(long word, long usual, long digits) {
+    static long strange(long word, long usual, long digits) {
         long difference = word ^ usual;
         long sixMore = difference + (digits & 6 * Scan.ONES);
         return (difference | sixMore) & ~(digits & 0xf * Scan.ONES);
+    }
+
+    /** Has the high bit set in each byte of {@code word} that is no digit. */
+    static long noDigits(long word) {
+        long value = word ^ '0' * Scan.ONES;
+        return ((value & ~Scan.HIGHS) + 0x76 * Scan.ONES | value) & Scan.HIGHS;
     }
 
     /**
@@ -79,9 +85,7 @@ final class UsualField {
         if (from > buf.length - Long.BYTES) {
             return -1;
         }
-        long value = Scan.word(buf, from) ^ '0' * Scan.ONES;
-        // The high bit of each byte that is above 9.
-        long others = ((value & ~Scan.HIGHS) + 0x76 * Scan.ONES | value) & Scan.HIGHS;
+        long others = noDigits(Scan.word(buf, from));
         int length = Long.numberOfTrailingZeros(others) >>> 3; // 8 if all are digits
         if (length == 0 || length == Long.BYTES) {
             return -1;
