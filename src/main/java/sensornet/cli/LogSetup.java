@@ -3,12 +3,12 @@ package sensornet.cli;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import java.nio.charset.StandardCharsets;
@@ -19,9 +19,6 @@ import java.nio.charset.StandardCharsets;
  * that are not a peer.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
-    /** One event is one line, whatever a foreign text in it holds. */
-    private static final String LINE = "%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} %-5level [%thread] %replace(%msg){'[\\r\\n]+', ' '}%n";
-
     @Override
     public ExecutionStatus configure(LoggerContext logging) {
         if (Logging.file() == null) {
@@ -42,7 +39,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         console.setName("CONSOLE");
         console.setContext(logging);
-        console.setEncoder(encoder(logging, "%nopex"));
+        console.setEncoder(encoder(logging, false));
         console.start();
         return console;
     }
@@ -53,7 +50,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         file.setName("FILE");
         file.setContext(logging);
         file.setFile(Logging.file().toString());
-        file.setEncoder(encoder(logging, "%ex"));
+        file.setEncoder(encoder(logging, true));
         SizeAndTimeBasedRollingPolicy<ILoggingEvent> rolling = new SizeAndTimeBasedRollingPolicy<>();
         rolling.setContext(new LogCleanUp(logging));
         rolling.setParent(file);
@@ -67,11 +64,11 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         return file;
     }
 
-    private static Encoder<ILoggingEvent> encoder(LoggerContext logging, String trace) {
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+    private static Encoder<ILoggingEvent> encoder(LoggerContext logging, boolean withTrace) {
+        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setContext(logging);
         encoder.setCharset(StandardCharsets.UTF_8);
-        encoder.setPattern(LINE + trace);
+        encoder.setLayout(new LogLine(withTrace));
         encoder.start();
         return encoder;
     }
