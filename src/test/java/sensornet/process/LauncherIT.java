@@ -84,6 +84,14 @@ class LauncherIT {
         }
     }
 
+    /** Otherwise one peer seems to hang for seconds while the others are a group already. */
+    @Test
+    void theStartThatMakesTheArchiveSaysSoAndLaterOnesDoNot() {
+        String said = Commands.output("bash", "-c", "for i in 1 2; do CACHE_DIRECTORY=$1 PEER_BROADCAST_PORT=$0 scripts/peer --version 2>&1 >/dev/null;"
+                + " done", "" + peers.broadcastPort(), peers.dir().toString());
+        assertEquals("peer: preparing faster starts for this version; this one start takes a few seconds longer", said);
+    }
+
     /** As under cron. Without a locale Java reads the name of the directory as j??rg, and looks for everything there. */
     @Test
     void theCommandPeerWorksWithoutALocaleInADirectoryOfAnyName() {
