@@ -45,7 +45,9 @@ final class ViewAnnouncement implements ViewListener {
     }
 
     void heard(Identity peer) {
-        notInstalled.remove(peer);
+        if (!notInstalled.isEmpty()) {
+            notInstalled.remove(peer);
+        }
     }
 
     void onLinkRestored(Identity peer) {

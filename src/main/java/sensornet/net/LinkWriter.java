@@ -93,13 +93,11 @@ final class LinkWriter {
         boolean sound = false;
         try {
             long written = 0;
-            do {
-                if (!fill()) {
-                    ended = true;
-                    break;
-                }
+            for (boolean goesOn = true; goesOn;) { // with a break after it, Java compiled all of fill twice
+                ended = !fill();
                 written += batch.bytes().remaining();
-            } while (connection.writeNow(batch) && written < INLINE_BYTES);
+                goesOn = !ended && connection.writeNow(batch) && written < INLINE_BYTES;
+            }
             sound = true;
         } catch (IOException e) {
             broke(e);

@@ -1,13 +1,14 @@
 package sensornet.net;
 
 import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,8 +42,8 @@ final class Links {
     private boolean closed;
     /** The latest frame: the leader sends one message to every member in turn, and it is encoded once. */
     private Frame lastFrame = new Frame(null);
-    /** Links with something to write. */
-    private final ConcurrentLinkedQueue<Link> unflushed = new ConcurrentLinkedQueue<>();
+    /** Links with something to write. Guarded by itself. */
+    private final Queue<Link> unflushed = new ArrayDeque<>();
 
     Links(Dialer dialer, PeerEvents events, SendSpace space, long idleMs) {
         this(dialer, events, space, idleMs, Thread::start);
@@ -92,7 +93,9 @@ final class Links {
             lastFrame = frame;
             Link link = linkTo(to);
             if (link != null && link.offer(frame)) {
-                unflushed.add(link);
+                synchronized (unflushed) {
+                    unflushed.add(link);
+                }
                 if (space.isExceeded()) {
                     breakTheFullest();
                 }
@@ -164,8 +167,14 @@ final class Links {
 
     /** Writes everything that was queued before, as far as no link has to wait. Never blocks. */
     void flush() {
-        for (Link link = unflushed.poll(); link != null; link = unflushed.poll()) {
+        for (Link link = nextUnflushed(); link != null; link = nextUnflushed()) {
             link.flush();
+        }
+    }
+
+    private Link nextUnflushed() {
+        synchronized (unflushed) {
+            return unflushed.poll();
         }
     }
 

@@ -176,16 +176,26 @@ public final class Outbox implements ViewListener {
         }
         loadKept();
         submitKept();
-        for (Run run : own) {
-            if (!submit(run, !keptWaiting && isAfterGap(run))) {
-                return;
-            }
-        }
-        if (openCount > 0 && hasRoom() && (group.leading() || own.size() < mostRuns)) {
+        if (submitOwn() && openCount > 0 && hasRoom() && (group.leading() || own.size() < mostRuns)) {
             close();
-            submit(own.peekLast(), false);
+            submitOwn();
         }
         prune();
+    }
+
+    /** @return false if there is no room for more */
+    private boolean submitOwn() {
+        long done = done(origin);
+        for (Run run : own) {
+            if (isNext(run, done, !keptWaiting)) {
+                if (!hasRoom()) {
+                    return false;
+                }
+                submit(run, done);
+                done = run.lastN();
+            }
+        }
+        return true;
     }
 
     /**
@@ -196,9 +206,10 @@ public final class Outbox implements ViewListener {
     private void submitKept() {
         for (Iterator<Run> i = kept.iterator(); i.hasNext() && hasRoom();) {
             Run run = i.next();
-            if (run.firstN() <= done(run) + 1 || mayHaveLeft()) {
-                submit(run, isAfterGap(run));
-            } else {
+            long done = done(run.origin());
+            if (isNext(run, done, mayHaveLeft())) {
+                submit(run, done);
+            } else if (run.firstN() > done + 1 && !mayHaveLeft()) {
                 LOG.warn("{} kept readings of {} from its number {} on cannot be put in: those before them are lost. "
                         + "They stay in the data directory", run.count(), run.origin(), run.firstN());
                 i.remove();
@@ -208,13 +219,18 @@ public final class Outbox implements ViewListener {
         }
     }
 
+    /** Whether the run is neither under way, nor has to wait for its predecessors. */
+    private boolean isNext(Run run, long done, boolean mayFollowGap) {
+        return run.lastN() > done && (run.firstN() <= done + 1 || mayFollowGap && isAfterGap(run));
+    }
+
     /**
      * Whether the readings before it will not come any more. With {@code --keep-for}, they were too old when the journal was cut that
      * had them. Without it, the kept file with them was damaged or removed: then this is asked of own readings only, for which the
      * sensors would wait for ever. Another peer may still have them, and gets time to put them in.
      */
     private boolean isAfterGap(Run run) {
-        if (run.firstN() <= done(run) + 1 || !mayHaveLeft() && !group.releases().allKnowGaps()) {
+        if (!mayHaveLeft() && !group.releases().allKnowGaps()) {
             return false;
         }
         long before = group.journal().lastOf(run.origin());
@@ -231,26 +247,18 @@ public final class Outbox implements ViewListener {
         return group.settings().options().keepForMs() > 0 || group.journal().trimmed() > 0;
     }
 
-    private long done(Run run) {
-        return Math.max(submitted.getOrDefault(run.origin(), 0L), group.journal().lastOf(run.origin()));
+    /** The highest counter of that origin that is in the journal or under way. */
+    private long done(Identity of) {
+        return Math.max(submitted.getOrDefault(of, 0L), group.journal().lastOf(of));
     }
 
     private boolean hasRoom() {
         return group.leading() ? sequencer.hasRoom() : underWay < UNDER_WAY_BYTES;
     }
 
-    /**
-     * @param afterGap whether the readings before these will not come
-     * @return false if there is no room for more
-     */
-    private boolean submit(Run run, boolean afterGap) {
-        long done = done(run);
-        if (run.lastN() <= done || run.firstN() > done + 1 && !afterGap) {
-            return true; // under way already, or its predecessors are not there yet
-        }
-        if (!hasRoom()) {
-            return false;
-        }
+    /** Submits the readings after {@code done}. */
+    private void submit(Run run, long done) {
+        boolean afterGap = run.firstN() > done + 1;
         Run rest = run.from(Math.max(run.firstN(), done + 1));
         Run next = rest.origin().equals(origin) ? group.releases().readable(rest) : rest;
         submitted.put(run.origin(), run.lastN());
@@ -260,7 +268,6 @@ public final class Outbox implements ViewListener {
             underWay += rest.size();
             group.send(group.view().leaderMember(), new Message.SequencerRequest(group.view().id(), next, afterGap));
         }
-        return true;
     }
 
     /** Drops what the journal holds. */

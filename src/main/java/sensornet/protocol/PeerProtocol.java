@@ -129,8 +129,11 @@ public final class PeerProtocol implements PeerEvents {
     /** As {@link #tryPut}, but blocks the calling thread until there is room: that is the back-pressure. */
     public void put(byte[] payloads, int count) throws InterruptedException {
         synchronized (group) {
-            while (!add(payloads, count)) {
-                group.wait(100);
+            for (boolean taken = false; !taken;) { // Java would compile a call in the condition twice
+                taken = add(payloads, count);
+                if (!taken) {
+                    group.wait(100);
+                }
             }
         }
         effects.flush(false); // on a sensor's thread, an interrupt at the end would close the journal's channel
@@ -194,39 +197,35 @@ public final class PeerProtocol implements PeerEvents {
     }
 
     private void handle(Member from, Message message) {
-        if (message instanceof Message.SequencerRequest m) {
-            if (fence(from, m.view(), group.leading())) {
-                sequencer.onRequest(m);
-                outbox.pump();
-            }
-        } else if (message instanceof Message.Append m) {
-            if (fence(from, m.view(), isLeader(from))) {
-                replica.onAppend(m);
-                outbox.pump();
-            }
-        } else if (message instanceof Message.Ack m) {
-            if (fence(from, m.view(), group.leading())) {
-                sequencer.onAck(from, m.last());
-                outbox.pump();
-            }
-        } else if (message instanceof Message.Commit m) {
-            if (fence(from, m.view(), isLeader(from))) {
-                replica.onCommit(m);
-            }
-        } else if (message instanceof Message.Heartbeat m) {
-            if (fence(from, m.view(), isLeader(from)) && membership.mayAnswerHeartbeat()) {
-                replica.onHeartbeat(from, m);
-                outbox.onHeartbeat();
-            }
-        } else if (message instanceof Message.HeartbeatAck m) {
-            if (fence(from, m.view(), group.leading())) {
-                sequencer.onHeartbeatAck(from, m);
-                membership.retention().onSaid(from, m.tooOld());
-            }
-        } else {
+        if (!(message instanceof Message.Ordering m)) {
             rest.stir(group.now());
             membership.onMessage(from, message);
+        } else if (fence(from, m.view(), m.isForLeader() ? group.leading() : isLeader(from)) && order(from, m)) {
+            outbox.pump();
         }
+    }
+
+    /** Handles a message that has passed the fence. True if the outbox may be able to go on. */
+    private boolean order(Member from, Message.Ordering message) {
+        if (message instanceof Message.SequencerRequest m) {
+            sequencer.onRequest(m);
+            return true;
+        } else if (message instanceof Message.Append m) {
+            replica.onAppend(m);
+            return true;
+        } else if (message instanceof Message.Ack m) {
+            sequencer.onAck(from, m.last());
+            return true;
+        } else if (message instanceof Message.Commit m) {
+            replica.onCommit(m);
+        } else if (message instanceof Message.Heartbeat m && membership.mayAnswerHeartbeat()) {
+            replica.onHeartbeat(from, m);
+            outbox.onHeartbeat();
+        } else if (message instanceof Message.HeartbeatAck m) {
+            sequencer.onHeartbeatAck(from, m);
+            membership.retention().onSaid(from, m.tooOld());
+        }
+        return false;
     }
 
     /**
@@ -364,6 +363,7 @@ public final class PeerProtocol implements PeerEvents {
                 return;
             }
             group.setNow(clock.getAsLong());
+            int waiting = outbox.waitingBytes();
             try {
                 handler.run();
             } catch (RuntimeException e) {
@@ -372,7 +372,9 @@ public final class PeerProtocol implements PeerEvents {
                 stopOn(e);
             }
             rest.settle(group);
-            group.notifyAll(); // a sensor may wait for room in the outbox
+            if (outbox.waitingBytes() < waiting) {
+                group.notifyAll(); // a sensor may wait for room in the outbox
+            }
         }
         effects.flush(patient);
     }

@@ -1,6 +1,8 @@
 package sensornet.store;
 
 import java.util.Arrays;
+import sensornet.model.Identity;
+import sensornet.payload.Digits;
 
 /** A growable buffer of bytes, in which text is put together without an object per line. */
 final class Bytes {
@@ -23,8 +25,15 @@ final class Bytes {
     /** Makes sure that {@link #buf} has so many bytes behind {@link #size}. */
     void room(int more) {
         if (buf.length - size < more) {
-            buf = Arrays.copyOf(buf, Math.max(buf.length * 2, size + more));
+            grow(more);
         }
+    }
+
+    /** Apart from {@link #room}, so that Java does not compile this rare case into every caller. */
+    private void grow(int more) {
+        byte[] larger = new byte[Math.max(buf.length * 2, size + more)];
+        System.arraycopy(buf, 0, larger, 0, size);
+        buf = larger;
     }
 
     Bytes put(int b) {
@@ -41,31 +50,33 @@ final class Bytes {
     }
 
     /** Characters below 128 only. */
-    Bytes put(CharSequence ascii) {
+    @SuppressWarnings("deprecation") // it takes the low byte of each character, which is right for ASCII
+    Bytes put(String ascii) {
         room(ascii.length());
-        for (int i = 0; i < ascii.length(); i++) {
-            buf[size++] = (byte) ascii.charAt(i);
-        }
+        ascii.getBytes(0, ascii.length(), buf, size);
+        size += ascii.length();
+        return this;
+    }
+
+    /** As {@link Identity#toString}. */
+    Bytes put(Identity identity) {
+        put(identity.id()).put('/').room(Digits.MAX_LENGTH);
+        size = Digits.hex(buf, size, identity.incarnation());
         return this;
     }
 
     /** In decimal; {@code n >= 0}. */
     Bytes number(long n) {
-        room(20);
-        int digits = 1;
-        for (long ten = 10; digits < 19 && n >= ten; ten *= 10) {
-            digits++;
-        }
-        int at = size + digits;
-        long rest = n;
-        for (; rest > Integer.MAX_VALUE; rest /= 10) {
-            buf[--at] = (byte) ('0' + rest % 10);
-        }
-        // Dividing ints is much cheaper than dividing longs, and this runs for every row when CSV files are checked.
-        for (int small = (int) rest; at > size; small /= 10) {
-            buf[--at] = (byte) ('0' + small % 10);
-        }
-        size += digits;
+        room(Digits.MAX_LENGTH);
+        size = Digits.decimal(buf, size, n);
+        return this;
+    }
+
+    /** The number, and a blank. */
+    Bytes field(long n) {
+        room(Digits.MAX_LENGTH + 1);
+        size = Digits.decimal(buf, size, n);
+        buf[size++] = ' ';
         return this;
     }
 

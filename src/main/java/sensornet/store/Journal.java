@@ -22,7 +22,8 @@ import sensornet.model.ViewMark;
 final class Journal {
     static final String NAME = "journal";
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
-    private static final int FLUSH_BYTES = 1024 * 1024;
+    /** More than a batch of {@link StoreThread}, so that it is written at once. */
+    private static final int FLUSH_BYTES = 1536 * 1024;
 
     /** Takes readings one by one. */
     interface ReadingSink {

@@ -219,20 +219,19 @@ final class JournalLine {
     static void entries(Bytes out, Entries e) {
         Run run = e.run();
         int start = begin(out, ENTRIES);
-        out.number(e.first()).put(' ').number(run.count()).put(' ').put(run.origin().toString()).put(' ')
-                .number(run.firstN()).put(' ').put(run.payloads(), 0, run.payloads().length);
+        out.field(e.first()).field(run.count()).put(run.origin()).put(' ').field(run.firstN()).put(run.payloads(), 0, run.size());
         finish(out, start);
     }
 
     static void mark(Bytes out, ViewMark mark) {
         int start = begin(out, VIEW);
-        out.number(mark.first()).put(' ').number(mark.id().epoch()).put(' ').put(mark.id().leader().toString());
+        out.number(mark.first()).put(' ').number(mark.id().epoch()).put(' ').put(mark.id().leader());
         finish(out, start);
     }
 
     static void origin(Bytes out, Identity origin, long n) {
         int start = begin(out, ORIGIN);
-        out.number(n).put(' ').put(origin.toString());
+        out.number(n).put(' ').put(origin);
         finish(out, start);
     }
 
@@ -240,7 +239,7 @@ final class JournalLine {
         int start = begin(out, BASE);
         int at = out.number(base.seq()).put(' ').size;
         out.put("0000000000000000 ").number(base.lastOf().size()).put(' ').number(base.view().first()).put(' ')
-                .number(base.view().id().epoch()).put(' ').put(base.view().id().leader().toString());
+                .number(base.view().id().epoch()).put(' ').put(base.view().id().leader());
         out.hexAt(at, (int) (base.hash() >>> 32));
         out.hexAt(at + 8, (int) base.hash());
         finish(out, start);
@@ -260,7 +259,7 @@ final class JournalLine {
 
     static void promise(Bytes out, ViewId promised, History history, int quorum) {
         int start = begin(out, PROMISE);
-        out.number(promised.epoch()).put(' ').put(promised.leader().toString()).put(' ').number(history.ordinal())
+        out.number(promised.epoch()).put(' ').put(promised.leader()).put(' ').number(history.ordinal())
                 .put(' ').number(quorum);
         finish(out, start);
     }
@@ -272,9 +271,14 @@ final class JournalLine {
         finish(out, start);
     }
 
+    /** Leaves the place of the checksum to {@link #finish}. */
     private static int begin(Bytes out, byte kind) {
         int start = out.size;
-        out.put("00000000 ").put(kind).put(' ');
+        out.room(CHECKSUM + 2);
+        out.buf[start + CHECKSUM - 1] = ' ';
+        out.buf[start + CHECKSUM] = kind;
+        out.buf[start + CHECKSUM + 1] = ' ';
+        out.size += CHECKSUM + 2;
         return start;
     }
 

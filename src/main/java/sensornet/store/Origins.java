@@ -41,7 +41,8 @@ final class Origins {
     }
 
     private Origin of(Identity identity) {
-        return byIdentity.computeIfAbsent(identity, Origin::new);
+        Origin known = byIdentity.get(identity); // takes Java much less time to compile
+        return known != null ? known : byIdentity.computeIfAbsent(identity, Origin::new);
     }
 
     private Origin of(JournalLine line) {

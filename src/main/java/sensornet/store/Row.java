@@ -1,6 +1,7 @@
 package sensornet.store;
 
 import java.nio.charset.StandardCharsets;
+import sensornet.payload.Digits;
 import sensornet.payload.Payload;
 import sensornet.payload.Scan;
 import sensornet.payload.Times;
@@ -113,7 +114,7 @@ final class Row {
         int time = payload.from(Payload.TIME);
         int values = payload.from(Payload.TEMPERATURE);
         int end = payload.to(Payload.PRESSURE);
-        out.room(SequenceText.MAX_LENGTH + end - id + 2);
+        out.room(Digits.MAX_LENGTH + end - id + 2);
         byte[] line = out.buf;
         int at = sequence.write(line, out.size, seq);
         at = cell(buf, time, values - 1, line, at);

@@ -1,9 +1,10 @@
 package sensornet.store;
 
+import sensornet.payload.Digits;
+
 /** Writes sequence numbers. Most are one more than the one before, and need no division. */
 final class SequenceText {
-    static final int MAX_LENGTH = 19;
-    private final Bytes digits = new Bytes(MAX_LENGTH + 1);
+    private final Bytes digits = new Bytes(Digits.MAX_LENGTH);
     private long written = -1;
 
     /** Writes at {@code at}, where there is room, and returns the end. */

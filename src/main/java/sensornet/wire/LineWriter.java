@@ -15,6 +15,7 @@ import sensornet.model.View;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
 import sensornet.model.ViewSpan;
+import sensornet.payload.Digits;
 import sensornet.payload.Ids;
 
 /**
@@ -68,7 +69,7 @@ public final class LineWriter {
     }
 
     public LineWriter hex(long bits) {
-        return field(Long.toHexString(bits));
+        return separator().putHex(bits);
     }
 
     /** An id, or another name of the same grammar. */
@@ -172,7 +173,15 @@ public final class LineWriter {
 
     private LineWriter putNumber(long n) {
         check(n >= 0 && n <= Grammar.MAX_NUMBER, "number out of range", n);
-        return put(Long.toString(n));
+        room(Digits.MAX_LENGTH);
+        length = Digits.decimal(text, length, n);
+        return this;
+    }
+
+    private LineWriter putHex(long bits) {
+        room(Digits.MAX_LENGTH);
+        length = Digits.hex(text, length, bits);
+        return this;
     }
 
     private LineWriter putId(String id) {
@@ -181,7 +190,7 @@ public final class LineWriter {
     }
 
     private LineWriter putIdentity(Identity identity) {
-        return putId(identity.id()).put('/').put(Long.toHexString(identity.incarnation()));
+        return putId(identity.id()).put('/').putHex(identity.incarnation());
     }
 
     private LineWriter putView(ViewId id) {

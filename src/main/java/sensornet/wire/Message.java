@@ -239,27 +239,37 @@ public sealed interface Message {
 
     // ---- ordering inside a view
 
+    /** What these messages have in common. */
+    sealed interface Ordering {
+        ViewId view();
+
+        /** Whether a member sends it to the leader. The others go the other way. */
+        default boolean isForLeader() {
+            return this instanceof SequencerRequest || this instanceof Ack || this instanceof HeartbeatAck;
+        }
+    }
+
     /**
      * {@code SEQUENCER_REQUEST}: readings for the leader to order.
      *
      * @param afterGap whether those between the journal and the run will not come, since they are older than {@code --keep-for} or lost
      */
-    record SequencerRequest(ViewId view, Run run, boolean afterGap) implements Message {
+    record SequencerRequest(ViewId view, Run run, boolean afterGap) implements Message, Ordering {
         public SequencerRequest(ViewId view, Run run) {
             this(view, run, false);
         }
     }
 
     /** {@code APPEND}: ordered readings, and the commit mark. */
-    record Append(ViewId view, long committed, Entries entries) implements Message {
+    record Append(ViewId view, long committed, Entries entries) implements Message, Ordering {
     }
 
     /** {@code ACK}: the sender's journal holds everything up to {@code last}. */
-    record Ack(ViewId view, long last) implements Message {
+    record Ack(ViewId view, long last) implements Message, Ordering {
     }
 
     /** {@code COMMIT}: everything up to {@code committed} is held by every member. */
-    record Commit(ViewId view, long committed) implements Message {
+    record Commit(ViewId view, long committed) implements Message, Ordering {
     }
 
     /**
@@ -267,7 +277,7 @@ public sealed interface Message {
      *
      * @param tooOld all members have said that the entries up to this one are older than {@code --keep-for}; 0 for none
      */
-    record Heartbeat(ViewId view, long last, long committed, long tooOld) implements Message {
+    record Heartbeat(ViewId view, long last, long committed, long tooOld) implements Message, Ordering {
     }
 
     /**
@@ -276,6 +286,6 @@ public sealed interface Message {
      *
      * @param tooOld by the member's clock the entries up to this one are older than {@code --keep-for}; 0 for none
      */
-    record HeartbeatAck(ViewId view, long last, long echo, long tooOld) implements Message {
+    record HeartbeatAck(ViewId view, long last, long echo, long tooOld) implements Message, Ordering {
     }
 }

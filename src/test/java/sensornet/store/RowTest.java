@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import sensornet.payload.Digits;
 
 /** The rows that are put together by hand against the library that writes CSV for everybody else. */
 class RowTest {
@@ -58,7 +59,7 @@ class RowTest {
     void sequenceNumbersAreWrittenWhateverCameBefore() {
         SequenceText sequence = new SequenceText();
         for (long seq : new long[] {1, 2, 8, 9, 10, 11, 11, 12, 3, 99, 100, 101, 199, 200, Long.MAX_VALUE - 1, Long.MAX_VALUE}) {
-            byte[] text = new byte[SequenceText.MAX_LENGTH];
+            byte[] text = new byte[Digits.MAX_LENGTH];
             int end = sequence.write(text, 0, seq);
             assertEquals(Long.toString(seq), new String(text, 0, end, StandardCharsets.US_ASCII));
         }
