@@ -93,9 +93,9 @@ final class LinkWriter {
         boolean sound = false;
         try {
             long written = 0;
-            for (boolean goesOn = true; goesOn;) { // with a break after it, Java compiled all of fill twice
+            for (boolean goesOn = true; goesOn;) { // with a break after fill(), Java compiled all of that method twice
                 ended = !fill();
-                written += batch.bytes().remaining();
+                written += ended ? 0 : batch.bytes().remaining();
                 goesOn = !ended && connection.writeNow(batch) && written < INLINE_BYTES;
             }
             sound = true;

@@ -219,14 +219,14 @@ public final class Outbox implements ViewListener {
         }
     }
 
-    /** Whether the run is neither under way, nor has to wait for its predecessors. */
+    /** Whether the run has readings that are not submitted yet, and need not wait for earlier ones. */
     private boolean isNext(Run run, long done, boolean mayFollowGap) {
         return run.lastN() > done && (run.firstN() <= done + 1 || mayFollowGap && isAfterGap(run));
     }
 
     /**
-     * Whether the readings before it will not come any more. With {@code --keep-for}, they were too old when the journal was cut that
-     * had them. Without it, the kept file with them was damaged or removed: then this is asked of own readings only, for which the
+     * Whether the readings that are missing before it will not come any more. With {@code --keep-for}, they were too old when the journal was
+     * cut that had them. Without it, the kept file with them was damaged or removed: then this is asked of own readings only, for which the
      * sensors would wait for ever. Another peer may still have them, and gets time to put them in.
      */
     private boolean isAfterGap(Run run) {

@@ -3,8 +3,8 @@ package sensornet.payload;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes whole numbers into lines, without a string in between. Java compiles this once for each number of a message, in the middle of a
- * flood. So it is small, and has no loop that the compiler would unroll.
+ * Writes whole numbers into lines, without a string in between. Java's compiler copies this code to every place that calls it, and a
+ * message has many. So it is small, and has no loop that the compiler would unroll.
  */
 public final class Digits {
     /** The most characters of a number. */

@@ -33,7 +33,7 @@ public final class Payload {
     /** The length of the longest payload, in bytes. */
     public static final int MAX_LENGTH = 4 + 1 + Ids.MAX_LENGTH + 1 + Times.MAX_LENGTH + 3 * (1 + Numbers.MAX_LENGTH)
             + MOST_FURTHER * (1 + QuantityNames.MAX_LENGTH + 1 + Numbers.MAX_LENGTH);
-    /** A shape is made after so many payloads in a row had the length of the one before. Without that sign it rarely pays. */
+    /** A shape is made after so many payloads in a row had the length of the one before. Otherwise it would rarely be used. */
     static final int ALIKE = 8;
     private static final byte[] WORD = {'D', 'A', 'T', 'A', BAR};
 
@@ -49,10 +49,11 @@ public final class Payload {
     private int parsedAt;
     /** What has to be added to them for the present payload. */
     private int shift;
-    /** Of the payload that was parsed last, or null. */
+    /** The shape of the payload that was parsed last, or null. */
     private Shape shape;
-    /** The length of the last valid payload that was parsed, and how many that were parsed in a row had it before. */
+    /** The length of the last valid payload that was parsed. */
     private int length;
+    /** How many payloads in a row had the length of the one before, and had to be parsed. */
     private int alike;
 
     /**
@@ -71,7 +72,7 @@ public final class Payload {
         return end;
     }
 
-    /** In one piece: Java would compile a shorter method into each caller of {@link #read}, although it is rarely needed. */
+    /** Long on purpose: Java would compile a shorter method into each caller of {@link #read}, although it is rarely needed. */
     private int parse(byte[] bytes, int from, int to) {
         shape = null;
         parsedAt = from;
@@ -110,13 +111,13 @@ public final class Payload {
         }
         alike = end - from == length ? alike + 1 : 0;
         length = end - from;
-        if (alike >= ALIKE && Integer.bitCount(alike) == 1) { // ever more rarely, as long as no shape fits
+        if (alike >= ALIKE && Integer.bitCount(alike) == 1) { // after 8, 16, 32 and so on, until a shape fits
             shape = shape(bytes, from, end);
         }
         return end;
     }
 
-    /** Of the payload that was just parsed. The digits of names must stay, or the names might not ascend. */
+    /** The shape of the payload that was just parsed. The digits of names must stay, or the names might not ascend. */
     private Shape shape(byte[] bytes, int from, int end) {
         byte[] free = Arrays.copyOfRange(bytes, from, end);
         for (int i = 0; i < further; i++) {

@@ -10,7 +10,7 @@ final class Shape {
 
     /**
      * @param from where the text begins in {@code buf}
-     * @param free as long as the text, at least eight bytes. Where it has a digit, the text has one that may differ
+     * @param free a copy of the text in which the digits that must not differ are overwritten; at least eight bytes
      */
     Shape(byte[] buf, int from, byte[] free) {
         length = free.length;

@@ -141,7 +141,17 @@ public final class PeerProtocol implements PeerEvents {
 
     private boolean add(byte[] payloads, int count) {
         group.setNow(clock.getAsLong());
-        return group.phase() != Phase.LEFT && !departure.isLeaving() && outbox.add(payloads, count);
+        int waiting = outbox.waitingBytes();
+        boolean taken = group.phase() != Phase.LEFT && !departure.isLeaving() && outbox.add(payloads, count);
+        offerRoom(waiting);
+        return taken;
+    }
+
+    /** Wakes the sensors that wait for room, if the outbox holds fewer bytes than before. */
+    private void offerRoom(int before) {
+        if (outbox.waitingBytes() < before) {
+            group.notifyAll();
+        }
     }
 
     /** Leaves the group cleanly; ends in {@code Effects.stop(0, ...)} within a bounded time. */
@@ -372,9 +382,7 @@ public final class PeerProtocol implements PeerEvents {
                 stopOn(e);
             }
             rest.settle(group);
-            if (outbox.waitingBytes() < waiting) {
-                group.notifyAll(); // a sensor may wait for room in the outbox
-            }
+            offerRoom(waiting);
         }
         effects.flush(patient);
     }

@@ -29,7 +29,7 @@ final class Bytes {
         }
     }
 
-    /** Apart from {@link #room}, so that Java does not compile this rare case into every caller. */
+    /** Separate from {@link #room}, so that Java does not compile this rare case into every caller. */
     private void grow(int more) {
         byte[] larger = new byte[Math.max(buf.length * 2, size + more)];
         System.arraycopy(buf, 0, larger, 0, size);

@@ -41,7 +41,7 @@ final class Origins {
     }
 
     private Origin of(Identity identity) {
-        Origin known = byIdentity.get(identity); // takes Java much less time to compile
+        Origin known = byIdentity.get(identity); // Java compiles this much faster than computeIfAbsent, which is then rarely called
         return known != null ? known : byIdentity.computeIfAbsent(identity, Origin::new);
     }
 

@@ -239,7 +239,7 @@ public sealed interface Message {
 
     // ---- ordering inside a view
 
-    /** What these messages have in common. */
+    /** A message that orders readings inside a view. */
     sealed interface Ordering {
         ViewId view();
 
