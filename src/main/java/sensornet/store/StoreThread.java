@@ -70,12 +70,14 @@ public final class StoreThread implements AutoCloseable {
     private volatile long lastProgressNanos = System.nanoTime();
     private volatile long delivered;
 
-    /** @param store already opened */
-    public StoreThread(Store store, StoreEvents events) {
+    StoreThread(Store store, StoreEvents events) {
         this(store, events, () -> { });
     }
 
-    /** @param beforeForce with {@code --fsync}, run by the thread {@code store} when it has taken operations; must not block */
+    /**
+     * @param store already opened
+     * @param beforeForce with {@code --fsync}, run by the thread {@code store} when it has taken operations; must not block
+     */
     public StoreThread(Store store, StoreEvents events, Runnable beforeForce) {
         this(store, events, beforeForce, System::nanoTime);
     }
