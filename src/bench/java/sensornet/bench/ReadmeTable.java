@@ -5,6 +5,7 @@ import java.math.MathContext;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The table in README.md: what a user feels, beside what the machine itself allows. */
 final class ReadmeTable {
@@ -30,7 +31,7 @@ final class ReadmeTable {
         s.row("no new rows after `kill -9` of the leader: median, worst of 20", s.kill("ours"),
                 s.figure("failover", "ours", "connection ended, median", "ms") + " until anybody can know", s.kill("jgroups-tcp"));
         s.row("most readings a second", s.figure("throughput", "ours", "warm median", ""), s.figure("throughput", "floor", "warm median", ""),
-                s.figure("throughput", "jgroups-tcp-packed100", "warm median", "") + " in messages of 100");
+                s.fastestJGroups() + " in messages of 100");
         s.row("an idle peer in `-Xmx64m`: memory, share of a core", s.idle("ours-installed"), s.idle("floor"), "");
         return s.lines.toString();
     }
@@ -50,6 +51,11 @@ final class ReadmeTable {
         }
         BigDecimal rounded = new BigDecimal(value).round(new MathContext(value < 10 ? 2 : 3));
         return String.format(Locale.ROOT, "%,." + Math.max(0, rounded.stripTrailingZeros().scale()) + "f", rounded);
+    }
+
+    private String fastestJGroups() {
+        return text(Stream.of("jgroups-tcp-packed100", "jgroups-nio-packed100").mapToDouble(row -> r.get("throughput", row, "warm median"))
+                .filter(Double::isFinite).max().orElse(Double.NaN));
     }
 
     private String latency(String contender) {

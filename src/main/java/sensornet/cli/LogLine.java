@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * An event as one line, whatever a foreign text in it holds: time, level, thread and message. Logback's patterns could say the same, but
- * they load some 140 classes at every start. Any thread.
+ * they link some 70 lambdas at every start. Any thread.
  */
 final class LogLine extends LayoutBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);

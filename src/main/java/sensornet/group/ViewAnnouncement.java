@@ -45,7 +45,7 @@ final class ViewAnnouncement implements ViewListener {
     }
 
     void heard(Identity peer) {
-        if (!notInstalled.isEmpty()) {
+        if (!notInstalled.isEmpty()) { // this runs for each message, and the map is nearly always empty
             notInstalled.remove(peer);
         }
     }

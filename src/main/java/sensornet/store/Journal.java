@@ -22,7 +22,7 @@ import sensornet.model.ViewMark;
 final class Journal {
     static final String NAME = "journal";
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
-    /** More than a batch of {@link StoreThread}, so that a batch is not written in the middle. */
+    /** More than a batch of {@link StoreThread}, so that a batch is flushed only at its end. */
     private static final int FLUSH_BYTES = 1536 * 1024;
 
     /** Takes readings one by one. */

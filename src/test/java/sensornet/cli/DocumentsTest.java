@@ -27,6 +27,12 @@ class DocumentsTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
+    /** The benchmark writes a dash for what it has not measured, and a run of one section replaces the table of a full one. */
+    @Test
+    void theReadmeHasAllFiguresOfTheBenchmark() throws Exception {
+        assertEquals(List.of(), Files.readAllLines(Path.of("README.md")).stream().filter(line -> line.matches("\\|.* -[ ,].*")).toList());
+    }
+
     @Test
     void theManualNamesEveryOptionAndEveryCommand() {
         String page = run("man");
