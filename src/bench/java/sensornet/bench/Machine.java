@@ -14,13 +14,13 @@ import java.util.List;
 /** The whole machine: what the system says of it, and how it is made ready for a measurement. */
 final class Machine {
     private static final double TICKS_A_SECOND = 100;
-    /** Open as long as this process lives. */
+    /** The pages that {@link #holdMemory} kept last; null before its first call. */
     private static FileChannel held;
     /** Where files are memory and nothing else. */
     private static final Path IN_MEMORY = Path.of("/dev/shm");
-    /** Of the memory that is available; and no more than a run writes. */
+    /** Of the memory that is available; and no more than the three processes write in two floods. */
     private static final double USED = 0.8;
-    private static final long MAX_MIB = 8_192;
+    private static final long MAX_MIB = 4_096;
     private static final int PAGE = 4096;
     private static final int MIB = 1 << 20;
 
@@ -33,15 +33,19 @@ final class Machine {
      * 2 MiB): so whoever writes most, or after a pause, would pay several times of what writing to a file costs otherwise.
      * A block of which one page is in use stays. Nothing of it is left when this process ends, however it does.
      *
-     * @return how many MiB; 0 where there is no file system in memory
+     * <p>The effect ends when the system compacts its memory, which moves the kept pages together. So call it shortly before
+     * each measurement. It takes up to 15 seconds, and does nothing in a quick run or without a file system in memory.
      */
-    static long holdMemory() throws IOException {
-        if (!Files.isDirectory(IN_MEMORY)) {
-            return 0;
+    static void holdMemory(Scale scale) throws IOException {
+        if (scale == Scale.QUICK || !Files.isDirectory(IN_MEMORY)) {
+            return;
+        }
+        if (held != null) {
+            held.close();
         }
         long free = Math.min(availableMib(), Files.getFileStore(IN_MEMORY).getUsableSpace() / MIB);
         long used = Math.min(MAX_MIB, (long) (free * USED));
-        // Both are unlinked while they are open; this process holds the first to its end.
+        // Both are unlinked while they are open; this process holds the first until the next call.
         FileChannel kept = unlinked();
         try (FileChannel freed = unlinked()) {
             ByteBuffer page = ByteBuffer.allocateDirect(PAGE);
@@ -52,7 +56,6 @@ final class Machine {
             }
         }
         held = kept;
-        return used;
     }
 
     /** How long it takes to write a line to a file and force it to the disk, while so many threads do that with files of their own. */

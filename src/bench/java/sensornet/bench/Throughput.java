@@ -54,7 +54,7 @@ final class Throughput {
                     continue; // it was stuck in its first run; more of that would take the time of the others
                 }
                 try {
-                    Run pair = undisturbed(e.getKey(), e.getValue());
+                    Run pair = undisturbed(e.getKey(), e.getValue(), scale);
                     Flood warm = pair.warm;
                     Bench.say("throughput %-22s %,9.0f/s warm, %,9.0f/s fresh, %.1f s, %.2f us CPU a reading and process,"
                             + " harness %.1f s CPU, others %.0f %% of the machine", e.getKey().name, warm.wholeRate,
@@ -68,18 +68,19 @@ final class Throughput {
             }
         }
         List<MadeReadings.Input> wide = MadeReadings.files(Bench.dir, 3, scale.floodLines() / 2, FURTHER);
-        record(results, "ours, " + FURTHER + " further quantities", List.of(undisturbed(Contender.OURS, wide)), 0);
+        record(results, "ours, " + FURTHER + " further quantities", List.of(undisturbed(Contender.OURS, wide, scale)), 0);
         runs.forEach((contender, floods) -> record(results, contender.name, floods, stuck.getOrDefault(contender, 0)));
     }
 
     /** Once more, a few times, when the machine stood still meanwhile. */
-    private static Run undisturbed(Contender contender, List<MadeReadings.Input> inputs) throws Exception {
+    private static Run undisturbed(Contender contender, List<MadeReadings.Input> inputs, Scale scale) throws Exception {
         for (int tries = 1; ; tries++) {
+            Machine.holdMemory(scale);
             try (Group group = Group.started(contender, 3, Bench.HEAP)) {
                 Flood fresh = Flood.run(group, inputs, 1, LIMIT_SECONDS);
-                pause();
+                pause(scale);
                 Flood.run(group, inputs, 1, 1, LIMIT_SECONDS);
-                pause();
+                pause(scale);
                 Flood warm = Flood.run(group, inputs, 2, 1, LIMIT_SECONDS);
                 double blind = Math.max(fresh.progress.longestBlindMs, warm.progress.longestBlindMs);
                 if (blind < BLIND_MS || tries == MAX_TRIES) {
@@ -90,9 +91,11 @@ final class Throughput {
         }
     }
 
-    private static void pause() throws Exception {
+    private static void pause(Scale scale) throws Exception {
         Machine.sync();
-        Thread.sleep(PAUSE_MS);
+        long began = System.nanoTime();
+        Machine.holdMemory(scale);
+        Thread.sleep(Math.max(0, PAUSE_MS - (System.nanoTime() - began) / 1_000_000));
     }
 
     private static void record(Results results, String name, List<Run> runs, int stuck) {
