@@ -62,6 +62,8 @@ public final class StoreThread implements AutoCloseable {
     private boolean backlog;
     private boolean closing;
     private boolean failed;
+    /** After a failure: the last readings have been taken from the queue. */
+    private boolean parked;
     private final ForcePace forcePace = new ForcePace();
     private final TidyPace tidyPace;
     /** What is being carried out and does not count as stored yet. Only the working thread uses it. */
@@ -99,11 +101,12 @@ public final class StoreThread implements AutoCloseable {
 
     /**
      * Queues an operation, which {@link #flush} starts. Never blocks. Any thread. After {@link #close} or a failure the
-     * operation is dropped, except for readings that are parked while the failure is being reported.
+     * operation is dropped. But readings that come while the failure is being reported are parked: the outbox no longer has those of an Append.
      */
-    public void offer(StoreOp op) {
+    public void offer(StoreOp offered) {
         synchronized (lock) {
-            if (failed ? op instanceof StoreOp.Park : !closing) {
+            StoreOp op = failed && offered instanceof StoreOp.Append append ? new StoreOp.Park(List.of(append.entries().run())) : offered;
+            if (failed ? op instanceof StoreOp.Park && !parked : !closing) {
                 queue.add(op);
                 count(op, 1);
                 tidyPace.onOffered(op);
@@ -418,6 +421,7 @@ public final class StoreThread implements AutoCloseable {
         rest.add(new StoreOp.Park(appended(begun)));
         begun.stream().filter(StoreOp.Park.class::isInstance).forEach(rest::add); // of a peer that was just leaving
         synchronized (lock) {
+            parked = true;
             rest.addAll(queue);
             queue.clear();
         }

@@ -214,15 +214,16 @@ class StoreThreadTest {
     }
 
     @Test
-    void whatIsParkedWhileAFailureIsToldIsWrittenIfTheDiskTakesIt() throws Exception {
+    void readingsThatComeWhileAFailureIsToldAreParkedIfTheDiskTakesThem() throws Exception {
         StoreFixture f = new StoreFixture();
         StoreThread[] thread = new StoreThread[1];
         RecordedEvents events = new RecordedEvents() {
             @Override
             public void onStoreFailed(String reason) {
                 f.disk.failWrites(false);
-                thread[0].offer(append(7));
-                thread[0].offer(new StoreOp.Park(List.of(StoreFixture.run(StoreFixture.A, 2, 3))));
+                thread[0].offer(append(2)); // a leader orders the readings that it has gathered
+                thread[0].offer(new StoreOp.Commit(7));
+                thread[0].offer(new StoreOp.Park(List.of(StoreFixture.run(StoreFixture.A, 3, 3))));
                 super.onStoreFailed(reason);
             }
         };
