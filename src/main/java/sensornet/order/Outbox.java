@@ -33,10 +33,10 @@ public final class Outbox implements ViewListener {
     /** Under way to the leader at most: natural batching happens in what has to wait. */
     private static final int UNDER_WAY_BYTES = 256 * 1024;
     /**
-     * While so many own runs are not in the journal, new readings wait and share one, as in Nagle's algorithm (RFC 896). Without this
-     * bound, a group that falls behind gets thousands of single readings, each event walks over all of them, and it falls further behind.
+     * While so many own runs are not committed, new readings wait and share one, as in Nagle's algorithm (RFC 896). Without this
+     * bound, a member that falls behind gets thousands of single readings. Each costs it nearly as much as a full run, so it falls further behind.
      */
-    static final int UNDER_WAY_RUNS = 16;
+    static final int UNDER_WAY_RUNS = 8;
     private static final int KEPT_BYTES = 256 * 1024;
 
     private record Gap(long before, long since) {
@@ -53,6 +53,8 @@ public final class Outbox implements ViewListener {
     /** The youngest readings, not yet closed into a run: single readings that come while others wait share one. */
     private final ByteArrayOutputStream open = new ByteArrayOutputStream(1024);
     private int openCount;
+    /** For the last own runs that are in the journal and not committed: where the journal ended when it got them. */
+    private final Deque<Long> uncommitted = new ArrayDeque<>();
 
     private final Deque<Run> kept = new ArrayDeque<>();
     private int keptBytes;
@@ -120,6 +122,11 @@ public final class Outbox implements ViewListener {
         return own.stream().mapToInt(Run::count).sum() + openCount;
     }
 
+    /** Whether readings wait to share a run. A commit may then let them go. */
+    public boolean gathers() {
+        return openCount > 0;
+    }
+
     /** Bytes of own readings that wait. */
     public int waitingBytes() {
         return ownBytes + open.size();
@@ -176,7 +183,7 @@ public final class Outbox implements ViewListener {
         }
         loadKept();
         submitKept();
-        if (submitOwn() && openCount > 0 && hasRoom() && (group.leading() || own.size() < mostRuns)) {
+        if (submitOwn() && openCount > 0 && hasRoom() && own.size() + uncommitted.size() < mostRuns) {
             close();
             submitOwn();
         }
@@ -276,6 +283,10 @@ public final class Outbox implements ViewListener {
             int size = own.poll().size();
             ownBytes -= size;
             underWay = Math.max(0, underWay - size);
+            uncommitted.add(group.journal().last());
+        }
+        while (!uncommitted.isEmpty() && (uncommitted.peek() <= group.journal().committed() || uncommitted.size() > UNDER_WAY_RUNS)) {
+            uncommitted.poll();
         }
         while (!kept.isEmpty() && holds(kept.peek())) {
             int size = kept.poll().size();
@@ -335,6 +346,7 @@ public final class Outbox implements ViewListener {
     public void repeat() {
         submitted.clear();
         underWay = 0;
+        uncommitted.clear(); // a cut may have moved the end of the journal
     }
 
     /**

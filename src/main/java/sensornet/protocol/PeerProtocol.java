@@ -228,6 +228,7 @@ public final class PeerProtocol implements PeerEvents {
             return true;
         } else if (message instanceof Message.Commit m) {
             replica.onCommit(m);
+            return outbox.gathers();
         } else if (message instanceof Message.Heartbeat m && membership.mayAnswerHeartbeat()) {
             replica.onHeartbeat(from, m);
             outbox.onHeartbeat();

@@ -62,11 +62,16 @@ public final class GroupFixture implements Effects {
 
     /** Installs the next view; the disk has it at once. */
     public void install(Member leader, Member... members) {
+        install(group, leader, members);
+        diskIsDone();
+    }
+
+    /** Installs the next view at any peer, without a round. */
+    public static void install(GroupView group, Member leader, Member... members) {
         ViewId id = new ViewId(group.highestEpoch() + 1, leader.identity());
         group.promise(id);
         group.install(new View(id, List.of(members), members.length >= group.settings().options().quorum()),
                 group.journal().last() + 1, List.of());
-        diskIsDone();
     }
 
     /** The peer promises the next round to that coordinator, and so leaves its view. */

@@ -104,7 +104,25 @@ class OutboxTest {
         assertEquals(Outbox.UNDER_WAY_RUNS, requested().size());
         member.group().journal().append(new Entries(1, GroupFixture.run(B, 1, 1)));
         outbox.pump();
+        assertEquals(Outbox.UNDER_WAY_RUNS, requested().size(), "another member may be far behind");
+        member.group().journal().commit(1);
+        outbox.pump();
         assertEquals(100, member.sent(Message.SequencerRequest.class).get(Outbox.UNDER_WAY_RUNS).run().count());
+    }
+
+    @Test
+    void aLeadersReadingsShareARunWhileManyAreNotCommittedButOnlyUntilTheTickOrTheNextView() {
+        member.install(B, A, B);
+        for (int i = 0; i < Outbox.UNDER_WAY_RUNS + 100; i++) {
+            outbox.add(new byte[] {1}, 1);
+        }
+        assertEquals(Outbox.UNDER_WAY_RUNS, member.group().journal().last());
+        outbox.flush();
+        assertEquals(100, member.sent(Message.Append.class).get(Outbox.UNDER_WAY_RUNS).entries().run().count());
+        outbox.add(new byte[] {1}, 1);
+        assertEquals(1, outbox.waiting());
+        member.install(B, B, C);
+        assertEquals(0, outbox.waiting());
     }
 
     private static byte[] readings(int bytes) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import sensornet.group.Effects;
+import sensornet.group.GroupFixture;
 import sensornet.group.Priority;
 import sensornet.group.Settings;
 import sensornet.journal.JournalSnapshot;
@@ -93,6 +94,24 @@ class PeerProtocolTest {
             any.onMessage(new Member(Identity.drawn("b", 2), "127.0.0.1", 5002), new Message.Commit(ViewId.NONE, 1));
             assertEquals("count fenced", effects.get(effects.size() - 1));
         }
+    }
+
+    @Test
+    void aCommitLetsGatheredReadingsGoWithoutATick() {
+        Member leader = new Member(new Identity("b", 2), "127.0.0.1", 5002);
+        peer.start();
+        GroupFixture.install(peer.group(), leader, peer.group().self(), leader);
+        ViewId view = peer.group().view().id();
+        byte[] reading = "DATA|s|2026-01-01T00:00:00Z|1|2|3".getBytes(StandardCharsets.US_ASCII);
+        for (int n = 1; n < 100 && peer.load().outboxReadings() == 0; n++) {
+            peer.tryPut(reading, 1);
+            if (effects.stream().filter(effect -> effect.startsWith("send SequencerRequest")).count() == n) {
+                peer.onMessage(leader, new Message.Append(view, 0, new Entries(n, new Run(peer.group().me(), n, 1, reading))));
+            }
+        }
+        effects.clear();
+        peer.onMessage(leader, new Message.Commit(view, 1));
+        assertEquals(1, effects.stream().filter(effect -> effect.startsWith("send SequencerRequest")).count(), effects.toString());
     }
 
     /** On a busy host the timer and the network run long before the main thread comes to start the protocol. */
