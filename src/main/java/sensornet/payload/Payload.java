@@ -33,7 +33,7 @@ public final class Payload {
     /** The length of the longest payload, in bytes. */
     public static final int MAX_LENGTH = 4 + 1 + Ids.MAX_LENGTH + 1 + Times.MAX_LENGTH + 3 * (1 + Numbers.MAX_LENGTH)
             + MOST_FURTHER * (1 + QuantityNames.MAX_LENGTH + 1 + Numbers.MAX_LENGTH);
-    /** A shape is made after so many payloads in a row had the length of the one before. Otherwise it would rarely be used. */
+    /** A shape is made only if so many payloads in a row had the same length, or seem to follow with it. Otherwise it would rarely be used. */
     static final int ALIKE = 8;
     private static final byte[] WORD = {'D', 'A', 'T', 'A', BAR};
 
@@ -70,6 +70,36 @@ public final class Payload {
         }
         alike = 0;
         return end;
+    }
+
+    /**
+     * How many of the next payloads are valid and differ from the present one only in digits of the time and of the values. It may count fewer
+     * than there are, and counts only those that have a separator on both sides. Call it only if {@link #read} has found a payload.
+     *
+     * @param to as in {@link #read}
+     * @param most 0 or more
+     */
+    public int following(int to, int most) {
+        int end = end();
+        return shape != null && isSeparator(buf, end, to) ? shape.count(buf, end + 1, to, most) : 0;
+    }
+
+    /** Moves on by so many payloads, which {@link #following} has counted. */
+    public void advance(int payloads) {
+        shift += payloads * step();
+        if (payloads >= ALIKE) {
+            alike = 0; // this shape has paid, so the next one is made at once
+        }
+    }
+
+    /** From the start of the present payload to the start of the next. */
+    public int step() {
+        return length + 1;
+    }
+
+    /** Where the present payload ends, exclusive. */
+    public int end() {
+        return shift + parsedAt + length;
     }
 
     /** Long on purpose: Java would compile a shorter method into each caller of {@link #read}, although it is rarely needed. */
@@ -111,15 +141,17 @@ public final class Payload {
         }
         alike = end - from == length ? alike + 1 : 0;
         length = end - from;
-        if (alike >= ALIKE && Integer.bitCount(alike) == 1) { // after 8, 16, 32 and so on, until a shape fits
+        boolean promising = alike >= ALIKE || isSeparator(bytes, end + length + 1, to) && isSeparator(bytes, end + ALIKE * (length + 1), to);
+        if (promising && Integer.bitCount(alike) <= 1) { // after 0, 1, 2, 4 and so on, until a shape fits
             shape = shape(bytes, from, end);
         }
         return end;
     }
 
-    /** The shape of the payload that was just parsed. The digits of names must stay, or the names might not ascend. */
+    /** The shape of the payload that was just parsed. The digits of the id stay. So do those of names, or the names might not ascend. */
     private Shape shape(byte[] bytes, int from, int end) {
         byte[] free = Arrays.copyOfRange(bytes, from, end);
+        Arrays.fill(free, 0, to(SENSOR) - from, BAR);
         for (int i = 0; i < further; i++) {
             Arrays.fill(free, nameFrom(i) - from, nameTo(i) - from, BAR);
         }
@@ -166,6 +198,10 @@ public final class Payload {
 
     private static boolean isBar(byte[] bytes, int at, int to) {
         return at < to && bytes[at] == BAR;
+    }
+
+    private static boolean isSeparator(byte[] bytes, int at, int to) {
+        return at < to && bytes[at] == SEPARATOR;
     }
 
     private int refused(String why) {

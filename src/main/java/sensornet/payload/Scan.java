@@ -22,6 +22,11 @@ public final class Scan {
         return (long) WORDS.get(buf, at);
     }
 
+    /** The opposite of {@link #word}. */
+    public static void putWord(byte[] buf, int at, long word) {
+        WORDS.set(buf, at, word);
+    }
+
     /** The first place of {@code wanted} in {@code buf[from..to)}, or {@code to}. */
     public static int indexOf(byte[] buf, int from, int to, byte wanted) {
         long pattern = (wanted & 0xff) * ONES;

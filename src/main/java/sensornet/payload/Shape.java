@@ -2,7 +2,11 @@ package sensornet.payload;
 
 /** A text in which certain digits stand for any digit. It is compared eight bytes at a time. Not thread-safe. */
 final class Shape {
-    /** The text, with {@code 0} for each digit that may differ. The last word overlaps the one before. */
+    /** So many texts are compared together. This bounds the work that is wasted when one of the first differs in its last word. */
+    static final int BLOCK = 64;
+    private static final long SEPARATOR_LAST = (long) Payload.SEPARATOR << Long.SIZE - Byte.SIZE;
+
+    /** The text and a separator, with {@code 0} for each digit that may differ. The last word overlaps the one before. */
     private final long[] words;
     /** All bits are set in the bytes of these digits. */
     private final long[] digits;
@@ -14,13 +18,19 @@ final class Shape {
      */
     Shape(byte[] buf, int from, byte[] free) {
         length = free.length;
-        words = new long[(length + Long.BYTES - 1) / Long.BYTES];
+        words = new long[length / Long.BYTES + 1];
         digits = new long[words.length];
         for (int i = 0; i < words.length; i++) {
-            int at = Math.min(i * Long.BYTES, length - Long.BYTES);
-            digits[i] = ((UsualField.noDigits(Scan.word(free, at)) ^ Scan.HIGHS) >>> 7) * 0xff;
-            words[i] = Scan.word(buf, from + at) & ~(digits[i] & 0xf * Scan.ONES);
+            digits[i] = ((UsualField.noDigits(word(free, 0, i)) ^ Scan.HIGHS) >>> 7) * 0xff;
+            words[i] = word(buf, from, i) & ~(digits[i] & 0xf * Scan.ONES);
         }
+    }
+
+    /** Word number {@code i} of the text at {@code from}, as if a separator followed it. */
+    private long word(byte[] buf, int from, int i) {
+        boolean isLast = i == words.length - 1;
+        long word = Scan.word(buf, from + Math.min(i * Long.BYTES, length - Long.BYTES));
+        return isLast ? word >>> Byte.SIZE | SEPARATOR_LAST : word;
     }
 
     /** The end of a text of this shape that begins at {@code from}; -1 if {@code buf[from..to)} does not begin with one. */
@@ -28,11 +38,34 @@ final class Shape {
         if (to - from < length) {
             return -1;
         }
-        int last = words.length - 1;
         long strange = 0;
-        for (int i = 0; i < last; i++) {
-            strange |= UsualField.strange(Scan.word(buf, from + i * Long.BYTES), words[i], digits[i]);
+        for (int i = 0; i < words.length; i++) {
+            strange |= UsualField.strange(word(buf, from, i), words[i], digits[i]);
         }
-        return (strange | UsualField.strange(Scan.word(buf, from + length - Long.BYTES), words[last], digits[last])) == 0 ? from + length : -1;
+        return strange == 0 ? from + length : -1;
+    }
+
+    /** How many texts of this shape, each with a separator behind it, begin {@code buf[from..to)}; at most {@code most}. */
+    int count(byte[] buf, int from, int to, int most) {
+        int step = length + 1;
+        int possible = Math.min(most, (to - from) / step);
+        int found = 0;
+        for (int fit = BLOCK; fit == BLOCK; found += fit) {
+            fit = Math.min(BLOCK, possible - found);
+            // The same word of all texts in one loop: a loop over the few words of one text takes twice as long.
+            for (int i = 0; i != words.length && fit > 0; i++) {
+                fit = fitting(buf, from + found * step + Math.min(i * Long.BYTES, step - Long.BYTES), step, fit, words[i], digits[i]);
+            }
+        }
+        return found;
+    }
+
+    /** How many of the words at {@code at}, {@code at + step} and so on fit, up to the first that does not. */
+    private static int fitting(byte[] buf, int at, int step, int most, long word, long digits) {
+        int n = 0;
+        for (int i = at; n < most && UsualField.strange(Scan.word(buf, i), word, digits) == 0; i += step) {
+            n++;
+        }
+        return n;
     }
 }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>opencsv writes the header, and {@link Row} writes the rows: opencsv needs a string per field, which took more than
  * half of all processor time in a flood. A test compares the two.
  */
-final class CsvFiles {
+final class CsvFiles implements Journal.ReadingSink {
     static final String SUFFIX = ".csv";
     /** In the name of a file whose rows have left and are not in the archive yet. */
     static final String LEAVING = ".leaving-";
@@ -52,6 +52,7 @@ final class CsvFiles {
     /** By file name. In the order in which files got their first row, so that a run can be repeated. */
     private final Map<BytesKey, PendingRows> pending = new LinkedHashMap<>();
     private long pendingBytes;
+    private final RowBlock block = new RowBlock();
     /** The rows of the sensor that was last: the next row is usually of the same sensor. */
     private PendingRows newest;
     private final LinkedHashMap<String, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -104,7 +105,8 @@ final class CsvFiles {
     }
 
     /** Puts a reading into its sensor's file. A malformed one is counted and left out; no leader should have accepted it. */
-    void add(long seq, Row row) throws IOException {
+    @Override
+    public void reading(long seq, Row row) throws IOException {
         if (!row.isReading()) {
             malformed++;
             LOG.warn("{}: sequence {} is no reading and gets no CSV row ({} so far)", disk, seq, malformed);
@@ -112,6 +114,19 @@ final class CsvFiles {
         }
         if (withheld.isEmpty() || !isWithheld(row)) {
             add(seq, row, SUFFIX_BYTES);
+        }
+    }
+
+    @Override
+    public void following(long first, Row row, int count) throws IOException {
+        if (withheld.isEmpty() && newest != null && newest.isOf(row, SUFFIX_BYTES) && newest.isNarrow(row)
+                && RowBlock.fits(row.payload(), first, count)) {
+            Bytes text = newest.text();
+            int before = text.size;
+            block.write(text, row, first, count);
+            added(text.size - before);
+        } else {
+            Journal.ReadingSink.super.following(first, row, count);
         }
     }
 
@@ -128,7 +143,11 @@ final class CsvFiles {
         if (newest == null || !newest.isOf(r, suffix)) {
             newest = rowsOf(r, suffix);
         }
-        pendingBytes += newest.add(seq, r, columns);
+        added(newest.add(seq, r, columns));
+    }
+
+    private void added(int bytes) throws IOException {
+        pendingBytes += bytes;
         if (pendingBytes > FLUSH_BYTES) {
             flush();
             while (isChangingWidths() && waitingBytes() > MOST_WAITING) {

@@ -46,12 +46,17 @@ final class PendingRows {
     /** Returns by how many bytes the text has grown. */
     int add(long seq, Row row, Columns all) {
         int before = text.size;
-        if (columns == null && row.payload().further() == 0) {
+        if (isNarrow(row)) {
             row.write(text, seq);
         } else {
             addWide(seq, row, all);
         }
         return text.size - before;
+    }
+
+    /** Whether the row needs only the six columns that every file has. */
+    boolean isNarrow(Row row) {
+        return columns == null && row.payload().further() == 0;
     }
 
     private void addWide(long seq, Row row, Columns all) {

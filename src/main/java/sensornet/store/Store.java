@@ -489,7 +489,7 @@ public final class Store {
     private void addRows(int maxRows) throws IOException {
         long upTo = Math.min(journal.marked(), added + maxRows);
         if (upTo > added && !csv.isChangingWidths()) {
-            journal.forEachReading(added + 1, upTo, csv::add);
+            journal.forEachReading(added + 1, upTo, csv);
             csv.flush();
             added = upTo;
         }

@@ -224,25 +224,26 @@ public final class LineReader {
         separator();
         int start = pos;
         Payload payload = new Payload();
-        payloadCount = 1;
+        payloadCount = 0;
         payloadsHaveFurther = false;
-        skip(payload);
-        while (peek() == Payload.SEPARATOR) {
+        while (skip(payload)) {
             pos++;
-            skip(payload);
-            payloadCount++;
         }
         check(pos - start <= Run.MAX_BYTES, "too many bytes of payloads");
         return Arrays.copyOfRange(buf, start, pos);
     }
 
-    private void skip(Payload payload) throws WireException {
-        int end = payload.read(buf, pos, limit);
-        if (end < 0) {
+    /** Skips a payload, and those that follow it in the same shape. True if a separator comes next. */
+    private boolean skip(Payload payload) throws WireException {
+        if (payload.read(buf, pos, limit) < 0) {
             throw new WireException(payload.fault());
         }
-        pos = end;
+        int following = payload.following(limit, Integer.MAX_VALUE);
+        payload.advance(following);
+        pos = payload.end();
+        payloadCount += 1 + following;
         payloadsHaveFurther |= payload.further() > 0;
+        return peek() == Payload.SEPARATOR;
     }
 
     /** Reads the header that follows payloads which were just read. */

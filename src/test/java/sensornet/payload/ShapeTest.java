@@ -63,6 +63,43 @@ class ShapeTest {
         }
     }
 
+    @Test
+    void ofManyAlikeAllFollowButTheLast() {
+        for (String model : MODELS) {
+            byte[] run = bytes((model + ";").repeat(3 * Shape.BLOCK + 1) + model);
+            Payload payload = new Payload();
+            payload.read(run, 0, run.length);
+            assertEquals(5, payload.following(run.length, 5));
+            assertEquals(3 * Shape.BLOCK - 1, payload.following(run.length - model.length() - 1, Integer.MAX_VALUE));
+            assertEquals(3 * Shape.BLOCK, payload.following(run.length, Integer.MAX_VALUE));
+        }
+    }
+
+    @Test
+    void whateverByteIsChangedThoseThatFollowAreValidAndOfTheSameSensor() {
+        for (String model : MODELS) {
+            int step = model.length() + 1;
+            for (int at = step - 1; at < 3 * step; at++) {
+                for (int value = 0; value < 256; value++) {
+                    byte[] run = bytes((model + ";").repeat(Payload.ALIKE + 2));
+                    Payload payload = usedTo(model);
+                    run[at] = (byte) value;
+                    int following = payload.read(run, 0, run.length) < 0 ? 0 : payload.following(run.length, 3);
+                    for (int i = 1; i <= following; i++) {
+                        payload.advance(1);
+                        assertEquals(judgement(new Payload(), run, i * step, run.length), places(payload, payload.end(), run));
+                        assertEquals(";" + model.substring(0, model.indexOf('|', 5)), text(run, i * step - 1, payload.to(Payload.SENSOR)));
+                        assertEquals(Payload.SEPARATOR, run[payload.end()]);
+                    }
+                }
+            }
+        }
+    }
+
+    private static String text(byte[] line, int from, int to) {
+        return new String(line, from, to - from, StandardCharsets.ISO_8859_1);
+    }
+
     private static Payload usedTo(String model) {
         Payload payload = new Payload();
         byte[] line = bytes(" " + model);
@@ -74,14 +111,15 @@ class ShapeTest {
 
     private static void assertJudgedAlike(Payload used, byte[] line, int from, int to) {
         assertEquals(judgement(new Payload(), line, from, to), judgement(used, line, from, to),
-                () -> new String(line, from, to - from, StandardCharsets.ISO_8859_1));
+                () -> text(line, from, to));
     }
 
     private static List<Object> judgement(Payload payload, byte[] line, int from, int to) {
         int end = payload.read(line, from, to);
-        if (end < 0) {
-            return List.of(payload.fault());
-        }
+        return end < 0 ? List.of(payload.fault()) : places(payload, end, line);
+    }
+
+    private static List<Object> places(Payload payload, int end, byte[] line) {
         List<Object> all = new ArrayList<>(List.of(end, payload.isEmpty(), payload.buf() == line));
         for (int field = 0; field < Payload.FIELDS; field++) {
             all.addAll(List.of(payload.from(field), payload.to(field)));

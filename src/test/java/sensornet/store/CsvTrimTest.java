@@ -26,7 +26,7 @@ class CsvTrimTest {
         byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
         Row row = new Row();
         row.read(bytes, 0, bytes.length);
-        to.add(seq, row);
+        to.reading(seq, row);
     }
 
     private static void write(CsvFiles to) throws IOException {

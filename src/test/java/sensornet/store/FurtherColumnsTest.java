@@ -144,7 +144,7 @@ class FurtherColumnsTest {
         row.read(wide, 0, wide.length);
         CsvFiles files = new CsvFiles(f.disk, Integer.MAX_VALUE);
         for (int seq = 2; seq < 250_000; seq++) { // 12 MB
-            files.add(seq, row);
+            files.reading(seq, row);
         }
         assertTrue(f.disk.content("s1.csv").length > 8 << 20);
     }
