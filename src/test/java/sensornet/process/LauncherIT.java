@@ -75,8 +75,9 @@ class LauncherIT {
 
     /** Java ignores an archive that does not fit, and says nothing. */
     @Test
-    void theCommandPeerLoadsItsClassesFromTheArchiveThatItMakes() {
-        String loaded = Commands.output("bash", "-c", "CACHE_DIRECTORY=$1 PEER_BROADCAST_PORT=$0 JAVA_OPTS=-Xlog:class+load scripts/peer --version"
+    void theCommandPeerLoadsItsClassesFromTheArchiveThatItMakesEvenIfNobodyReadsItsStderr() {
+        String loaded = Commands.output("bash", "-c", "exec 3> >(true); wait $!;"
+                + " CACHE_DIRECTORY=$1 PEER_BROADCAST_PORT=$0 JAVA_OPTS=-Xlog:class+load scripts/peer --version 2>&3"
                 + " | grep -e 'PeerCommand source' -e 'CommandLine source'", "" + peers.broadcastPort(), peers.dir().toString());
         assertTrue(loaded.contains("sensornet.cli.PeerCommand source: shared objects file"), loaded);
         if (Runtime.version().feature() <= 21) { // Java 25 leaves out classes of so old a format
