@@ -53,8 +53,10 @@ public final class Outbox implements ViewListener {
     /** The youngest readings, not yet closed into a run: single readings that come while others wait share one. */
     private final ByteArrayOutputStream open = new ByteArrayOutputStream(1024);
     private int openCount;
-    /** For the last own runs that are in the journal and not committed: where the journal ended when it got them. */
+    /** For each own run that is in the journal and not committed: where the journal ended when it got it. The leader's window bounds them. */
     private final Deque<Long> uncommitted = new ArrayDeque<>();
+    /** When these runs and those in {@link #own} were closed, the oldest first. */
+    private final Deque<Long> closedAt = new ArrayDeque<>();
 
     private final Deque<Run> kept = new ArrayDeque<>();
     private int keptBytes;
@@ -107,6 +109,7 @@ public final class Outbox implements ViewListener {
             Run run = new Run(origin, nextN, openCount, open.toByteArray());
             nextN += openCount;
             own.add(run);
+            closedAt.add(group.now());
             ownBytes += run.size();
             open.reset();
             openCount = 0;
@@ -183,11 +186,20 @@ public final class Outbox implements ViewListener {
         }
         loadKept();
         submitKept();
-        if (submitOwn() && openCount > 0 && hasRoom() && own.size() + uncommitted.size() < mostRuns) {
+        if (submitOwn() && openCount > 0 && hasRoom() && (closedAt.size() < mostRuns || hasGatheredLongEnough())) {
             close();
             submitOwn();
         }
         prune();
+    }
+
+    /**
+     * Spreads the runs over the time that a commit takes. Where that is long, as on a slow disk, all runs that may be under way would
+     * otherwise go at once, and the next readings would wait for most of that time.
+     */
+    private boolean hasGatheredLongEnough() {
+        long gathered = group.now() - closedAt.peekLast();
+        return gathered > 0 && gathered * UNDER_WAY_RUNS >= group.now() - closedAt.peekFirst();
     }
 
     /** @return false if there is no room for more */
@@ -285,8 +297,11 @@ public final class Outbox implements ViewListener {
             underWay = Math.max(0, underWay - size);
             uncommitted.add(group.journal().last());
         }
-        while (!uncommitted.isEmpty() && (uncommitted.peek() <= group.journal().committed() || uncommitted.size() > UNDER_WAY_RUNS)) {
+        while (!uncommitted.isEmpty() && uncommitted.peek() <= group.journal().committed()) {
             uncommitted.poll();
+        }
+        while (closedAt.size() > own.size() + uncommitted.size()) {
+            closedAt.poll();
         }
         while (!kept.isEmpty() && holds(kept.peek())) {
             int size = kept.poll().size();

@@ -111,6 +111,22 @@ class OutboxTest {
     }
 
     @Test
+    void whileACommitTakesLongReadingsGatherForAnEighthOfThatTime() {
+        member.install(A, A, B);
+        outbox.add(new byte[] {1}, 1);
+        member.pass(70);
+        for (int i = 0; i < Outbox.UNDER_WAY_RUNS; i++) {
+            outbox.add(new byte[] {1}, 1);
+        }
+        member.pass(9);
+        outbox.add(new byte[] {1}, 1);
+        assertEquals(Outbox.UNDER_WAY_RUNS, requested().size());
+        member.pass(1);
+        outbox.add(new byte[] {1}, 1);
+        assertEquals(3, member.sent(Message.SequencerRequest.class).get(Outbox.UNDER_WAY_RUNS).run().count());
+    }
+
+    @Test
     void aLeadersReadingsShareARunWhileManyAreNotCommittedButOnlyUntilTheTickOrTheNextView() {
         member.install(B, A, B);
         for (int i = 0; i < Outbox.UNDER_WAY_RUNS + 100; i++) {
