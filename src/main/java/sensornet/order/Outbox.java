@@ -35,6 +35,7 @@ public final class Outbox implements ViewListener {
     /**
      * While so many own runs are not committed, new readings wait and share one, as in Nagle's algorithm (RFC 896). Without this
      * bound, a member that falls behind gets thousands of single readings. Each costs it nearly as much as a full run, so it falls further behind.
+     * The number is no hard limit: see {@link #hasGatheredLongEnough} and {@link #flush}.
      */
     static final int UNDER_WAY_RUNS = 8;
     private static final int KEPT_BYTES = 256 * 1024;

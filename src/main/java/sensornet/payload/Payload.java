@@ -13,6 +13,7 @@ import java.util.Arrays;
  *
  * <p>A sensor's next reading usually differs from the one before only in digits. No rule depends on their values, except in the names of
  * quantities. So such a reading is valid too, and has its fields at the same places. Comparing it with a {@link Shape} shows that faster.
+ * The digits of the id have to stay too, so that {@link #following} counts readings of one sensor.
  */
 public final class Payload {
     /** Between two payloads of a run. No field contains it. */
