@@ -362,7 +362,7 @@ public final class Outbox implements ViewListener {
     public void repeat() {
         submitted.clear();
         underWay = 0;
-        uncommitted.clear(); // a cut may have moved the end of the journal
+        uncommitted.clear(); // a cut may have moved the end of the journal; without one, a few more single runs go
     }
 
     /**
