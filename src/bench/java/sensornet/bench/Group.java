@@ -177,4 +177,12 @@ final class Group implements AutoCloseable {
         }
         return sum;
     }
+
+    double compilerSeconds() throws IOException {
+        double sum = 0;
+        for (Node node : nodes) {
+            sum += node.compilerSeconds();
+        }
+        return sum;
+    }
 }

@@ -21,6 +21,10 @@ final class Latency {
     private static final int SLOW = 200;
     private static final int FAST = 2_000;
     private static final int TURNS = 10;
+    /** A group is warm when the compilers of all its processes together take less than this share of one core. */
+    private static final double RESTING = 0.1;
+    /** The warm-up goes on in pieces of a quarter of its first part. It ends after so many, even if the compilers do not rest. */
+    private static final int MOST_PIECES = 20;
 
     private Latency() {
     }
@@ -67,7 +71,7 @@ final class Latency {
     static void forced(Results results, Scale scale) throws Exception {
         try (Turns turns = new Turns(results, "fsync")) {
             turns.start(List.of(Contender.OURS, Contender.OURS_FSYNC, Contender.FLOOR_ACKED, Contender.FLOOR_FSYNC),
-                    scale.latencyWarmSeconds() + scale.latencyFastSeconds());
+                    scale.latencyWarmSeconds());
             turns.measure(FAST, scale.latencyFastSeconds(), TURNS);
         }
         double[] disk = Machine.forceMillis(PEERS, scale.latencySlowSeconds() / 5.0);
@@ -90,16 +94,35 @@ final class Latency {
             this.section = section;
         }
 
-        /** Each group gets readings for so long, while Java compiles and nothing is measured. */
-        void start(List<Contender> contenders, int warmSeconds) throws Exception {
+        /** @param firstSeconds the first part of the warm-up, which is recorded as what a fresh group is like */
+        void start(List<Contender> contenders, int firstSeconds) throws Exception {
             for (Contender c : contenders.stream().filter(Bench::measures).toList()) {
                 try {
                     groups.add(Group.started(c, PEERS, Bench.HEAP));
-                    at(groups.get(groups.size() - 1), 0, FAST, warmSeconds);
+                    warmUp(groups.get(groups.size() - 1), firstSeconds);
                 } catch (IllegalStateException failed) {
                     giveUp(c, failed);
                 }
             }
+        }
+
+        /** A fixed time is not enough: a compiler that is still at work delays its own group, and the others in their turns. */
+        private void warmUp(Group group, int firstSeconds) throws Exception {
+            String row = group.contender.name + " fresh";
+            record(results, section, row, List.of(at(group, 0, FAST, firstSeconds)));
+            double piece = firstSeconds / 4.0;
+            int pieces = 0;
+            double share;
+            do {
+                double before = group.compilerSeconds();
+                source += PEERS;
+                at(group, source, FAST, piece);
+                share = (group.compilerSeconds() - before) / piece;
+                pieces++;
+            } while (share >= RESTING && pieces < MOST_PIECES);
+            double seconds = firstSeconds + pieces * piece;
+            results.put(section, row, "warm-up", "s", seconds);
+            Bench.say("%s %s: warm-up of %.0f s; the compilers then took %.0f %% of a core", section, group.contender.name, seconds, 100 * share);
         }
 
         /** @param seconds of one group in all its turns together */

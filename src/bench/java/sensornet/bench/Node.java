@@ -90,7 +90,26 @@ final class Node {
 
     /** Of one core, since its start. */
     double cpuSeconds() throws IOException {
-        String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
+        return cpuSeconds(Files.readString(Path.of("/proc/" + process.pid() + "/stat")));
+    }
+
+    /** The part of {@link #cpuSeconds()} that Java's compilers took. With many cores Java ends idle ones, and their time is missing. */
+    double compilerSeconds() throws IOException {
+        double sum = 0;
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+            for (Path thread : threads.toList()) {
+                try {
+                    String stat = Files.readString(thread.resolve("stat"), StandardCharsets.ISO_8859_1);
+                    sum += stat.contains(" CompilerThre") ? cpuSeconds(stat) : 0;
+                } catch (IOException ended) {
+                    continue;
+                }
+            }
+        }
+        return sum;
+    }
+
+    private static double cpuSeconds(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_A_SECOND;
     }

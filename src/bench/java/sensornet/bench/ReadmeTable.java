@@ -25,9 +25,11 @@ final class ReadmeTable {
                 s.figure("start", "floor", "three at once", "s"), "");
         s.row("a further one starts and is a member", s.figure("start", "ours", "until a member", "s"),
                 s.figure("start", "floor", "until a member", "s"), "");
-        s.row("from a reading to its row on all peers, 200/s into each: median, 99 %", s.latency("ours"), s.latency("floor-acked") + " with acknowledgements",
-                s.latency("jgroups-tcp"));
-        s.row("the same with TLS", s.latency("ours-tls"), "", "");
+        s.row("from a reading to its row on all peers, 200/s into each: median, 99 %", s.latency("ours 200/s"),
+                s.latency("floor-acked 200/s") + " with acknowledgements", s.latency("jgroups-tcp 200/s"));
+        s.row("the same with TLS", s.latency("ours-tls 200/s"), "", "");
+        s.row("the same without TLS, just after the start and with 2,000/s", s.latency("ours fresh"), s.latency("floor-acked fresh"),
+                s.latency("jgroups-tcp fresh"));
         s.row("no new rows after `kill -9` of the leader: median, worst of 20", s.kill("ours"),
                 s.figure("failover", "ours", "connection ended, median", "ms") + " until anybody can know", s.kill("jgroups-tcp"));
         s.row("most readings a second", s.figure("throughput", "ours", "warm median", ""), s.figure("throughput", "floor", "warm median", ""),
@@ -58,8 +60,7 @@ final class ReadmeTable {
                 .filter(Double::isFinite).max().orElse(Double.NaN));
     }
 
-    private String latency(String contender) {
-        String row = contender + " 200/s";
+    private String latency(String row) {
         return text(r.get("latency", row, "p50")) + ", " + figure("latency", row, "p99", "ms");
     }
 
