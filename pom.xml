@@ -276,6 +276,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
+          <!-- Tests of links and of sensor programs mostly wait. -->
+          <forkCount>2</forkCount>
           <excludes>
             <!-- Those that take long; the profile long-tests runs them in mvn verify. -->
             <exclude>**/DefectsTest.java</exclude>
@@ -536,6 +538,8 @@
         </executions>
         <configuration>
           <excludeFilterFile>${project.basedir}/spotbugs-exclude.xml</excludeFilterFile>
+          <!-- It ends before the optimising compiler pays. -->
+          <jvmArgs>-XX:TieredStopAtLevel=1</jvmArgs>
         </configuration>
       </plugin>
       <plugin>
@@ -551,6 +555,8 @@
         <configuration>
           <!-- Process tests mostly wait. Each has a broadcast port and directories of its own. -->
           <forkCount>2</forkCount>
+          <!-- The same on every machine. The slow tests of the bridges come first, so that none of them runs alone at the end. -->
+          <runOrder>alphabetical</runOrder>
           <!-- The jar, which is the default, has no bridges. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
         </configuration>
@@ -573,6 +579,8 @@
                 <phase>integration-test</phase>
                 <goals><goal>test</goal></goals>
                 <configuration>
+                  <!-- The fuzzer works for a fixed time, so it would try less beside another test. -->
+                  <forkCount>1</forkCount>
                   <excludes combine.self="override"/>
                   <includes>
                     <include>**/DefectsTest.java</include>
