@@ -20,13 +20,18 @@ import javax.net.ssl.TrustManager;
 
 /**
  * TLS 1.3 for a group: both ends show a certificate from the group's CA, and no other CA is trusted. JSSE does all the work,
- * with its defaults. Immutable; any thread.
+ * with its defaults, except that no session is resumed. Immutable; any thread.
  */
 public final class Tls {
     /** The first bytes of a TLS record: of a handshake, and of an alert. */
     public static final byte HANDSHAKE_RECORD = 0x16;
     public static final byte ALERT_RECORD = 0x15;
     private static final String[] PROTOCOLS = {"TLSv1.3"};
+    /**
+     * JSSE issues no ticket for a session that may live longer than seven days, and Java 17 has no other switch for that. Its HTTPS server goes on
+     * after a malformed signature and sends a ticket before it hangs up. A stranger could then resume as the member whose certificate it has copied.
+     */
+    private static final int TOO_LONG_FOR_A_TICKET_SECONDS = 8 * 24 * 3_600;
 
     private final SSLContext context;
     private final String name;
@@ -48,6 +53,7 @@ public final class Tls {
             own.init(file.keys(), file.password());
             SSLContext context = SSLContext.getInstance("TLSv1.3");
             context.init(own.getKeyManagers(), new TrustManager[] {trust}, null);
+            context.getServerSessionContext().setSessionTimeout(TOO_LONG_FOR_A_TICKET_SECONDS);
             return new Tls(context, Names.of(file.chain().get(0)), file.until());
         } catch (CertificateException e) {
             throw new TlsException(keystore + ": " + e.getMessage(), e);
@@ -110,7 +116,7 @@ public final class Tls {
     }
 
     /**
-     * The peer id in the certificate of the other end. A session may be resumed long after its handshake, so this checks the
+     * The peer id in the certificate of the other end. A connection may be used long after its handshake, so this checks the
      * dates again.
      *
      * @throws SSLPeerUnverifiedException it has shown no certificate, or one that has expired since

@@ -1,6 +1,7 @@
 package sensornet.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.Counters;
 import sensornet.status.HttpText;
+import sensornet.tls.Impostor;
 import sensornet.tls.TestCa;
 
 class HttpsFrontTest {
@@ -124,6 +126,14 @@ class HttpsFrontTest {
             assertTrue(heard.length < 20, new String(heard, StandardCharsets.ISO_8859_1));
         }
         assertEquals("readings", new HttpText(CA.tls("b")).get(front.address(), "/secret", 20_000, 100), "it still serves");
+    }
+
+    /** Java 17 gave it a ticket, which opened the peers' port too. */
+    @Test
+    void aStrangerWhoShowsAMembersCertificateGetsNeitherAnAnswerNorATicket() throws Exception {
+        serve(false);
+        byte[] request = "GET /secret HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+        assertFalse(Impostor.isAnswered(front.host(), URI.create(front.address()).getPort(), request));
     }
 
     @Test
