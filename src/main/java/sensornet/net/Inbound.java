@@ -31,8 +31,8 @@ final class Inbound {
     private final Listener owner;
     private final Socket socket;
     private final long generation;
-    /** For the reader only: {@link #socket} itself or TLS on top of it, and the lines that come from there. */
-    private Socket talk;
+    /** For the reader only: the bytes of {@link #socket}, and the lines that they form. */
+    private AcceptedLayer talk;
     private LineInput lines;
     private Member from;
     private Senders.Slot slot;
@@ -107,7 +107,7 @@ final class Inbound {
         if (talk == null) {
             return false;
         }
-        lines = new LineInput(talk, HANDSHAKE_LINE);
+        lines = new LineInput(socket, talk.input(), HANDSHAKE_LINE);
         int firstByte = lines.peek(0);
         try {
             owner.transport.check(firstByte);
@@ -131,7 +131,7 @@ final class Inbound {
         if (!(first instanceof Message.Hello hello)) {
             throw new WireException("its first line is not HELLO");
         }
-        String contradiction = owner.transport.contradiction(talk, hello.from().id());
+        String contradiction = talk.contradiction(hello.from().id());
         if (contradiction != null) {
             answer(new Message.Refused("you are not the peer that you claim to be: " + contradiction.replace("its", "your")));
             throw new HandshakeFailed("tls_wrong_name", "it is not the peer that it claims to be: " + contradiction);
@@ -244,6 +244,6 @@ final class Inbound {
     }
 
     private void answer(Message message) throws IOException {
-        talk.getOutputStream().write(Codec.framed(message));
+        talk.write(Codec.framed(message));
     }
 }

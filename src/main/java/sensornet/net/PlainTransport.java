@@ -1,5 +1,7 @@
 package sensornet.net;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import sensornet.base.Fuse;
 import sensornet.tls.Tls;
@@ -18,8 +20,8 @@ final class PlainTransport implements Transport {
     }
 
     @Override
-    public Socket accepted(Socket raw) {
-        return raw;
+    public AcceptedLayer accepted(Socket raw) {
+        return new Clear(raw);
     }
 
     /** No word of the protocol begins with such a byte. */
@@ -31,8 +33,20 @@ final class PlainTransport implements Transport {
         }
     }
 
-    @Override
-    public String contradiction(Socket talk, String id) {
-        return null;
+    private record Clear(Socket raw) implements AcceptedLayer {
+        @Override
+        public InputStream input() throws IOException {
+            return raw.getInputStream();
+        }
+
+        @Override
+        public void write(byte[] bytes) throws IOException {
+            raw.getOutputStream().write(bytes);
+        }
+
+        @Override
+        public String contradiction(String id) {
+            return null;
+        }
     }
 }

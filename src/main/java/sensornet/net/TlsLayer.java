@@ -4,44 +4,54 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
+import java.nio.channels.ByteChannel;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import sensornet.tls.Tls;
 
 /**
- * The bytes in TLS records. It uses an {@link SSLEngine}, because a write to an {@code SSLSocket} may block: each message would have to
- * change to the link's own thread.
+ * The bytes in TLS records, at either end. It uses an {@link SSLEngine} and not an {@code SSLSocket}. A write to that may block, so each message
+ * would have to change to the link's own thread. And a read returns one record, so messages that wait would never form a batch.
  */
-final class TlsLayer implements Layer {
+final class TlsLayer implements Layer, AcceptedLayer {
     /** More is encrypted by the link's own thread, so that a leader does that for all members side by side. */
     private static final int LITTLE_BYTES = 4_096;
     /** Records that may come while the engine has an answer to send. It queues one for each request for new keys, without a bound (G10). */
     private static final int MOST_UNANSWERED = 16;
+    /** Full records for one system call. A buffer holds one at first, because anybody can connect, and grows only under load. */
+    private static final int MOST_RECORDS = 4;
 
-    private final SocketChannel channel;
+    private final ByteChannel channel;
     private final Tls tls;
     private final SSLEngine engine;
+    private final int recordBytes;
 
     // the writing thread
-    /** What the channel has not taken of the last record, and how many of the caller's bytes are in that record. */
-    private final ByteBuffer record;
-    private int inRecord;
+    /** What the channel has not taken of the last records, and how many of the caller's bytes are in them. */
+    private ByteBuffer records;
+    private int inRecords;
 
     // the reading thread; the bytes between position and limit are still to be handled
-    private final ByteBuffer received;
+    private ByteBuffer received;
     private final ByteBuffer decrypted;
     private int unanswered;
 
-    TlsLayer(SocketChannel channel, Tls tls) {
+    TlsLayer(ByteChannel channel, Tls tls, SSLEngine engine) {
         this.channel = channel;
         this.tls = tls;
-        engine = tls.clientEngine(channel.socket());
-        record = ByteBuffer.allocate(engine.getSession().getPacketBufferSize()).flip();
-        received = ByteBuffer.allocate(record.capacity()).flip();
+        this.engine = engine;
+        recordBytes = engine.getSession().getPacketBufferSize();
+        records = ByteBuffer.allocate(recordBytes).flip();
+        received = ByteBuffer.allocate(records.capacity()).flip();
         decrypted = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize()).flip();
+    }
+
+    /** Gives back the first byte of the connection, which the caller has read. Call it before the handshake. */
+    void unread(byte first) {
+        received.clear().put(first).flip();
     }
 
     /** Blocks; call it first, under a fuse. */
@@ -52,6 +62,9 @@ final class TlsLayer implements Layer {
                 if (!advance()) {
                     throw new EOFException("the connection was closed in the TLS handshake");
                 }
+            }
+            if (engine.isInboundDone()) { // the session may hold a certificate whose key was not proven
+                throw new EOFException("the TLS handshake was cancelled");
             }
         } catch (SSLException e) {
             try {
@@ -73,9 +86,9 @@ final class TlsLayer implements Layer {
 
     @Override
     public boolean write(ByteBuffer bytes) throws IOException {
-        while (sendRecord()) {
-            bytes.position(bytes.position() + inRecord);
-            inRecord = 0;
+        while (sendRecords()) {
+            bytes.position(bytes.position() + inRecords);
+            inRecords = 0;
             if (!bytes.hasRemaining() && engine.getHandshakeStatus() != HandshakeStatus.NEED_WRAP) {
                 return true;
             }
@@ -84,9 +97,14 @@ final class TlsLayer implements Layer {
         return false;
     }
 
-    private boolean sendRecord() throws IOException {
-        while (record.hasRemaining()) {
-            if (channel.write(record) == 0) {
+    @Override
+    public void write(byte[] bytes) throws IOException {
+        write(ByteBuffer.wrap(bytes));
+    }
+
+    private boolean sendRecords() throws IOException {
+        while (records.hasRemaining()) {
+            if (channel.write(records) == 0) {
                 return false;
             }
         }
@@ -94,13 +112,22 @@ final class TlsLayer implements Layer {
     }
 
     private void encrypt(ByteBuffer bytes) throws IOException {
-        record.limit(0);
-        SSLEngineResult result = guarded(() -> engine.wrap(bytes, record.duplicate().clear()));
-        if (result.bytesProduced() == 0) {
-            throw new IOException("TLS takes nothing more: " + result.getStatus());
+        if (bytes.remaining() > records.capacity()) {
+            records = grown(records);
         }
-        record.limit(result.bytesProduced());
-        inRecord = result.bytesConsumed();
+        ByteBuffer room = records.limit(0).duplicate().clear();
+        do {
+            SSLEngineResult result = guarded(() -> engine.wrap(bytes, room));
+            if (result.bytesProduced() == 0 && result.getHandshakeStatus() != HandshakeStatus.FINISHED) {
+                throw new IOException("TLS takes nothing more: " + result.getStatus());
+            }
+            records.limit(room.position());
+            inRecords += result.bytesConsumed();
+        } while (bytes.hasRemaining() && room.remaining() >= recordBytes);
+    }
+
+    private ByteBuffer grown(ByteBuffer buffer) {
+        return buffer.capacity() < MOST_RECORDS * recordBytes ? ByteBuffer.allocate(2 * buffer.capacity()).put(buffer).flip() : buffer;
     }
 
     private int receive() throws IOException {
@@ -116,7 +143,10 @@ final class TlsLayer implements Layer {
     private boolean decrypt() throws SSLException {
         SSLEngineResult result = guarded(() -> engine.unwrap(received, decrypted.clear()));
         decrypted.flip();
-        for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
+        // One task handles all messages of a record, unless one fails. In Java 17 a second task would go on behind that one, such as a false
+        // signature, and finish the handshake. The engine's next call reports the failure.
+        Runnable task = engine.getDelegatedTask();
+        if (task != null) {
             task.run();
         }
         return result.bytesConsumed() > 0;
@@ -158,11 +188,23 @@ final class TlsLayer implements Layer {
                 if (!awaitBytes()) {
                     return -1;
                 }
-                int n = Math.min(most, decrypted.remaining());
-                decrypted.get(into, from, n);
+                if (received.limit() == received.capacity()) {
+                    received = grown(received); // it was full, so more is probably waiting
+                }
+                int n = 0;
+                do {
+                    int more = Math.min(most - n, decrypted.remaining());
+                    decrypted.get(into, from + n, more);
+                    n += more;
+                } while (n < most && mayDecryptMore() && decrypt());
                 return n;
             }
         };
+    }
+
+    /** An answer of the engine goes first, so that requests for new keys do not pile up. The next read sends it, because that may block. */
+    private boolean mayDecryptMore() {
+        return received.hasRemaining() && engine.getHandshakeStatus() != HandshakeStatus.NEED_WRAP;
     }
 
     private boolean awaitBytes() throws IOException {
@@ -191,6 +233,11 @@ final class TlsLayer implements Layer {
 
     @Override
     public String contradiction(String id) throws HandshakeFailed {
-        return TlsTransport.contradiction(tls, engine.getSession(), id);
+        try {
+            String name = tls.peerName(engine.getSession());
+            return name.equals(id) ? null : "its certificate names '" + name + "' and not '" + id + "'";
+        } catch (SSLPeerUnverifiedException e) {
+            throw new HandshakeFailed("tls_expired", e.getMessage());
+        }
     }
 }

@@ -1,15 +1,11 @@
 package sensornet.net;
 
-import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
-import javax.net.ssl.SSLSocket;
 import sensornet.base.Fuse;
 import sensornet.tls.Tls;
 import sensornet.tls.Untrusted;
@@ -32,17 +28,11 @@ final class TlsTransport implements Transport {
 
     @Override
     public Layer dialled(Socket raw) throws IOException {
-        TlsLayer layer = new TlsLayer(raw.getChannel(), tls);
-        try {
-            layer.shakeHands();
-            return layer;
-        } catch (SSLException e) {
-            throw explained(e);
-        }
+        return shaken(new TlsLayer(raw.getChannel(), tls, tls.clientEngine(raw)));
     }
 
     @Override
-    public Socket accepted(Socket raw) throws IOException {
+    public AcceptedLayer accepted(Socket raw) throws IOException {
         int first = raw.getInputStream().read();
         if (first < 0) {
             return null;
@@ -52,17 +42,19 @@ final class TlsTransport implements Transport {
             raw.getInputStream().skip(raw.getInputStream().available()); // if bytes are left unread, closing may lose the alert
             throw noTls();
         }
-        return shaken(tls.server(raw, new ByteArrayInputStream(new byte[] {(byte) first})));
+        TlsLayer layer = new TlsLayer(new StreamChannel(raw), tls, tls.serverEngine());
+        layer.unread(Tls.HANDSHAKE_RECORD);
+        return shaken(layer);
     }
 
     private static HandshakeFailed noTls() {
         return new HandshakeFailed("tls_mismatch", "it does not use TLS: start it with --tls-keystore, or this one without");
     }
 
-    private static SSLSocket shaken(SSLSocket socket) throws IOException {
+    private static TlsLayer shaken(TlsLayer layer) throws IOException {
         try {
-            socket.startHandshake();
-            return socket;
+            layer.shakeHands();
+            return layer;
         } catch (SSLException e) {
             throw explained(e);
         }
@@ -97,19 +89,5 @@ final class TlsTransport implements Transport {
     @Override
     public void check(int firstByte) {
         // it came through TLS
-    }
-
-    @Override
-    public String contradiction(Socket talk, String id) throws HandshakeFailed {
-        return contradiction(tls, ((SSLSocket) talk).getSession(), id);
-    }
-
-    static String contradiction(Tls tls, SSLSession session, String id) throws HandshakeFailed {
-        try {
-            String name = tls.peerName(session);
-            return name.equals(id) ? null : "its certificate names '" + name + "' and not '" + id + "'";
-        } catch (SSLPeerUnverifiedException e) {
-            throw new HandshakeFailed("tls_expired", e.getMessage());
-        }
     }
 }

@@ -17,8 +17,8 @@ interface Transport {
      */
     Layer dialled(Socket raw) throws IOException;
 
-    /** The same at the accepting end. Returns the socket to use; null if the other end has closed it without sending anything. */
-    Socket accepted(Socket raw) throws IOException;
+    /** The same at the accepting end. Null if the other end has closed the socket without sending anything. */
+    AcceptedLayer accepted(Socket raw) throws IOException;
 
     /**
      * Checks the first byte that arrived.
@@ -26,13 +26,6 @@ interface Transport {
      * @throws HandshakeFailed the other end uses TLS and this one does not; the reverse is noticed in the handshake
      */
     void check(int firstByte) throws HandshakeFailed;
-
-    /**
-     * Why that peer is not the one that it claims to be; null if it is, or if there is no way to know.
-     *
-     * @param talk the socket that {@link #accepted} returned
-     */
-    String contradiction(Socket talk, String id) throws HandshakeFailed;
 
     /** Tests make connections here that fail. */
     default Connection connection(Socket raw, Layer layer, Member remote) {

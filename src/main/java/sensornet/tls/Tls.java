@@ -1,7 +1,6 @@
 package sensornet.tls;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -101,23 +100,19 @@ public final class Tls {
         return engine;
     }
 
-    /**
-     * The accepting end. The handshake has not begun.
-     *
-     * @param consumed the bytes that were already read from the socket
-     */
-    public SSLSocket server(Socket accepted, InputStream consumed) throws IOException {
-        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(accepted, consumed, true);
+    /** The accepting end, which demands a certificate. The handshake has not begun. */
+    public SSLEngine serverEngine() {
+        SSLEngine engine = context.createSSLEngine();
+        engine.setUseClientMode(false);
         SSLParameters parameters = parameters();
         parameters.setNeedClientAuth(true);
-        socket.setSSLParameters(parameters);
-        socket.setUseClientMode(false);
-        return socket;
+        engine.setSSLParameters(parameters);
+        return engine;
     }
 
     /**
-     * The peer id in the certificate of the other end. A connection may be used long after its handshake, so this checks the
-     * dates again.
+     * The peer id in the certificate of the other end. It is proven only if the handshake has succeeded. A connection may be used long
+     * after its handshake, so this checks the dates again.
      *
      * @throws SSLPeerUnverifiedException it has shown no certificate, or one that has expired since
      */

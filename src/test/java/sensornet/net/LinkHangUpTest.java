@@ -55,18 +55,13 @@ class LinkHangUpTest {
         }
 
         @Override
-        public Socket accepted(Socket raw) throws IOException {
+        public AcceptedLayer accepted(Socket raw) throws IOException {
             return plain.accepted(raw);
         }
 
         @Override
         public void check(int firstByte) throws HandshakeFailed {
             plain.check(firstByte);
-        }
-
-        @Override
-        public String contradiction(Socket talk, String id) throws HandshakeFailed {
-            return plain.contradiction(talk, id);
         }
 
         @Override

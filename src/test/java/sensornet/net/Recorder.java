@@ -13,6 +13,7 @@ import sensornet.wire.Message;
 final class Recorder implements PeerEvents {
     private final List<String> words = new ArrayList<>();
     volatile Consumer<Message> onMessage = m -> { };
+    volatile Consumer<List<Message>> onBatch = b -> { };
     volatile Runnable onRestored = () -> { };
 
     private void add(String word) {
@@ -37,6 +38,12 @@ final class Recorder implements PeerEvents {
 
     void await(String word) {
         Until.until(() -> has(word), () -> "waiting for '" + word + "', saw " + words());
+    }
+
+    @Override
+    public void onMessages(Member from, List<Message> messages) {
+        onBatch.accept(messages);
+        PeerEvents.super.onMessages(from, messages);
     }
 
     @Override

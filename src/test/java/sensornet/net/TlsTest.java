@@ -7,22 +7,28 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -30,10 +36,13 @@ import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.base.Counters;
 import sensornet.base.Threads;
 import sensornet.model.Identity;
 import sensornet.model.Member;
+import sensornet.tls.Impostor;
 import sensornet.tls.TestCa;
 import sensornet.tls.Tls;
 import sensornet.wire.Codec;
@@ -66,6 +75,13 @@ class TlsTest {
 
     private Listener listener() throws Exception {
         return listener("me", LIMITS, new TlsTransport(CA.tls("me")));
+    }
+
+    /** As on a Java that {@link Tls} cannot keep from issuing them. */
+    private Listener listenerWithTickets() throws Exception {
+        Tls tls = CA.store(dir, TestCa.Wish.of("me")).load();
+        tls.context().getServerSessionContext().setSessionTimeout(3_600);
+        return listener("me", LIMITS, new TlsTransport(tls));
     }
 
     private static Dialer dialer(String id, Counters counters, Transport transport) {
@@ -151,6 +167,63 @@ class TlsTest {
     }
 
     @Test
+    void aStrangerWhoShowsAMembersCertificateIsNotAnsweredEvenByAJavaThatIssuesTickets() throws Exception {
+        Listener listener = listenerWithTickets();
+        assertFalse(Impostor.isAnswered(Loopback.HOST, listener.port(), Codec.framed(RawClient.hello("me", 2))));
+        Until.until(() -> counters.get("tls_failed") == 1, () -> counters.snapshot().toString());
+        stillServes(listener);
+    }
+
+    /** A record that is too long, one that is empty, a goodbye, a malformed hello, and data without keys. */
+    @ParameterizedTest
+    @ValueSource(strings = {"160303ffff", "1603038000", "1603030000", "160303000101" + "15030300020100", "16030300050100000100", "160303000101" + "170303000100"})
+    void rubbishInTheHandshakeEndsItsConnectionOnly(String start) throws Exception {
+        Listener listener = listener("me", new Listener.Limits(512, 64, 600_000), new TlsTransport(CA.tls("me")));
+        RawClient stranger = new RawClient(listener.port());
+        open.add(stranger);
+        try {
+            stranger.socket.getOutputStream().write(Arrays.copyOf(HexFormat.of().parseHex(start), 40_000));
+        } catch (IOException hungUp) {
+            // before the zeros were all written
+        }
+        Until.until(() -> counters.get("tls_failed") + counters.get("tls_mismatch") == 1, () -> counters.snapshot().toString());
+        Until.until(() -> listener.connections() == 0, "the connection ends");
+        stillServes(listener);
+    }
+
+    /** The engine then says "not handshaking", as after a success, and its session may hold a certificate whose key was never proven. */
+    @Test
+    void aHandshakeThatIsCancelledHasFailed() throws Exception {
+        ServerSocket server = new ServerSocket(0, 5, Loopback.HOST);
+        open.add(server);
+        FutureTask<AcceptedLayer> accepted = new FutureTask<>(() -> new TlsTransport(CA.tls("me")).accepted(server.accept()));
+        Threads.start("server", accepted);
+        SocketChannel channel = SocketChannel.open(server.getLocalSocketAddress());
+        open.add(channel);
+        SSLEngine engine = CA.tls("a").clientEngine(channel.socket());
+        ByteBuffer bytes = ByteBuffer.allocate(65_536);
+        engine.wrap(ByteBuffer.allocate(0), bytes);
+        channel.write(bytes.flip());
+        channel.read(bytes.clear());
+        engine.unwrap(bytes.flip(), ByteBuffer.allocate(65_536)); // only the server's hello
+        engine.getDelegatedTask().run();
+        engine.closeOutbound();
+        while (engine.wrap(ByteBuffer.allocate(0), bytes.clear()).bytesProduced() > 0) {
+            channel.write(bytes.flip());
+        }
+        assertInstanceOf(EOFException.class, assertThrows(ExecutionException.class, () -> accepted.get(60, TimeUnit.SECONDS)).getCause());
+    }
+
+    @Test
+    void aPeerWhoseCertificateIsRefusedIsToldSo() throws Exception {
+        TestCa forged = new TestCa("group");
+        Transport transport = new TlsTransport(forged.store(dir, TestCa.Wish.of("a").trusting(forged, CA)).load());
+        Counters ours = new Counters();
+        DialResult result = dial(dialer("a", ours, transport), listener().port(), null);
+        assertEquals(1, ours.get("tls_rejected"), result.toString());
+    }
+
+    @Test
     void whoDialsLeavesAServerOfAnotherCaAlone() throws Exception {
         Listener listener = listener("me", LIMITS, new TlsTransport(new TestCa("group").tls("me")));
         Counters ours = new Counters();
@@ -208,7 +281,7 @@ class TlsTest {
 
     @Test
     void anExpiredCertificateOpensNoNewConnectionNotEvenByAnOldSession() throws Exception {
-        Listener listener = listener();
+        Listener listener = listenerWithTickets();
         Instant end = Instant.now().plusMillis(2_500).truncatedTo(java.time.temporal.ChronoUnit.SECONDS);
         Dialer dialer = dialer("a", new Counters(), new TlsTransport(CA.store(dir, TestCa.Wish.of("a").until(end)).load()));
         DialResult before = dial(dialer, listener.port(), null);
@@ -346,10 +419,10 @@ class TlsTest {
         });
         Threads.start("server", () -> {
             try {
-                Socket talk = new TlsTransport(CA.tls("me")).accepted(server.accept());
+                AcceptedLayer talk = new TlsTransport(CA.tls("me")).accepted(server.accept());
                 slow.await();
                 for (int i = 0; i < 3; i++) {
-                    talk.getOutputStream().write("WELCOME\n".getBytes(StandardCharsets.US_ASCII));
+                    talk.write("WELCOME\n".getBytes(StandardCharsets.US_ASCII));
                 }
             } catch (IOException | InterruptedException e) {
                 // the test will say that nothing came
@@ -380,21 +453,26 @@ class TlsTest {
     private record Ends(Connection dialled, SSLSocket accepted) {
     }
 
+    /** The other end is an {@link SSLSocket}, as in earlier builds. */
     private Ends link() throws Exception {
-        ServerSocket server = new ServerSocket(0, 5, Loopback.HOST);
+        ServerSocket server = CA.tls("me").context().getServerSocketFactory().createServerSocket(0, 5, Loopback.HOST);
         open.add(server);
-        Transport theirs = new TlsTransport(CA.tls("me"));
-        FutureTask<Socket> accepted = new FutureTask<>(() -> theirs.accepted(server.accept()));
+        FutureTask<SSLSocket> accepted = new FutureTask<>(() -> {
+            SSLSocket socket = (SSLSocket) server.accept();
+            socket.setNeedClientAuth(true);
+            socket.startHandshake();
+            return socket;
+        });
         Threads.start("server", accepted);
         Transport ours = new TlsTransport(CA.tls("a"));
         Socket raw = SocketChannel.open(server.getLocalSocketAddress()).socket();
         Connection connection = ours.connection(raw, ours.dialled(raw), RawClient.hello("me", 1).from());
         open.add(connection::close);
         connection.becomeLink();
-        Socket talk = accepted.get(60, TimeUnit.SECONDS);
+        SSLSocket talk = accepted.get(60, TimeUnit.SECONDS);
         open.add(talk);
         talk.setSoTimeout(60_000);
-        return new Ends(connection, (SSLSocket) talk);
+        return new Ends(connection, talk);
     }
 
     /** JSSE changes the keys after 2^37 bytes. */
