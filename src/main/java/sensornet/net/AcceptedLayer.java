@@ -5,7 +5,7 @@ import java.io.InputStream;
 
 /** Carries the bytes of one accepted connection: as they are, or in TLS records. Only its reader calls it, and it blocks. */
 interface AcceptedLayer {
-    /** A read waits for one byte and no more. It returns what else has arrived too, so that waiting messages form a batch. */
+    /** A read waits only for its first byte. It also returns what else has arrived, so that waiting messages form a batch. */
     InputStream input() throws IOException;
 
     void write(byte[] bytes) throws IOException;

@@ -35,12 +35,10 @@ final class LineInput {
     private int searched;
     private int end;
 
-    /** @param limit most bytes of a line, without its LF; below {@link #MAX_BUFFER} */
-    LineInput(Socket socket, int limit) throws IOException {
-        this(socket, socket.getInputStream(), limit);
-    }
-
-    /** @param in what comes over that socket. If it does not heed the socket's timeout, a fuse has to keep the deadlines */
+    /**
+     * @param in what comes over that socket. If it does not heed the socket's timeout, a fuse has to keep the deadlines
+     * @param limit most bytes of a line, without its LF; below {@link #MAX_BUFFER}
+     */
     LineInput(Socket socket, InputStream in, int limit) {
         this.socket = socket;
         this.in = in;

@@ -13,8 +13,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import sensornet.tls.Tls;
 
 /**
- * The bytes in TLS records, at either end. It uses an {@link SSLEngine} and not an {@code SSLSocket}. A write to that may block, so each message
- * would have to change to the link's own thread. And a read returns one record, so messages that wait would never form a batch.
+ * The bytes in TLS records, at either end. It uses an {@link SSLEngine} and not an {@code SSLSocket}. A write to such a socket may block, so each
+ * message would have to change to the link's own thread. A read from it returns one record, so messages that wait would never form a batch.
  */
 final class TlsLayer implements Layer, AcceptedLayer {
     /** More is encrypted by the link's own thread, so that a leader does that for all members side by side. */
@@ -143,8 +143,8 @@ final class TlsLayer implements Layer, AcceptedLayer {
     private boolean decrypt() throws SSLException {
         SSLEngineResult result = guarded(() -> engine.unwrap(received, decrypted.clear()));
         decrypted.flip();
-        // One task handles all messages of a record, unless one fails. In Java 17 a second task would go on behind that one, such as a false
-        // signature, and finish the handshake. The engine's next call reports the failure.
+        // One task handles all messages of a record, unless one fails. The engine's next call reports that failure.
+        // In Java 17 a second task would handle the remaining messages, and so finish a handshake whose signature was malformed.
         Runnable task = engine.getDelegatedTask();
         if (task != null) {
             task.run();

@@ -84,7 +84,7 @@ public final class Tls {
 
     /** The dialling end, on a connected socket. The handshake has not begun. */
     public SSLSocket client(Socket connected) throws IOException {
-        // The address is only the key of a saved session. It is not checked: the caller checks the peer's id.
+        // The address is not checked: the caller checks the peer's id.
         SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(connected,
                 connected.getInetAddress().getHostAddress(), connected.getPort(), true);
         socket.setSSLParameters(parameters());

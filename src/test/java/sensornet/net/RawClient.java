@@ -17,7 +17,7 @@ final class RawClient implements AutoCloseable {
     RawClient(int port) throws IOException {
         socket.connect(new InetSocketAddress(Loopback.HOST, port), 5_000);
         socket.setSoTimeout(15_000);
-        lines = new LineInput(socket, Codec.MAX_LINE);
+        lines = new LineInput(socket, socket.getInputStream(), Codec.MAX_LINE);
     }
 
     static Message.Hello hello(String id, long incarnation) {

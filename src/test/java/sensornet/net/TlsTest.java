@@ -256,7 +256,7 @@ class TlsTest {
         SSLSocket socket = (SSLSocket) CA.tls("a").context().getSocketFactory().createSocket(Loopback.HOST, listener.port());
         open.add(socket);
         socket.setSoTimeout(15_000);
-        LineInput lines = new LineInput(socket, 4_096);
+        LineInput lines = new LineInput(socket, socket.getInputStream(), 4_096);
         socket.getOutputStream().write(Codec.framed(RawClient.hello("a", 1)));
         assertTrue(lines.next(0));
         socket.getOutputStream().write(Codec.framed(RawClient.hello("b", 1)));
