@@ -14,6 +14,11 @@ import sensornet.model.Member;
 final class ElectionLinks implements ViewListener {
     /** After a new view. Often another one follows at once, with another highest member. */
     private static final long SETTLED_MS = 500;
+    /**
+     * A large group waits longer, because each new highest member costs two connections for every member. So the group as a whole opens
+     * at most about 20 a second for this, even while one peer after another joins.
+     */
+    private static final long SETTLED_MS_A_MEMBER = 100;
 
     private final GroupView group;
     private long keepAt;
@@ -43,6 +48,6 @@ final class ElectionLinks implements ViewListener {
 
     @Override
     public void onInstalled() {
-        keepAt = group.now() + SETTLED_MS;
+        keepAt = group.now() + Math.max(SETTLED_MS, SETTLED_MS_A_MEMBER * group.view().members().size());
     }
 }

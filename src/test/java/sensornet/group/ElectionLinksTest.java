@@ -6,11 +6,13 @@ import static sensornet.group.GroupFixture.B;
 import static sensornet.group.GroupFixture.C;
 import static sensornet.group.GroupFixture.D;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import sensornet.model.Identity;
 import sensornet.model.Member;
 
 /** A leads, and the priority is by id: the last of the others will coordinate the next round. */
@@ -38,6 +40,26 @@ class ElectionLinksTest {
     @Test
     void theOneThatWillCoordinateKeepsLinksToTheOtherMembers() {
         assertEquals(Set.copyOf(OTHERS.subList(0, 2)), Set.copyOf(linksOf(HIGHEST)));
+    }
+
+    @Test
+    void aLargeGroupDialsNobodyWhileOnePeerAfterAnotherJoins() {
+        GroupFixture peer = new GroupFixture(B);
+        ElectionLinks links = new ElectionLinks(peer.group());
+        List<Member> members = new ArrayList<>(List.of(A, B));
+        for (int i = 3; i <= 50; i++) {
+            members.add(new Member(new Identity(String.format("p%02d", i), i), "127.0.0.1", 5000 + i));
+        }
+        for (int size = 20; size <= 50; size++) {
+            peer.install(A, members.subList(0, size).toArray(Member[]::new));
+            peer.pass(1_000);
+            links.onTick();
+        }
+        assertEquals(List.of(), peer.standingBy());
+
+        peer.pass(4_000);
+        links.onTick();
+        assertEquals(List.of(members.get(49)), peer.standingBy());
     }
 
     @Test
