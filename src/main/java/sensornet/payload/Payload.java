@@ -262,13 +262,7 @@ public final class Payload {
 
     /** How many payloads {@code buf[from..to)} holds. */
     public static int count(byte[] buf, int from, int to) {
-        int n = 1;
-        for (int i = from; i < to; i++) {
-            if (buf[i] == SEPARATOR) {
-                n++;
-            }
-        }
-        return n;
+        return 1 + Scan.count(buf, from, to, SEPARATOR);
     }
 
     /** The end of the first {@code n} payloads of {@code buf[from..to)}; {@code n >= 1}. */

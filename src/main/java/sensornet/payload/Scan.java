@@ -48,4 +48,20 @@ public final class Scan {
         }
         return i;
     }
+
+    /** How often {@code wanted} is in {@code buf[from..to)}. */
+    static int count(byte[] buf, int from, int to, byte wanted) {
+        long pattern = (wanted & 0xff) * ONES;
+        int n = 0;
+        int i = from;
+        for (; i <= to - Long.BYTES; i += Long.BYTES) {
+            long differences = word(buf, i) ^ pattern;
+            // Not the shorter test of indexOf, which is right only up to the first match.
+            n += Long.bitCount(~(((differences & ~HIGHS) + ~HIGHS) | differences) & HIGHS);
+        }
+        for (; i < to; i++) {
+            n += buf[i] == wanted ? 1 : 0;
+        }
+        return n;
+    }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.payload.Digits;
 
 /**
  * Makes the CSV files equal to the journal up to the commit mark, and no further (attack F23). One pass over the journal
@@ -67,9 +68,10 @@ final class CsvCheck {
             add(header, 0);
         }
 
-        void add(Bytes row, long seq) {
-            crc.update(row.buf, 0, row.size);
-            length += row.size;
+        /** @param seq of the last of these rows */
+        void add(Bytes rows, long seq) {
+            crc.update(rows.buf, 0, rows.size);
+            length += rows.size;
             if (length == actual) {
                 crcAtActual = crc.getValue();
                 seqAtActual = seq;
@@ -86,7 +88,6 @@ final class CsvCheck {
     private final CsvFiles csv;
     private final Map<BytesKey, Sensor> sensors = new HashMap<>();
     private final BytesKey probe = new BytesKey();
-    private final Bytes text = new Bytes(256);
     /** Sorted by name. */
     private final List<Sensor> existing = new ArrayList<>();
     private final List<String> changed = new ArrayList<>();
@@ -104,7 +105,7 @@ final class CsvCheck {
         csv.trim().complete(journal.before(), journal.last());
         long known = csv.note().open(journal);
         findFiles();
-        journal.forEachReading(known + 1, journal.last(), this::expect);
+        journal.forEachReading(known + 1, journal.last(), new Expected());
         orphans = new Orphans(disk, journal.before());
         compareFiles();
         List<Sensor> incomplete = sensors.values().stream().filter(s -> s.rebuild || s.isBehind()).toList();
@@ -170,23 +171,47 @@ final class CsvCheck {
         }
     }
 
-    private void expect(long seq, Row row) {
-        if (!row.isReading()) {
-            return;
-        }
-        Sensor s = sensor(row);
-        boolean shown = seq <= journal.committed();
-        if (shown) {
-            s.lastWanted = seq;
-            if (row.payload().further() > 0) {
+    /** The first pass: makes every row, and notes what its file should be. */
+    private final class Expected implements Journal.ReadingSink {
+        private final Bytes text = new Bytes(256);
+        private final RowBlock block = new RowBlock();
+
+        @Override
+        public void reading(long seq, Row row) {
+            if (!row.isReading()) {
+                return;
+            }
+            Sensor s = sensor(row);
+            if (seq <= journal.committed() && row.payload().further() > 0) {
                 csv.columns().learn(seq, row);
             }
+            text.clear();
+            row.write(text, seq, s.columns);
+            add(s, seq);
         }
-        text.clear();
-        row.write(text, seq, s.columns);
-        s.add(text, seq);
-        if (shown) {
-            s.wanted = s.length;
+
+        /** The row at which the file ends and the row at the commit mark have to be seen by themselves, so no block holds them. */
+        @Override
+        public void following(long first, Row row, int count) throws IOException {
+            Sensor s = sensor(row);
+            long last = first + count - 1;
+            long mostBytes = (long) count * (Digits.MAX_LENGTH + 1 + row.payload().step());
+            if (last < journal.committed() && s.length + mostBytes < s.actual && s.columns.size() == 0 && row.payload().further() == 0
+                    && RowBlock.fits(row.payload(), first, count)) {
+                text.clear();
+                block.write(text, row, first, count);
+                add(s, last);
+            } else {
+                Journal.ReadingSink.super.following(first, row, count);
+            }
+        }
+
+        private void add(Sensor s, long last) {
+            s.add(text, last);
+            if (last <= journal.committed()) {
+                s.lastWanted = last;
+                s.wanted = s.length;
+            }
         }
     }
 

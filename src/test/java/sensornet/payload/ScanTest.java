@@ -3,12 +3,13 @@ package sensornet.payload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ScanTest {
 
     @Test
-    void findsWhatAPlainLoopFinds() {
+    void findsAndCountsWhatAPlainLoopDoes() {
         Random random = new Random(1);
         for (int round = 0; round < 20_000; round++) {
             byte[] bytes = new byte[random.nextInt(40)];
@@ -19,6 +20,7 @@ class ScanTest {
             int to = from + random.nextInt(bytes.length - from + 1);
             byte wanted = (byte) (random.nextInt(3) == 0 ? random.nextInt(256) : 0x0a);
             assertEquals(byLoop(bytes, from, to, wanted), Scan.indexOf(bytes, from, to, wanted));
+            assertEquals(IntStream.range(from, to).filter(i -> bytes[i] == wanted).count(), Scan.count(bytes, from, to, wanted));
         }
     }
 

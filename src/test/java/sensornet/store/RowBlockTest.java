@@ -9,7 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import sensornet.base.LogLines;
+import sensornet.journal.StoreOp;
 
 /** Rows that are written in blocks, against rows that are written one by one. */
 class RowBlockTest {
@@ -36,6 +39,63 @@ class RowBlockTest {
             for (String file : single.list()) {
                 assertEquals(text(single, file), text(inBlocks, file), "round " + round + ", " + file);
             }
+        }
+    }
+
+    @Test
+    void aStartTakesNoFileForChangedWhereverItEndsAndWhereverTheMarkIs() throws IOException {
+        for (int round = 0; round < 300; round++) {
+            List<String> payloads = payloads(FORMS.size() - 1);
+            int mark = 1 + random.nextInt(payloads.size());
+            StoreFixture f = record(payloads, mark);
+            StoreFixture.expectedCsv(payloads, 1 + random.nextInt(payloads.size())).forEach((name, text) -> f.disk.put(name, bytes(text)));
+            assertEquals(List.of(), changedAtStart(f), "round " + round);
+            assertEquals(StoreFixture.expectedCsv(payloads, mark), f.actualCsv(), "round " + round);
+        }
+    }
+
+    @Test
+    void aStartFindsOneChangedDigitInAnyRowOfABlock() throws IOException {
+        List<String> payloads = Stream.generate(() -> filled(FORMS.get(0))).limit(40).toList();
+        for (int row = 1; row <= payloads.size(); row++) {
+            StoreFixture f = record(payloads, payloads.size());
+            f.append(41, StoreFixture.run(StoreFixture.A, 41, 140));
+            f.commit(140);
+            String whole = f.csv("s1");
+            byte[] changed = bytes(whole);
+            changed[whole.indexOf("\n" + (row + 1) + ",") - 1] = '9';
+            f.disk.put("s1.csv", changed);
+            assertEquals(1, changedAtStart(f).size(), "row " + row);
+            assertEquals(whole, f.csv("s1"));
+        }
+    }
+
+    @Test
+    void aStartRepairsAFileWhoseFurtherColumnWasRemoved() throws IOException {
+        List<String> payloads = Stream.generate(() -> filled(FORMS.get(0) + "|carbon_dioxide_ppm=###")).limit(400).toList();
+        StoreFixture f = record(payloads, payloads.size());
+        String whole = f.csv("s1");
+        f.disk.put("s1.csv", bytes(whole.replaceAll(",[^,\n]*\n", "\n")));
+        assertEquals(1, changedAtStart(f).size());
+        assertEquals(whole, f.csv("s1"));
+    }
+
+    /** In runs of 80 readings. Nothing is sealed, so a start compares all rows. */
+    private static StoreFixture record(List<String> payloads, int mark) throws IOException {
+        StoreFixture f = new StoreFixture(new MemoryDisk(), false, Integer.MAX_VALUE);
+        f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
+        for (int from = 0; from < payloads.size(); from += 80) {
+            String[] run = payloads.subList(from, Math.min(from + 80, payloads.size())).toArray(String[]::new);
+            f.append(from + 1, StoreFixture.run(StoreFixture.A, from + 1, run));
+        }
+        f.commit(mark);
+        return f;
+    }
+
+    private static List<String> changedAtStart(StoreFixture f) throws IOException {
+        try (LogLines log = new LogLines(CsvCheck.class)) {
+            f.reopen();
+            return log.all().stream().filter(line -> line.contains("not what the journal says")).toList();
         }
     }
 
