@@ -2,6 +2,7 @@ package sensornet.group;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import sensornet.model.Member;
 
 /**
@@ -15,13 +16,15 @@ final class ElectionLinks implements ViewListener {
     /** After a new view. Often another one follows at once, with another highest member. */
     private static final long SETTLED_MS = 500;
     /**
-     * A large group waits longer, because each new highest member costs two connections for every member. So the group as a whole opens
-     * at most about 20 a second for this, even while one peer after another joins.
+     * A large group waits longer for a new highest member, because that costs two connections for every member. So on average the group
+     * opens at most 20 a second for this, even while one peer after another joins.
      */
     private static final long SETTLED_MS_A_MEMBER = 100;
 
     private final GroupView group;
     private long keepAt;
+    /** The highest member of the view except its leader; null if the leader is alone. */
+    private Member next;
 
     ElectionLinks(GroupView group) {
         this.group = group;
@@ -37,17 +40,23 @@ final class ElectionLinks implements ViewListener {
     }
 
     private void keep() {
-        List<Member> followers = group.view().without(group.view().leader());
-        Member next = followers.stream().max(Comparator.comparing(Member::id, group.settings().priority())).orElseThrow();
         if (next.identity().equals(group.me())) {
-            group.others().stream().filter(followers::contains).forEach(group::standBy);
+            group.others().stream().filter(followers()::contains).forEach(group::standBy);
         } else {
             group.standBy(next);
         }
     }
 
+    private List<Member> followers() {
+        return group.view().without(group.view().leader());
+    }
+
+    /** A peer that comes and goes below the highest member does not keep the links of the others from being renewed. */
     @Override
     public void onInstalled() {
-        keepAt = group.now() + Math.max(SETTLED_MS, SETTLED_MS_A_MEMBER * group.view().members().size());
+        Member before = next;
+        next = followers().stream().max(Comparator.comparing(Member::id, group.settings().priority())).orElse(null);
+        long wait = Objects.equals(next, before) ? 0 : SETTLED_MS_A_MEMBER * group.view().members().size();
+        keepAt = group.now() + Math.max(SETTLED_MS, wait);
     }
 }

@@ -46,10 +46,7 @@ class ElectionLinksTest {
     void aLargeGroupDialsNobodyWhileOnePeerAfterAnotherJoins() {
         GroupFixture peer = new GroupFixture(B);
         ElectionLinks links = new ElectionLinks(peer.group());
-        List<Member> members = new ArrayList<>(List.of(A, B));
-        for (int i = 3; i <= 50; i++) {
-            members.add(new Member(new Identity(String.format("p%02d", i), i), "127.0.0.1", 5000 + i));
-        }
+        List<Member> members = fifty();
         for (int size = 20; size <= 50; size++) {
             peer.install(A, members.subList(0, size).toArray(Member[]::new));
             peer.pass(1_000);
@@ -60,6 +57,28 @@ class ElectionLinksTest {
         peer.pass(4_000);
         links.onTick();
         assertEquals(List.of(members.get(49)), peer.standingBy());
+    }
+
+    @Test
+    void aLargeGroupKeepsItsLinksWhileALowerPeerComesAndGoes() {
+        GroupFixture peer = new GroupFixture(B);
+        ElectionLinks links = new ElectionLinks(peer.group());
+        List<Member> members = fifty();
+        peer.install(A, members.toArray(Member[]::new));
+        members.remove(2);
+        peer.install(A, members.toArray(Member[]::new));
+        peer.pass(500);
+        links.onTick();
+        assertEquals(List.of(members.get(48)), peer.standingBy());
+    }
+
+    /** With rising ids. */
+    private static List<Member> fifty() {
+        List<Member> members = new ArrayList<>(List.of(A, B));
+        for (int i = 3; i <= 50; i++) {
+            members.add(new Member(new Identity(String.format("p%02d", i), i), "127.0.0.1", 5000 + i));
+        }
+        return members;
     }
 
     @Test
