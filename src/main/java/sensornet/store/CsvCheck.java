@@ -190,7 +190,7 @@ final class CsvCheck {
             add(s, seq);
         }
 
-        /** The row at which the file ends and the row at the commit mark have to be seen by themselves, so no block holds them. */
+        /** A block has only the six usual columns. It holds neither the row at which the file ends nor the one at the commit mark. */
         @Override
         public void following(long first, Row row, int count) throws IOException {
             Sensor s = sensor(row);

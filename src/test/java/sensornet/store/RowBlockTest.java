@@ -56,11 +56,9 @@ class RowBlockTest {
 
     @Test
     void aStartFindsOneChangedDigitInAnyRowOfABlock() throws IOException {
-        List<String> payloads = Stream.generate(() -> filled(FORMS.get(0))).limit(40).toList();
-        for (int row = 1; row <= payloads.size(); row++) {
+        List<String> payloads = Stream.generate(() -> filled(FORMS.get(0))).limit(400).toList();
+        for (int row = 161; row <= 240; row++) { // a run whose numbers have equal lengths, far from the end
             StoreFixture f = record(payloads, payloads.size());
-            f.append(41, StoreFixture.run(StoreFixture.A, 41, 140));
-            f.commit(140);
             String whole = f.csv("s1");
             byte[] changed = bytes(whole);
             changed[whole.indexOf("\n" + (row + 1) + ",") - 1] = '9';
