@@ -18,20 +18,36 @@ final class Crowd {
         for (int size : scale.crowds()) {
             try (Group group = new Group(Contender.OURS, size, SMALL)) {
                 for (int i = 0; i < size; i++) {
+                    Thread.sleep(BETWEEN_STARTS_MS); // one start takes two processors nearly this long
                     group.start(i);
-                    Thread.sleep(BETWEEN_STARTS_MS); // a machine with two processors is busy for that long with one start
                 }
-                double together = awaitView(group.nodes);
+                double listening = awaitListening(group.nodes);
+                double together = listening + awaitView(group.nodes);
+                double cpuUntilThen = group.cpuSeconds() / size;
                 double reading = cpuMicros(group, scale.latencyFastSeconds());
                 double after = killThird(group);
                 String row = size + " peers";
                 results.put("crowd", row, "one view after the last start", "s", together);
+                results.put("crowd", row, "of that, until all listen", "s", listening);
+                results.put("crowd", row, "cpu of a peer until then", "s", cpuUntilThen);
                 results.put("crowd", row, "cpu of a member", "us", reading);
                 results.put("crowd", row, "one view after a third was killed", "s", after);
-                Bench.say("crowd of %d: one view after %.1f s; %.0f us a reading and peer; after a third was killed %.1f s", size, together,
-                        reading, after);
+                Bench.say("crowd of %d: all listen after %.1f s, one view after %.1f s; %.0f us a reading and peer; after a third was killed %.1f s",
+                        size, listening, together, reading, after);
             }
         }
+    }
+
+    /** Seconds. Before a peer listens, it is still starting, and the group can do nothing for it. */
+    private static double awaitListening(List<Node> nodes) throws Exception {
+        long start = System.nanoTime();
+        for (Node node : nodes) {
+            WaitUntil.until(node.id + " listens", LIMIT_SECONDS, () -> {
+                node.checkAlive();
+                return node.listensAt() != null;
+            });
+        }
+        return (System.nanoTime() - start) / 1e9;
     }
 
     /** Seconds. Looks seldom, because reading so many logs takes a while. */

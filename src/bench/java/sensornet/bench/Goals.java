@@ -65,7 +65,8 @@ final class Goals {
 
     private void add(Goal g) {
         if (Double.isFinite(g.value)) {
-            goals.add(g.reached() ? g : new Goal(g.what, g.value, g.bound, g.atMost, g.unit, why(!g.unit.isEmpty())));
+            String why = g.reached() ? "" : g.why.isEmpty() ? why(!g.unit.isEmpty()) : g.why;
+            goals.add(new Goal(g.what, g.value, g.bound, g.atMost, g.unit, why));
         }
     }
 
@@ -138,7 +139,11 @@ final class Goals {
 
     private void manyPeers() {
         section = "crowd";
-        atMost(10, "s", get("50 peers", "one view after the last start"), "50 peers are one group after the last start");
+        double together = get("50 peers", "one view after the last start");
+        double starting = get("50 peers", "of that, until all listen");
+        boolean mostlyStarts = starting >= together / 2 && together - starting <= 10;
+        add(new Goal("50 peers are one group after the last start", together, 10, true, "s",
+                mostlyStarts ? String.format(Locale.ROOT, "the last peer listened only after %.1f s", starting) : ""));
         atMost(5, "s", get("50 peers", "one view after a third was killed"), "... the others are, after 15 were killed with the leader");
         atMost(1.2, "", ratio("cpu of a member", "50 peers", "12 peers"), "processor time for a reading at a peer: 50 peers to 12");
         section = "growth";

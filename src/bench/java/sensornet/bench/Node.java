@@ -170,7 +170,8 @@ final class Node {
         }
     }
 
-    private InetSocketAddress listensAt() throws IOException {
+    /** Null until it has said so. */
+    InetSocketAddress listensAt() throws IOException {
         Matcher said = LISTENS.matcher(said());
         return said.find() ? new InetSocketAddress(said.group(1), Integer.parseInt(said.group(2))) : null;
     }
