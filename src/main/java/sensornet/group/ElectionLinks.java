@@ -16,8 +16,8 @@ final class ElectionLinks implements ViewListener {
     /** After a new view. Often another one follows at once, with another highest member. */
     private static final long SETTLED_MS = 500;
     /**
-     * A large group waits longer for a new highest member, because that costs two connections for every member. So on average the group
-     * opens at most 20 a second for this, even while one peer after another joins.
+     * A large group waits longer for a new highest member, because that costs two connections for every member. While peers with rising
+     * ids join one after another, each would open them in vain.
      */
     private static final long SETTLED_MS_A_MEMBER = 100;
 
@@ -51,7 +51,7 @@ final class ElectionLinks implements ViewListener {
         return group.view().without(group.view().leader());
     }
 
-    /** A peer that comes and goes below the highest member does not keep the links of the others from being renewed. */
+    /** The wait is short if the highest member stays. Otherwise a lower peer that keeps restarting would let all these links close. */
     @Override
     public void onInstalled() {
         Member before = next;
