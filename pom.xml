@@ -28,6 +28,8 @@
     <opencsv.version>5.12.0</opencsv.version>
     <commons-lang3.version>3.20.0</commons-lang3.version>
     <prometheus.version>1.10.0</prometheus.version>
+    <angus.version>2.0.5</angus.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <hivemq.version>1.4.2</hivemq.version>
     <netty.version>4.1.140.Final</netty.version>
     <kafka.version>4.4.0</kafka.version>
@@ -83,6 +85,24 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
       <version>${prometheus.version}</version>
+    </dependency>
+    <dependency>
+      <!-- Alarms by mail. -->
+      <groupId>org.eclipse.angus</groupId>
+      <artifactId>smtp</artifactId>
+      <version>${angus.version}</version>
+    </dependency>
+    <dependency>
+      <!-- Writes XLSX. -->
+      <groupId>org.dhatim</groupId>
+      <artifactId>fastexcel</artifactId>
+      <version>${fastexcel.version}</version>
+    </dependency>
+    <dependency>
+      <!-- Reads XLSX. -->
+      <groupId>org.dhatim</groupId>
+      <artifactId>fastexcel-reader</artifactId>
+      <version>${fastexcel.version}</version>
     </dependency>
     <!-- For bridges, which are only in peer-bridges.jar. The scope provided keeps them out of peer.jar and its bill of materials;
          the shade plugin below names what goes into the other jar. -->
@@ -216,6 +236,16 @@
                     <include>io.prometheus:prometheus-metrics-exposition-textformats</include>
                     <include>io.prometheus:prometheus-metrics-model</include>
                     <include>io.prometheus:prometheus-metrics-config</include>
+                    <include>org.eclipse.angus:*</include>
+                    <include>jakarta.mail:jakarta.mail-api</include>
+                    <include>jakarta.activation:jakarta.activation-api</include>
+                    <include>org.dhatim:*</include>
+                    <include>com.github.rzymek:opczip</include>
+                    <include>com.fasterxml:aalto-xml</include>
+                    <include>org.codehaus.woodstox:stax2-api</include>
+                    <include>org.apache.commons:commons-compress</include>
+                    <include>commons-codec:commons-codec</include>
+                    <include>commons-io:commons-io</include>
                   </includes>
                 </bannedDependencies>
               </rules>
