@@ -22,7 +22,7 @@
   </Match>
   <!-- A file of the log directory: an absolute path of at least two names. -->
   <Match>
-    <Class name="sensornet.cli.Logging"/><Method name="start"/>
+    <Class name="sensornet.cli.log.Logging"/><Method name="start"/>
     <Bug pattern="NP_NULL_ON_SOME_PATH_FROM_RETURN_VALUE"/>
   </Match>
   <!-- Entries of a directory, which have a name. -->
@@ -31,7 +31,7 @@
       <And><Class name="sensornet.sensor.device.HwmonDevices"/><Method name="in"/></And>
       <And><Class name="sensornet.sensor.device.IioDevices"/><Method name="channel"/></And>
       <And><Class name="sensornet.sensor.device.Sysfs"/><Method name="~lambda\$list\$\d+"/></And>
-      <And><Class name="sensornet.status.SensorTable"/><Method name="look"/></And>
+      <And><Class name="sensornet.query.SensorTable"/><Method name="look"/></And>
       <And><Class name="sensornet.store.RealDisk"/><Method name="~lambda\$list\$\d+"/></And>
       <And><Class name="sensornet.verify.DirectoryRecord"/><Method name="~lambda\$csvFiles\$\d+"/></And>
       <Class name="sensornet.verify.Cursor"/>
@@ -75,7 +75,7 @@
   </Match>
   <!-- In a handler of two kinds of exception it sees only the first. -->
   <Match>
-    <Class name="sensornet.status.SensorTable"/><Method name="sensors"/>
+    <Class name="sensornet.query.SensorTable"/><Method name="sensors"/>
     <Bug pattern="BC_VACUOUS_INSTANCEOF"/>
   </Match>
   <!-- No class outside the program extends it, and none has a finalizer. -->

@@ -5,7 +5,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import sensornet.cli.UsageException;
 
 /** Begins again whenever the target has failed, with pauses that grow as long as nothing works. One thread. */
-final class Attempts {
+public final class Attempts {
     private static final long FIRST_PAUSE_MS = 1_000;
     private static final long LONGEST_PAUSE_MS = 30_000;
 
@@ -15,24 +15,24 @@ final class Attempts {
     private long pause = FIRST_PAUSE_MS;
 
     /** Sends readings until the end of the record, or for ever. */
-    interface Attempt {
+    public interface Attempt {
         void run() throws UsageException, IOException;
     }
 
     /** @param once whether the first failure is the last */
-    Attempts(boolean once, ProgressLine line) {
+    public Attempts(boolean once, ProgressLine line) {
         this.once = once;
         this.line = line;
     }
 
     /** The target has accepted this bridge. So whatever it refuses later may well be mended while this waits. */
-    void accepted() {
+    public void accepted() {
         accepted = true;
         pause = FIRST_PAUSE_MS;
     }
 
     /** Returns when an attempt does. */
-    void run(Attempt attempt) throws UsageException, IOException {
+    public void run(Attempt attempt) throws UsageException, IOException {
         while (true) {
             try {
                 attempt.run();

@@ -5,6 +5,8 @@ import java.io.PrintStream;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.bridge.kafka.KafkaCommand;
+import sensornet.bridge.mqtt.MqttCommand;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 

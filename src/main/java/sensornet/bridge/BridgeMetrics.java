@@ -17,7 +17,7 @@ import sensornet.http.HttpFront;
 import sensornet.http.MetricsText;
 
 /** {@code --http-port}: shows the numbers of a {@link ProgressLine} to Prometheus, on every path. */
-final class BridgeMetrics implements Closeable {
+public final class BridgeMetrics implements Closeable {
     private static final String PORT = "--http-port";
     private static final String BIND = "--http-bind";
 
@@ -30,7 +30,7 @@ final class BridgeMetrics implements Closeable {
     }
 
     /** Begins to serve, if the options say so. */
-    BridgeMetrics(ParseResult line, ProgressLine progress) throws UsageException, IOException {
+    public BridgeMetrics(ParseResult line, ProgressLine progress) throws UsageException, IOException {
         String port = line.matchedOptionValue(PORT, "off");
         String bind = line.matchedOptionValue(BIND, null);
         if (port.equals("off")) {

@@ -12,23 +12,23 @@ import sensornet.cli.PeerOptions;
 import sensornet.cli.UsageException;
 
 /** What the commands of all bridges have in common. */
-final class BridgeOptions {
+public final class BridgeOptions {
     /** The last line of the help of each bridge. */
-    static final String EXIT_CODES = "Exit codes: 0 all sent (--once), 1 the broker refuses or, with --once, no broker or peer answers, 2 bad usage.";
+    public static final String EXIT_CODES = "Exit codes: 0 all sent (--once), 1 the broker refuses or, with --once, no broker or peer answers, 2 bad usage.";
 
     private BridgeOptions() {
     }
 
-    static OptionSpec option(String name, String label, String description) {
+    public static OptionSpec option(String name, String label, String description) {
         return OptionSpec.builder(name).type(String.class).paramLabel(label).description(description).build();
     }
 
-    static OptionSpec flag(String name, String description) {
+    public static OptionSpec flag(String name, String description) {
         return OptionSpec.builder(name).description(description).build();
     }
 
     /** Adds the options that every bridge has. */
-    static void addTo(CommandSpec spec) {
+    public static void addTo(CommandSpec spec) {
         spec.addOption(flag("--once", "End with the last reading that there is now, and at the first failure."));
         spec.addOption(flag("--dry-run", "Print the messages for all readings and connect to no broker."));
         BridgeMetrics.addTo(spec);
@@ -36,13 +36,13 @@ final class BridgeOptions {
     }
 
     /** The file that an option names; null if it is not given. */
-    static Path path(ParseResult line, String option) throws UsageException {
+    public static Path path(ParseResult line, String option) throws UsageException {
         String text = line.matchedOptionValue(option, null);
         return text == null ? null : PathText.of(option + " " + text, text);
     }
 
     /** A name for this bridge: for people, and with a part that makes it the only one. */
-    static String name() {
+    public static String name() {
         String host;
         try {
             host = InetAddress.getLocalHost().getHostName();

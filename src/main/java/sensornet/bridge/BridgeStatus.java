@@ -12,7 +12,7 @@ import sensornet.json.JsonWriter;
  * @param since when it became active
  * @param readings how many it has sent since then
  */
-record BridgeStatus(boolean online, String bridge, String since, long readings) {
+public record BridgeStatus(boolean online, String bridge, String since, long readings) {
     static final String ONLINE = "online";
     static final String OFFLINE = "offline";
 
@@ -26,7 +26,7 @@ record BridgeStatus(boolean online, String bridge, String since, long readings) 
         }
     }
 
-    String json() {
+    public String json() {
         JsonWriter json = new JsonWriter().beginObject().member("state", online ? ONLINE : OFFLINE).member("bridge", bridge).member("since", since);
         return (online ? json.member("readings", readings) : json).endObject().toString();
     }

@@ -5,12 +5,12 @@ import java.util.List;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.UsageException;
-import sensornet.status.HttpText;
-import sensornet.status.ReadingFeed;
-import sensornet.status.ReadingProgress;
+import sensornet.client.HttpText;
+import sensornet.client.ReadingFeed;
+import sensornet.client.ReadingProgress;
 
 /** Reads the record of a group for a bridge. If a peer goes away, the next one continues. One thread. */
-final class GroupReader {
+public final class GroupReader {
     private static final long AGAIN_MS = 500;
     private static final int ANSWER_MS = 5_000;
     private static final int MOST_ANSWER = 1_000;
@@ -29,7 +29,7 @@ final class GroupReader {
      * @param line with the options of {@link PeerOptions}
      * @param follow whether to wait for peers, and for new readings at the end of the record
      */
-    GroupReader(ParseResult line, boolean follow, ProgressLine progressLine) throws UsageException, IOException {
+    public GroupReader(ParseResult line, boolean follow, ProgressLine progressLine) throws UsageException, IOException {
         this.line = line;
         this.follow = follow;
         this.progressLine = progressLine;
@@ -41,7 +41,7 @@ final class GroupReader {
      *
      * @throws IOException one line: no peer answers; only if this does not follow
      */
-    void awaitPeer() throws UsageException, IOException {
+    public void awaitPeer() throws UsageException, IOException {
         tryPeers(peer -> asker.get(peer, "/healthz", ANSWER_MS, MOST_ANSWER));
     }
 
@@ -52,7 +52,7 @@ final class GroupReader {
      * @throws TargetFailure from the sink
      * @throws IOException one line: no peer answers; only if this does not follow
      */
-    void read(ReadingProgress progress, boolean positions, ReadingFeed.Sink sink) throws UsageException, IOException {
+    public void read(ReadingProgress progress, boolean positions, ReadingFeed.Sink sink) throws UsageException, IOException {
         ReadingFeed feed = new ReadingFeed(asker, progress, 1, positions, sink);
         tryPeers(peer -> {
             feed.read(peer, follow ? "&follow" : "");

@@ -3,19 +3,19 @@ package sensornet.bridge;
 import sensornet.base.Threads;
 
 /** What a bridge still sends when its process ends. A target that does not answer must not hold that up for long. */
-final class LastWords {
+public final class LastWords {
     private static final long LIMIT_MS = 5_000;
 
     private LastWords() {
     }
 
     /** Something to send. */
-    interface Words {
+    public interface Words {
         void say() throws TargetFailure;
     }
 
     /** Returns when they are said, or after five seconds. What is missing then, the next bridge sends. */
-    static void say(Words words) {
+    public static void say(Words words) {
         Threads.join(LIMIT_MS, Threads.start("bridge-last-words", () -> {
             try {
                 words.say();

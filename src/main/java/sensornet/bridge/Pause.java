@@ -3,11 +3,11 @@ package sensornet.bridge;
 import java.io.InterruptedIOException;
 
 /** Waits between attempts. */
-final class Pause {
+public final class Pause {
     private Pause() {
     }
 
-    static void ofMillis(long millis) throws InterruptedIOException {
+    public static void ofMillis(long millis) throws InterruptedIOException {
         try {
             Thread.sleep(millis);
         } catch (InterruptedException e) {

@@ -5,7 +5,7 @@ import java.io.PrintStream;
 /**
  * How far a bridge has come: in numbers, and on a terminal in one line that changes. Messages go above it. Any thread.
  */
-final class ProgressLine {
+public final class ProgressLine {
     private static final long EVERY_NANOS = 500_000_000;
 
     private final PrintStream err;
@@ -18,7 +18,7 @@ final class ProgressLine {
     private long failures;
     private boolean active;
 
-    ProgressLine(PrintStream err) {
+    public ProgressLine(PrintStream err) {
         this.err = err;
     }
 
@@ -27,7 +27,7 @@ final class ProgressLine {
      *
      * @param last the last one of them
      */
-    synchronized void sent(int more, String[] last) {
+    public synchronized void sent(int more, String[] last) {
         readings += more;
         sequence = last[0];
         if (terminal && System.nanoTime() - nextAt >= 0) {
@@ -44,13 +44,13 @@ final class ProgressLine {
      *
      * @param reached the number of the last reading that was sent before
      */
-    synchronized void begin(long reached) {
+    public synchronized void begin(long reached) {
         active = true;
         sequence = Long.toString(reached);
     }
 
     /** It is no longer this bridge's turn. */
-    synchronized void end() {
+    public synchronized void end() {
         active = false;
     }
 
@@ -60,19 +60,19 @@ final class ProgressLine {
         tell(message + "; trying again");
     }
 
-    /** See {@link sensornet.status.ReadingFeed.Sink#changed}. */
-    void changed(long number) {
+    /** See {@link sensornet.client.ReadingFeed.Sink#changed}. */
+    public void changed(long number) {
         tell("a merge of two groups has changed the record behind sequence " + number + ": each reading is still sent once, but some numbers"
                 + " come again");
     }
 
-    /** See {@link sensornet.status.ReadingFeed.Sink#missed}. */
-    void missed(long first) {
+    /** See {@link sensornet.client.ReadingFeed.Sink#missed}. */
+    public void missed(long first) {
         tell("the readings before sequence " + first + " were too old and have left the record before they were sent: continuing there");
     }
 
     /** A line of its own; the same one again says nothing new. */
-    synchronized void tell(String message) {
+    public synchronized void tell(String message) {
         if (!message.equals(told)) {
             told = message;
             clear();
@@ -80,7 +80,7 @@ final class ProgressLine {
         }
     }
 
-    synchronized void clear() {
+    public synchronized void clear() {
         if (width > 0) {
             err.print("\r" + " ".repeat(width) + "\r");
             width = 0;

@@ -6,14 +6,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import sensornet.bridge.mqtt.MqttBroker;
+import sensornet.bridge.mqtt.MqttSession;
+import sensornet.bridge.mqtt.Topics;
 
 /**
  * Waits until no other bridge is active. That is only a courtesy: if two do become active at the same time, the broker ends the
  * connection of the first, because both use the same client name.
  */
-final class Standby {
+public final class Standby {
     /** How often an active bridge says so. Its last will is missing if the broker died with it. */
-    static final long SIGN_MS = 10_000;
+    public static final long SIGN_MS = 10_000;
     private static final long SILENCE_MS = 3 * SIGN_MS;
     private static final long FIRST_MS = 700;
     private static final int LOOK_MS = 200;
@@ -25,7 +28,7 @@ final class Standby {
     private final BlockingQueue<String> heard = new ArrayBlockingQueue<>(64);
     private String active;
 
-    Standby(MqttBroker broker, Topics topics, String self, Consumer<String> tell) {
+    public Standby(MqttBroker broker, Topics topics, String self, Consumer<String> tell) {
         this.broker = broker;
         this.topics = topics;
         this.self = self;
@@ -33,7 +36,7 @@ final class Standby {
     }
 
     /** @param wait false: to find another active bridge is a failure */
-    void await(boolean wait) throws IOException {
+    public void await(boolean wait) throws IOException {
         try (MqttSession session = new MqttSession(broker, clientName(), null)) {
             session.subscribe(topics.status(), heard::offer);
             long until = later(FIRST_MS);
@@ -63,7 +66,7 @@ final class Standby {
     }
 
     /** For a client that only listens: no other has it. */
-    static String clientName() {
+    public static String clientName() {
         return "sensornet" + Long.toString(ThreadLocalRandom.current().nextLong(1L << 60), 36);
     }
 

@@ -1,8 +1,8 @@
 package sensornet.bridge;
 
 /** Kafka lets this bridge write no longer: probably another one has begun to. */
-final class TakenOver extends TargetFailure {
-    TakenOver(String message, Throwable cause) {
+public final class TakenOver extends TargetFailure {
+    public TakenOver(String message, Throwable cause) {
         super(message, false, cause);
     }
 }

@@ -3,16 +3,16 @@ package sensornet.bridge;
 import java.io.IOException;
 
 /** The system that gets the readings failed, and not a peer. The message is one line for the user. */
-class TargetFailure extends IOException {
+public class TargetFailure extends IOException {
     private final boolean lasting;
 
     /** @param lasting whether another attempt with the same options would fail too, as far as one can tell */
-    TargetFailure(String message, boolean lasting, Throwable cause) {
+    public TargetFailure(String message, boolean lasting, Throwable cause) {
         super(message, cause);
         this.lasting = lasting;
     }
 
-    boolean isLasting() {
+    public boolean isLasting() {
         return lasting;
     }
 }

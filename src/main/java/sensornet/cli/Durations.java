@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Lengths of time as people write them: {@code 500ms}, {@code 1.5s}, {@code 1m30s}, {@code 1d}; a bare number is seconds. */
-final class Durations {
+public final class Durations {
     static final String RULE = "a duration such as 500ms, 5s, 2m or 30d";
     private static final Pattern PART = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ms|s|m|h|d)");
     /** Each unit once, the largest first. */
@@ -24,7 +24,7 @@ final class Durations {
     }
 
     /** Reads a duration of at most a year, as {@link #parse(String, Duration)} does. */
-    static Duration parse(String text) {
+    public static Duration parse(String text) {
         return parse(text, LONGEST);
     }
 

@@ -12,6 +12,10 @@ import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import java.nio.charset.StandardCharsets;
+import sensornet.cli.log.LogCleanUp;
+import sensornet.cli.log.LogFile;
+import sensornet.cli.log.LogLine;
+import sensornet.cli.log.Logging;
 
 /**
  * A peer's logging: the same lines on the console and in its log file, stack traces only in the file. Logback finds this class as a

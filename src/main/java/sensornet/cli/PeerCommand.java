@@ -16,13 +16,14 @@ import sensornet.Peer;
 import sensornet.PeerConfig;
 import sensornet.PeerFailure;
 import sensornet.StopSignal;
+import sensornet.cli.log.Logging;
 import sensornet.store.KeepMark;
 import sensornet.store.MadeUpId;
 import sensornet.store.NewDirectories;
 
 /** The program: reads the options, sets up logging and runs the peer. Every failure becomes one line on stderr. */
 public final class PeerCommand {
-    static final int OK = 0;
+    public static final int OK = 0;
     static final int FAILED = 1;
     static final int BAD_USAGE = 2;
 
@@ -33,7 +34,7 @@ public final class PeerCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    PeerCommand(PeerRunner runner, PrintStream out, PrintStream err) {
+    public PeerCommand(PeerRunner runner, PrintStream out, PrintStream err) {
         this.runner = runner;
         this.out = out;
         this.err = err;
@@ -52,7 +53,7 @@ public final class PeerCommand {
     }
 
     /** Runs until the peer ends; returns the exit code. */
-    int execute(List<String> args, Map<String, String> environment) {
+    public int execute(List<String> args, Map<String, String> environment) {
         try {
             String first = args.isEmpty() ? "" : args.get(0);
             boolean help = first.equals(Subcommands.HELP);
@@ -176,7 +177,7 @@ public final class PeerCommand {
     }
 
     /** All options, after some examples. */
-    static CommandSpec spec() {
+    public static CommandSpec spec() {
         CommandSpec spec = RawOptions.spec();
         spec.usageMessage().width(110).sortOptions(false).abbreviateSynopsis(true)
                 .header("Runs one peer of a distributed sensor log until Ctrl-C or SIGTERM.", "",
@@ -188,7 +189,7 @@ public final class PeerCommand {
     }
 
     /** The rules for all options. */
-    static List<String> rules() {
+    public static List<String> rules() {
         return List.of("Durations: 500ms, 5s, 2m, 12h, 30d; a bare number is seconds.",
                 "Every option can also come from the environment (PEER_HEARTBEAT_INTERVAL=2s, PEER_KEEP_DATA=true,",
                 "PEER_SEED=a:9999,b:9999) and from a file with options (@file). The command line wins over the",
@@ -196,7 +197,7 @@ public final class PeerCommand {
                 "Exit codes: 0 left cleanly, 2 bad usage, 1 anything else.");
     }
 
-    static String version() {
+    public static String version() {
         Properties properties = new Properties();
         try (InputStream in = PeerCommand.class.getResourceAsStream("/version.properties")) {
             if (in != null) {

@@ -6,10 +6,10 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.client.HttpText;
+import sensornet.client.PeerFinder;
+import sensornet.client.PeerFinder.Found;
 import sensornet.sensor.source.SensorIds;
-import sensornet.status.HttpText;
-import sensornet.status.PeerFinder.Found;
-import sensornet.status.PeerFinder;
 
 /** How subcommands find running peers: the one in {@code --peer}, or all peers of the group that answer. */
 public final class PeerOptions {

@@ -19,7 +19,7 @@ import sensornet.cli.ArgumentFile.Word;
  * position of an {@code @file} on the line does not matter. Knows the source of each value, so that a message shows the text
  * that the user has to change.
  */
-final class RawOptions {
+public final class RawOptions {
 
     /**
      * One value.
@@ -188,7 +188,7 @@ final class RawOptions {
     }
 
     /** Every value is text for picocli, and {@link ConfigReader} checks it: so all messages have one style. */
-    static CommandSpec spec() {
+    public static CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name(PEER);
         for (Opt opt : Opt.values()) {
             OptionSpec.Builder option = OptionSpec.builder(opt.flag).type(List.class).auxiliaryTypes(String.class)

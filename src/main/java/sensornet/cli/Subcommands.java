@@ -10,9 +10,15 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.cli.command.CompletionCommand;
+import sensornet.cli.command.ManCommand;
+import sensornet.cli.command.SensorsCommand;
+import sensornet.cli.command.StatusCommand;
+import sensornet.cli.command.TailCommand;
+import sensornet.cli.command.VerifyCommand;
 
 /** All {@link Subcommand}s; parses and runs them. */
-final class Subcommands {
+public final class Subcommands {
     /** Only in the larger jar. */
     private static final String BRIDGE = "bridge";
     static final String HELP = "help";
@@ -53,12 +59,12 @@ final class Subcommands {
     }
 
     /** For help texts, the manual and completion. */
-    static List<CommandSpec> specs() {
+    public static List<CommandSpec> specs() {
         return ALL.stream().map(Subcommands::specOf).toList();
     }
 
     /** @param args the arguments after the subcommand's name */
-    static int execute(Subcommand command, List<String> args, PrintStream out, PrintStream err)
+    public static int execute(Subcommand command, List<String> args, PrintStream out, PrintStream err)
             throws UsageException, IOException {
         CommandLine line = new CommandLine(specOf(command));
         ParseResult result;

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Text in columns, separated by two blanks; columns of numbers are aligned to the right. */
-final class Table {
+public final class Table {
     private final List<String[]> rows = new ArrayList<>();
     private final boolean[] right;
 
     /** @param header a heading that starts with {@code >} aligns its column to the right */
-    Table(String... header) {
+    public Table(String... header) {
         right = new boolean[header.length];
         String[] names = new String[header.length];
         for (int i = 0; i < header.length; i++) {
@@ -19,7 +19,7 @@ final class Table {
         rows.add(names);
     }
 
-    Table row(Object... cells) {
+    public Table row(Object... cells) {
         String[] row = new String[right.length];
         for (int i = 0; i < row.length; i++) {
             row[i] = cells[i] == null ? "-" : printable(cells[i].toString());
@@ -29,7 +29,7 @@ final class Table {
     }
 
     /** Much of what is shown comes from the network, and must not steer the terminal. */
-    static String printable(String text) {
+    public static String printable(String text) {
         return text.replaceAll("\\p{Cc}", "?");
     }
 

@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import sensornet.group.Phase;
 import sensornet.model.Member;
+import sensornet.query.SensorTable.Last;
 import sensornet.status.DiskSpace;
-import sensornet.status.SensorTable.Last;
 import sensornet.status.Snapshot;
 import sensornet.store.TimedDisk;
 

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import sensornet.client.HttpText;
+import sensornet.client.HttpText.Said;
+import sensornet.client.PeerFinder;
+import sensornet.client.PeerFinder.Found;
 import sensornet.json.JsonWriter;
 import sensornet.model.Member;
 import sensornet.model.View;
-import sensornet.status.HttpText;
-import sensornet.status.HttpText.Said;
-import sensornet.status.PeerFinder;
-import sensornet.status.PeerFinder.Found;
 import sensornet.status.Snapshot;
 import sensornet.status.StatusSource;
 

@@ -12,8 +12,8 @@ import java.util.List;
 import sensornet.json.JsonWriter;
 import sensornet.payload.Ids;
 import sensornet.payload.QuantityNames;
+import sensornet.query.Moments;
 import sensornet.query.SensorHistory;
-import sensornet.status.Moments;
 
 /**
  * {@code /query?sensor=ID&quantity=NAME&from=TIME&to=TIME&points=N&format=json|csv}: a sensor's history in equal parts of time,

@@ -15,15 +15,15 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import sensornet.client.ReadingFeed;
+import sensornet.export.IdentityLines;
+import sensornet.export.RowFilter;
+import sensornet.export.RowFormat;
+import sensornet.export.RowOutput;
 import sensornet.journal.Positions;
 import sensornet.model.ViewId;
-import sensornet.status.IdentityLines;
-import sensornet.status.ReadingFeed;
-import sensornet.status.RowFilter;
-import sensornet.status.RowFormat;
-import sensornet.status.RowOutput;
-import sensornet.status.SensorTable;
-import sensornet.status.SensorTable.Last;
+import sensornet.query.SensorTable;
+import sensornet.query.SensorTable.Last;
 import sensornet.status.StatusSource.Views;
 
 /**

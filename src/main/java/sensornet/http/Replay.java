@@ -19,7 +19,7 @@ final class Replay implements Closeable {
     /**
      * A delivered reading.
      *
-     * @param fields see {@link sensornet.status.RowFormat}
+     * @param fields see {@link sensornet.export.RowFormat}
      * @param origin the peer that took it
      * @param n the origin's own counter
      */

@@ -6,8 +6,8 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.time.Instant;
 import java.util.List;
-import sensornet.status.SensorFile;
-import sensornet.status.SensorTable.Last;
+import sensornet.csvfile.SensorFile;
+import sensornet.query.SensorTable.Last;
 import sensornet.status.StatusJson;
 
 /**

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import sensornet.json.JsonWriter;
+import sensornet.query.SensorTable.Last;
 import sensornet.sensor.SilentSensor;
-import sensornet.status.SensorTable.Last;
 import sensornet.status.StatusJson;
 
 /**

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
+import sensornet.csvfile.CsvBlocks;
 
 /**
  * The index of one CSV file: a record of fixed length for each block of rows, with the times between which they were

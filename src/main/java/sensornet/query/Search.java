@@ -2,6 +2,7 @@ package sensornet.query;
 
 import java.io.IOException;
 import java.util.Arrays;
+import sensornet.csvfile.CsvBlocks;
 
 /**
  * Answers one question from the index of a sensor. From the CSV file it reads only blocks that belong to several parts of

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Threads;
+import sensornet.csvfile.CsvBlocks;
 
 /**
  * The history of every sensor of a data directory, by time. A thread of low priority keeps the indexes near the ends of

@@ -3,11 +3,13 @@ package sensornet.status;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import sensornet.csvfile.SensorFile;
+import sensornet.export.RowFormat;
 import sensornet.json.JsonWriter;
 import sensornet.model.Identity;
 import sensornet.model.Member;
+import sensornet.query.SensorTable.Last;
 import sensornet.sensor.SilentSensor;
-import sensornet.status.SensorTable.Last;
 
 /** Writes a {@link Snapshot} as the JSON of {@code /status}. Times are ISO-8601 UTC, durations seconds. */
 public final class StatusJson {

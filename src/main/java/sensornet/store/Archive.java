@@ -10,6 +10,11 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Threads;
+import sensornet.store.csv.CsvFiles;
+import sensornet.store.csv.FileWatch;
+import sensornet.store.file.ChangedByOthers;
+import sensornet.store.file.FileView;
+import sensornet.store.retention.LeavingRows;
 
 /**
  * Copies rows into {@code DIR/YYYY-MM/{sensor id}.csv.gz} before they leave the CSV files. That has a thread of its own, since the
@@ -17,9 +22,9 @@ import sensornet.base.Threads;
  */
 public final class Archive {
     /** In the archive: whose it is. Two peers that write the same files would lose rows. */
-    static final String OWNER = "peer-id";
+    public static final String OWNER = "peer-id";
     /** In the data directory: the archive that was used last. */
-    static final String NOTE = "archive";
+    public static final String NOTE = "archive";
     private static final Logger LOG = LoggerFactory.getLogger(Archive.class);
     private static final long RETRY_NANOS = 60_000_000_000L;
     /** A share that does not answer at all is reported after this time without progress. */
@@ -46,7 +51,7 @@ public final class Archive {
     }
 
     /** @param nanos monotonic nanoseconds */
-    Archive(Path directory, Path data, String peerId, LongSupplier nanos) {
+    public Archive(Path directory, Path data, String peerId, LongSupplier nanos) {
         this.nanos = nanos;
         this.retryAt = nanos.getAsLong();
         this.directory = directory.toAbsolutePath().normalize();
@@ -55,7 +60,7 @@ public final class Archive {
     }
 
     /** Starts to copy the rows up to {@code upTo}, and those that have left already. Does not wait. */
-    synchronized void begin(long upTo) {
+    public synchronized void begin(long upTo) {
         working = true;
         progressed = nanos.getAsLong();
         long number = ++job;
@@ -63,7 +68,7 @@ public final class Archive {
     }
 
     /** Whether it makes no sense to ask further: it is working, or has failed a moment ago. */
-    synchronized boolean isBusy() {
+    public synchronized boolean isBusy() {
         long now = nanos.getAsLong();
         if (working && now - progressed > HANGS_NANOS) {
             fail("it does not answer");
@@ -71,18 +76,18 @@ public final class Archive {
         return working || now - retryAt < 0;
     }
 
-    synchronized boolean isWorking() {
+    public synchronized boolean isWorking() {
         return working;
     }
 
     /** What was copied, or is being copied, does not count any more. */
-    synchronized void forget() {
+    public synchronized void forget() {
         done = 0;
         job++;
     }
 
     /** The rows up to here were copied by the last {@link #begin}. */
-    synchronized long done() {
+    public synchronized long done() {
         return done;
     }
 

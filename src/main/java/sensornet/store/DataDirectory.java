@@ -16,7 +16,7 @@ import java.util.Objects;
 
 /** A peer's directory. It is locked against a second process before anything else in it is touched. */
 public final class DataDirectory implements AutoCloseable {
-    static final String LOCK = "lock";
+    public static final String LOCK = "lock";
     /**
      * Which device has which sensor id. The file stays when the directory is cleared, because the group's record
      * continues under these ids.

@@ -13,7 +13,7 @@ public interface DiskFile extends AutoCloseable {
     /**
      * Appends all the bytes. After an exception, any first part of them may be in the file.
      *
-     * @throws ChangedByOthers the length of the file has changed since the last write; then nothing is appended
+     * @throws sensornet.store.file.ChangedByOthers the length of the file has changed since the last write; then nothing is appended
      */
     void append(byte[] buf, int off, int len) throws IOException;
 

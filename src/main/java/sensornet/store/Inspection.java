@@ -10,6 +10,17 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import sensornet.store.csv.MissingRows;
+import sensornet.store.file.FileView;
+import sensornet.store.file.LineScanner;
+import sensornet.store.file.SideFile;
+import sensornet.store.log.BaseFile;
+import sensornet.store.log.Journal;
+import sensornet.store.log.JournalCut;
+import sensornet.store.log.JournalLine;
+import sensornet.store.log.KeptFiles;
+import sensornet.store.log.PromiseFile;
+import sensornet.store.log.SealedFiles;
 
 /**
  * Reads a data directory without changing anything in it, whether a peer runs there or not. Nothing that it uses has a

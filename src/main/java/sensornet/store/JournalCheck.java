@@ -3,6 +3,12 @@ package sensornet.store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import sensornet.store.file.FileView;
+import sensornet.store.file.LineScanner;
+import sensornet.store.log.Journal;
+import sensornet.store.log.JournalLine;
+import sensornet.store.log.SealedFile;
+import sensornet.store.log.SealedFiles;
 
 /**
  * Finds out how much of the journal a start on a directory could use, such as on a backup. It reads every byte and changes nothing. No peer

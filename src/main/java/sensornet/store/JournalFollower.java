@@ -10,6 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 import sensornet.model.Base;
+import sensornet.store.file.FileView;
+import sensornet.store.file.LineScanner;
+import sensornet.store.log.BaseFile;
+import sensornet.store.log.Journal;
+import sensornet.store.log.JournalLine;
+import sensornet.store.log.Payloads;
+import sensornet.store.log.SealedFile;
+import sensornet.store.log.SealedFiles;
 
 /**
  * Reads the rows of a running peer from the files of its journal in sequence order, from any number on. It reads while

@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * it before logging is set up, so there must be no logger here.
  */
 public final class KeepMark {
-    static final String NAME = "keep-data";
+    public static final String NAME = "keep-data";
     private static final byte[] TEXT = "Written with --keep-data: a start without it does not clear this directory.\n"
             .getBytes(StandardCharsets.US_ASCII);
 
@@ -42,7 +42,7 @@ public final class KeepMark {
     }
 
     /** Call it before the first reading is written. The mark is that the file exists, so a crash cannot leave half of it. */
-    static void make(Disk disk) throws IOException {
+    public static void make(Disk disk) throws IOException {
         if (!disk.exists(NAME)) {
             try (DiskFile file = disk.open(NAME)) {
                 file.append(TEXT, 0, TEXT.length);

@@ -10,6 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import sensornet.store.file.SideFile;
+import sensornet.store.log.Journal;
+import sensornet.store.log.KeptFiles;
+import sensornet.store.log.PromiseFile;
 
 /**
  * The id of a peer for which the user gave none. It is an id that an earlier start on the same data directory made up and

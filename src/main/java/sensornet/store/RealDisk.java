@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
+import sensornet.store.csv.Places;
+import sensornet.store.file.ChangedByOthers;
 
 /** A directory of the file system. */
 public class RealDisk implements Disk {

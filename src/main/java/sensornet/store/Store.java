@@ -15,6 +15,19 @@ import sensornet.model.Base;
 import sensornet.model.History;
 import sensornet.model.Identity;
 import sensornet.model.ViewId;
+import sensornet.store.csv.CsvCheck;
+import sensornet.store.csv.CsvFiles;
+import sensornet.store.csv.FileWatch;
+import sensornet.store.file.SideFile;
+import sensornet.store.log.Journal;
+import sensornet.store.log.JournalCut;
+import sensornet.store.log.KeptFiles;
+import sensornet.store.log.PromiseFile;
+import sensornet.store.log.SealedPart;
+import sensornet.store.retention.AgeSearch;
+import sensornet.store.retention.ClockLeap;
+import sensornet.store.retention.CsvTrim;
+import sensornet.store.retention.TrimGate;
 
 /**
  * Everything that a peer keeps on disk. One thread at a time uses it: {@link StoreThread}, or the simulation. A batch is
@@ -32,7 +45,7 @@ public final class Store {
     private static final int BYTES_PER_ROW = 128;
     /** With so many new entries since the last call, the store is too busy for {@link #tidy}. */
     private static final int BUSY = 2_000;
-    /** Rows that are made again at a time for the {@link CsvNote}: a few milliseconds of work. */
+    /** Rows that are made again at a time for the {@link sensornet.store.csv.CsvNote}: a few milliseconds of work. */
     private static final int NOTED_ROWS = 4_096;
     /** Bytes that are copied and forced at a time: acknowledgements may have to wait for it. */
     private static final int FORCED_PIECE = 256 * 1024;
@@ -427,7 +440,7 @@ public final class Store {
      *
      * @param orOld whether the work of {@link #tidy} counts too
      */
-    boolean isLookDue(boolean orOld) throws IOException {
+    public boolean isLookDue(boolean orOld) throws IOException {
         if (trimTo == 0) {
             gate.retry();
         }

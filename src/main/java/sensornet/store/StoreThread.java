@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import sensornet.journal.StoreEvents;
 import sensornet.journal.StoreOp;
 import sensornet.model.Run;
+import sensornet.store.file.ChangedByOthers;
 
 /**
  * Does a peer's disk work, one batch after another. A batch is everything that was queued while the one before was

@@ -13,7 +13,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.UsageException;
-import sensornet.status.HttpText;
+import sensornet.client.HttpText;
 
 class BridgeMetricsTest {
     private static ParseResult options(String... args) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.bridge.kafka.KafkaTarget;
 import sensornet.tls.TestCa;
 
 /** Kafka's real client against a server that speaks only TLS, and hands out session tickets as a broker does. */

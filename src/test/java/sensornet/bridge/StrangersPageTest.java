@@ -13,10 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.base.Counters;
+import sensornet.bridge.mqtt.MqttOutput;
+import sensornet.bridge.mqtt.Publication;
+import sensornet.bridge.mqtt.Publisher;
+import sensornet.bridge.mqtt.Topics;
+import sensornet.client.HttpText;
+import sensornet.client.ReadingFeed;
+import sensornet.client.ReadingProgress;
 import sensornet.http.HttpFront;
-import sensornet.status.HttpText;
-import sensornet.status.ReadingFeed;
-import sensornet.status.ReadingProgress;
 
 class StrangersPageTest {
     private static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_percent,pressure_hpa,origin,n,position\n";

@@ -13,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.CommandSpec;
+import sensornet.cli.command.ManCommand;
 
 /** What is generated from the options: help, completion, manual. */
 class DocumentsTest {

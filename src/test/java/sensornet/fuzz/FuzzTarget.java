@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import sensornet.net.DatagramFuzz;
 import sensornet.sensor.text.JsonFuzz;
 import sensornet.sensor.text.StdinFuzz;
-import sensornet.store.JournalFuzz;
+import sensornet.store.log.JournalFuzz;
 import sensornet.wire.CodecFuzz;
 
 /** What is fuzzed. Findings are in {@code src/test/resources/fuzz/NAME} and are tried in each build. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.Counters;
-import sensornet.status.HttpText;
+import sensornet.client.HttpText;
 import sensornet.tls.Impostor;
 import sensornet.tls.TestCa;
 

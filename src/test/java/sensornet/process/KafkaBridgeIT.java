@@ -30,7 +30,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import sensornet.status.HttpText;
+import sensornet.client.HttpText;
 
 /**
  * {@code bridge kafka} with a real Kafka, while peers, bridges and brokers are killed and groups are parted and merged.

@@ -5,7 +5,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
-import sensornet.status.PeerFinder;
+import sensornet.client.PeerFinder;
 
 class PeerFinderIT {
 

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import sensornet.status.HttpText;
+import sensornet.client.HttpText;
 
 /** Readings that are older than {@code --keep-for} leave all peers, and one peer keeps them in its archive. */
 class RetentionIT {

@@ -3,9 +3,9 @@ package sensornet.sim;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import sensornet.client.ReadingProgress;
 import sensornet.journal.JournalState;
 import sensornet.journal.Positions;
-import sensornet.status.ReadingProgress;
 
 /**
  * Programs that read what the peers have delivered, as {@code tail} does: each from any living peer, on any side of a partition,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.StoreOp;
+import sensornet.store.log.SealedFiles;
 
 class FloodGaugeTest {
     private long now = -5 * FloodGauge.WINDOW_NANOS;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.journal.StoreOp;
+import sensornet.store.log.SealedFiles;
 
 /** {@code scripts/check-history.py} reads what the store writes, and finds each kind of contradiction. */
 class HistoryCheckerTest {

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Run;
+import sensornet.store.log.SealedFiles;
+import sensornet.store.log.SealedPart;
 
 class JournalFollowerTest {
     @TempDir

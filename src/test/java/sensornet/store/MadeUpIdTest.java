@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.store.log.Journal;
+import sensornet.store.log.KeptFiles;
 
 /** A peer that was started without an id gets one, and has it again the next time. */
 class MadeUpIdTest {

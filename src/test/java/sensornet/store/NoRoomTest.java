@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.StoreOp;
+import sensornet.store.file.SideFile;
+import sensornet.store.log.SealedFiles;
 
 /** A peer starts on a disk that has no room for a second copy of its largest file. */
 class NoRoomTest {

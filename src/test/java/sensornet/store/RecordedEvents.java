@@ -6,13 +6,13 @@ import sensornet.journal.StoreEvents;
 import sensornet.model.Base;
 
 /** Collects what a store answers. */
-class RecordedEvents implements StoreEvents {
+public class RecordedEvents implements StoreEvents {
     final List<CutResult> cuts = new ArrayList<>();
     final List<ReadResult> reads = new ArrayList<>();
     final List<KeptResult> kepts = new ArrayList<>();
     final List<String> failures = new ArrayList<>();
-    final List<Long> aged = new ArrayList<>();
-    final List<Long> trimmed = new ArrayList<>();
+    public final List<Long> aged = new ArrayList<>();
+    public final List<Long> trimmed = new ArrayList<>();
     Base base;
     volatile long stored;
 
@@ -58,15 +58,15 @@ class RecordedEvents implements StoreEvents {
         }
     }
 
-    CutResult lastCut() {
+    public CutResult lastCut() {
         return cuts.get(cuts.size() - 1);
     }
 
-    ReadResult lastRead() {
+    public ReadResult lastRead() {
         return reads.get(reads.size() - 1);
     }
 
-    KeptResult lastKept() {
+    public KeptResult lastKept() {
         return kepts.get(kepts.size() - 1);
     }
 }

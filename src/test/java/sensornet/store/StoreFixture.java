@@ -22,12 +22,13 @@ import sensornet.model.JournalRecord;
 import sensornet.model.Run;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
+import sensornet.store.log.RunningHash;
 
 /** A store over a memory disk, with short words for what tests do to it. */
-final class StoreFixture {
-    static final Identity A = new Identity("a", 0xA1L);
-    static final Identity B = new Identity("b", 0xffffffffffffffb2L);
-    static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa\n";
+public final class StoreFixture {
+    public static final Identity A = new Identity("a", 0xA1L);
+    public static final Identity B = new Identity("b", 0xffffffffffffffb2L);
+    public static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa\n";
 
     static {
         // Thousands of damaged files are reported as they should be; nobody reads that here.
@@ -35,25 +36,25 @@ final class StoreFixture {
                 .setLevel(ch.qos.logback.classic.Level.OFF);
     }
 
-    final MemoryDisk disk;
+    public final MemoryDisk disk;
     final boolean fsync;
     private final int sealed;
-    long nanos;
-    long millis;
-    final RecordedEvents events = new RecordedEvents();
-    Store store;
-    Recovered recovered;
+    public long nanos;
+    public long millis;
+    public final RecordedEvents events = new RecordedEvents();
+    public Store store;
+    public Recovered recovered;
 
-    StoreFixture() throws IOException {
+    public StoreFixture() throws IOException {
         this(new MemoryDisk(), false);
     }
 
-    StoreFixture(MemoryDisk disk, boolean fsync) throws IOException {
+    public StoreFixture(MemoryDisk disk, boolean fsync) throws IOException {
         this(disk, fsync, 2_000);
     }
 
     /** @param sealed how many bytes of the journal become one sealed file */
-    StoreFixture(MemoryDisk disk, boolean fsync, int sealed) throws IOException {
+    public StoreFixture(MemoryDisk disk, boolean fsync, int sealed) throws IOException {
         this.disk = disk;
         this.fsync = fsync;
         this.sealed = sealed;
@@ -61,22 +62,22 @@ final class StoreFixture {
     }
 
     /** Without closing: as if the process had been killed. */
-    Recovered reopen() throws IOException {
+    public Recovered reopen() throws IOException {
         store = new Store(disk, true, fsync, () -> nanos, () -> millis, null, sealed);
         recovered = store.open();
         return recovered;
     }
 
-    static String payload(String sensor, long n) {
+    public static String payload(String sensor, long n) {
         return "DATA|" + sensor + "|2026-01-01T00:00:" + (10 + n % 50) + "Z|" + n + ".50||1013.2";
     }
 
-    static Run run(Identity origin, long firstN, String... payloads) {
+    public static Run run(Identity origin, long firstN, String... payloads) {
         return new Run(origin, firstN, payloads.length, String.join(";", payloads).getBytes(StandardCharsets.UTF_8));
     }
 
     /** A run of sensor s1, one reading for each counter. */
-    static Run run(Identity origin, long firstN, long lastN) {
+    public static Run run(Identity origin, long firstN, long lastN) {
         List<String> payloads = new ArrayList<>();
         for (long n = firstN; n <= lastN; n++) {
             payloads.add(payload("s1", n));
@@ -84,42 +85,42 @@ final class StoreFixture {
         return run(origin, firstN, payloads.toArray(String[]::new));
     }
 
-    static ViewMark mark(long epoch, long first) {
+    public static ViewMark mark(long epoch, long first) {
         return new ViewMark(new ViewId(epoch, A), first);
     }
 
-    void execute(StoreOp op) throws IOException {
+    public void execute(StoreOp op) throws IOException {
         store.execute(op, events);
     }
 
-    void append(long first, Run run) throws IOException {
+    public void append(long first, Run run) throws IOException {
         execute(new StoreOp.Append(new Entries(first, run)));
     }
 
-    void commit(long upTo) throws IOException {
+    public void commit(long upTo) throws IOException {
         execute(new StoreOp.Commit(upTo));
         finish();
     }
 
-    void copyTo(Path dir) throws IOException {
+    public void copyTo(Path dir) throws IOException {
         for (String name : disk.list()) {
             Files.write(dir.resolve(name), disk.content(name));
         }
     }
 
     /** Ends the batch, with all CSV rows. */
-    void finish() throws IOException {
+    public void finish() throws IOException {
         store.sync();
         while (store.deliver(3)) {
             assertTrue(store.hasBacklog());
         }
     }
 
-    String csv(String sensor) {
+    public String csv(String sensor) {
         return text(sensor + ".csv");
     }
 
-    String text(String file) {
+    public String text(String file) {
         byte[] content = disk.content(file);
         return content == null ? null : new String(content, StandardCharsets.UTF_8);
     }
@@ -131,7 +132,7 @@ final class StoreFixture {
     }
 
     /** What the journal knows of the entries that it does not hold any more. */
-    Base base() throws IOException {
+    public Base base() throws IOException {
         execute(new StoreOp.ReadBase("tag"));
         return events.base;
     }
@@ -141,7 +142,7 @@ final class StoreFixture {
     }
 
     /** All payloads that the journal holds in order, read in pieces. */
-    List<String> payloads(int maxBytes) throws IOException {
+    public List<String> payloads(int maxBytes) throws IOException {
         List<String> all = new ArrayList<>();
         long last = journalLast();
         for (long next = first(); next <= last; next = events.lastRead().next()) {
@@ -169,7 +170,7 @@ final class StoreFixture {
     }
 
     /** Everything kept, in order, as "origin:n". */
-    List<String> kept(int maxBytes) throws IOException {
+    public List<String> kept(int maxBytes) throws IOException {
         List<String> all = new ArrayList<>();
         long position = 0;
         do {
@@ -184,12 +185,12 @@ final class StoreFixture {
         return all;
     }
 
-    static Map<String, String> expectedCsv(List<String> payloads, long committed) {
+    public static Map<String, String> expectedCsv(List<String> payloads, long committed) {
         return expectedCsv(payloads, 0, committed);
     }
 
     /** What the CSV files have to be when the rows up to {@code before} have left, by the plainest means. */
-    static Map<String, String> expectedCsv(List<String> payloads, long before, long committed) {
+    public static Map<String, String> expectedCsv(List<String> payloads, long before, long committed) {
         Map<String, Set<String>> columns = new TreeMap<>();
         for (String payload : payloads.subList((int) before, (int) committed)) {
             String[] f = payload.split("\\|", -1);
@@ -214,7 +215,7 @@ final class StoreFixture {
         return texts;
     }
 
-    Map<String, String> actualCsv() {
+    public Map<String, String> actualCsv() {
         Map<String, String> files = new TreeMap<>();
         for (String name : disk.list()) {
             if (name.endsWith(".csv")) {
@@ -225,7 +226,7 @@ final class StoreFixture {
     }
 
     /** The running hash by the plainest means. */
-    static long hash(List<String> payloads) {
+    public static long hash(List<String> payloads) {
         long h = RunningHash.START;
         for (byte b : (String.join(";", payloads) + (payloads.isEmpty() ? "" : ";")).getBytes(StandardCharsets.UTF_8)) {
             h = h * 251 + b;

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import sensornet.base.LogLines;
 import sensornet.journal.StoreOp;
 import sensornet.model.History;
+import sensornet.store.csv.CsvCheck;
+import sensornet.store.log.Journal;
 
 /** A start says what it has found, cleared and moved aside: a peer never starts empty in silence (G8). */
 class StoreStartLogTest {

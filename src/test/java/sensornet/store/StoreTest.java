@@ -27,6 +27,9 @@ import sensornet.model.History;
 import sensornet.model.JournalRecord;
 import sensornet.model.Run;
 import sensornet.model.ViewId;
+import sensornet.store.csv.CsvFiles;
+import sensornet.store.file.LineScanner;
+import sensornet.store.log.SealedPart;
 
 class StoreTest {
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
+import sensornet.store.file.ChangedByOthers;
 
 class StoreThreadTest {
 

@@ -14,13 +14,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.store.DataDirectory;
-import sensornet.store.JournalSamples;
+import sensornet.store.log.JournalSamples;
 import sensornet.verify.Verify.Verdict;
 
 class VerifyTest {

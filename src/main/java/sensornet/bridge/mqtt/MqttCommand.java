@@ -1,0 +1,136 @@
+package sensornet.bridge.mqtt;
+
+import static sensornet.bridge.BridgeOptions.flag;
+import static sensornet.bridge.BridgeOptions.option;
+
+import com.hivemq.client.mqtt.MqttClientSslConfig;
+import com.hivemq.client.mqtt.MqttClientSslConfigBuilder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.TrustManagerFactory;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.bridge.BridgeMetrics;
+import sensornet.bridge.BridgeOptions;
+import sensornet.bridge.GroupReader;
+import sensornet.bridge.ProgressLine;
+import sensornet.cli.PeerOptions;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.client.ReadingProgress;
+import sensornet.tls.SecretFiles;
+
+/** {@code bridge mqtt}: publishes every reading on an MQTT 5 broker. See {@link MqttBridge}. */
+public final class MqttCommand implements Subcommand {
+    private static final int PORT = 1883;
+    private static final int TLS_PORT = 8883;
+    private static final Pattern ADDRESS = Pattern.compile("([A-Za-z0-9._-]+|\\[[0-9a-fA-F:.%]+])(?::(\\d{1,5}))?");
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("mqtt");
+        spec.addOption(option("--broker", "HOST[:PORT]", "The MQTT 5 broker. Default port: " + PORT + ", with --broker-tls " + TLS_PORT + "."));
+        spec.addOption(option("--topic", "PREFIX", "All topics begin with it; each group needs its own. Default: sensornet/GROUP."));
+        spec.addOption(option("--discovery", "homeassistant", "Also publish what Home Assistant needs to show the sensors by itself."));
+        spec.addOption(option("--user", "NAME", "The user on the broker. Default: none."));
+        spec.addOption(option("--password-file", "FILE", "Its first line is the password of that user."));
+        spec.addOption(flag("--broker-tls", "Use TLS, and check the broker's certificate."));
+        spec.addOption(option("--broker-ca", "FILE", "The authority that signed the certificate, as PEM. Default: those that Java trusts."));
+        BridgeOptions.addTo(spec);
+        spec.usageMessage().header("Publishes every reading on an MQTT 5 broker.", "",
+                        "  java -jar peer-bridges.jar bridge mqtt --broker localhost --discovery homeassistant",
+                        "      all readings, and from then on each new one; the sensors appear in Home Assistant", "")
+                .footer("", "PREFIX/readings/SENSOR has every reading, PREFIX/state/SENSOR the last one. The progress is kept on the broker.",
+                        "Several bridges can run: one sends, and the others stand by.",
+                        BridgeOptions.EXIT_CODES);
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        String discovery = line.matchedOptionValue("--discovery", null);
+        if (discovery != null && !discovery.equals("homeassistant")) {
+            throw new UsageException("--discovery " + discovery + " must be homeassistant");
+        }
+        Topics topics = new Topics(line.matchedOptionValue("--topic", "sensornet/" + PeerOptions.group(line)));
+        if (!Topics.isPrefix(topics.prefix())) {
+            throw new UsageException("--topic " + topics.prefix() + " must be the beginning of a topic, such as home/log, without +, #, blanks"
+                    + " and a slash at its ends");
+        }
+        boolean once = line.hasMatchedOption("--once");
+        ProgressLine shown = new ProgressLine(err);
+        GroupReader reader = new GroupReader(line, !once, shown);
+        try (BridgeMetrics metrics = new BridgeMetrics(line, shown)) {
+            if (line.hasMatchedOption("--dry-run")) {
+                ReadingProgress progress = new ReadingProgress();
+                MqttOutput output = new MqttOutput(new PrintedPublications(out), topics, discovery == null ? null : new HomeAssistant(topics),
+                        progress, shown);
+                reader.read(progress, true, output);
+                output.close();
+            } else {
+                new MqttBridge(broker(line), topics, discovery != null, reader, once, shown, BridgeOptions.name()).run();
+            }
+        }
+        shown.clear();
+        return 0;
+    }
+
+    private static MqttBroker broker(ParseResult line) throws UsageException, IOException {
+        String text = line.matchedOptionValue("--broker", null);
+        if (text == null) {
+            throw new UsageException("--broker HOST[:PORT] is missing");
+        }
+        boolean secure = line.hasMatchedOption("--broker-tls");
+        Matcher address = ADDRESS.matcher(text);
+        if (!address.matches() || address.group(2) != null && !isPort(address.group(2))) {
+            throw new UsageException("--broker " + text + " must be HOST or HOST:PORT");
+        }
+        Path ca = BridgeOptions.path(line, "--broker-ca");
+        if (ca != null && !secure) {
+            throw new UsageException("--broker-ca needs --broker-tls");
+        }
+        String user = line.matchedOptionValue("--user", null);
+        Path password = BridgeOptions.path(line, "--password-file");
+        if (password != null && user == null) {
+            throw new UsageException("--password-file needs --user");
+        }
+        int port = address.group(2) != null ? Integer.parseInt(address.group(2)) : secure ? TLS_PORT : PORT;
+        return new MqttBroker(address.group(1).replaceAll("[\\[\\]]", ""), port, secure ? tls(ca) : null, user,
+                password == null ? null : SecretFiles.line("--password-file", password));
+    }
+
+    private static boolean isPort(String digits) {
+        return Integer.parseInt(digits) >= 1 && Integer.parseInt(digits) <= 65_535;
+    }
+
+    private static MqttClientSslConfig tls(Path ca) throws IOException {
+        MqttClientSslConfigBuilder builder = MqttClientSslConfig.builder();
+        if (ca == null) {
+            return builder.build();
+        }
+        try (InputStream in = Files.newInputStream(ca)) {
+            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+            trusted.load(null, null);
+            for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+                trusted.setCertificateEntry("ca" + trusted.size(), each);
+            }
+            if (trusted.size() == 0) {
+                throw new IOException("there is no certificate in it");
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(trusted);
+            return builder.trustManagerFactory(trust).build();
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IOException("--broker-ca " + ca + " cannot be used (" + e + "): it must hold certificates as PEM", e);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.cli.Durations;
+import sensornet.cli.PeerCommand;
+import sensornet.cli.PeerOptions;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.client.HttpText;
+import sensornet.json.JsonReader;
+
+/** {@code status}: the leader, the peers and their progress, and the last values of the sensors. */
+public final class StatusCommand implements Subcommand {
+    static final int NOT_WELL = 3;
+    /** Clears a terminal. */
+    private static final String CLEAR = "\u001b[H\u001b[2J";
+    /** On a small or busy host, the first TLS handshake of a process takes seconds. */
+    private static final int ASK_MS = 5_000;
+    private static final long ALL_MS = 10_000;
+    private static final int MOST_BYTES = 256 * 1024;
+    /** The most bytes that one sensor takes in an answer: it can have 250 quantities. */
+    private static final int MOST_SENSOR = 20 * 1024;
+    private static final int MOST_IN_ALL = 64 * 1024 * 1024;
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("status");
+        PeerOptions.addTo(spec);
+        spec.addOption(OptionSpec.builder("--watch").type(String.class).arity("0..1").fallbackValue("2s").paramLabel("D")
+                .description("Repeat the output every D until Ctrl-C. Default: 2s.").build());
+        spec.addOption(OptionSpec.builder("--sensors").type(Integer.class).paramLabel("N").defaultValue("20")
+                .description("How many sensors to list. Default: 20.").build());
+        spec.addOption(Format.option("table", "json"));
+        spec.usageMessage().header("Shows the present state of the peers of a group.", "",
+                        "  java -jar peer.jar status", "      all peers that answer on this machine and its networks",
+                        "  java -jar peer.jar status --watch", "      the same, every two seconds",
+                        "  java -jar peer.jar status --peer 127.0.0.1:8080 --format json", "      one peer, for programs", "")
+                .footer("", "Exit codes: 0 all well: the peers are in one view that accepts readings, 1 no peer answers, 2 bad usage,",
+                        "3 a peer is missing, the group is below its quorum, the peers are not in one view, a sensor has never",
+                        "given a value, or a peer warns, such as of a disk that is nearly full.");
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        boolean json = Format.of(line, "table", "json").equals("json");
+        int sensors = line.matchedOptionValue("--sensors", 20);
+        if (sensors < 0 || sensors > 10_000) {
+            throw new UsageException("--sensors " + sensors + " must be a whole number from 0 to 10000");
+        }
+        HttpText asker = PeerOptions.asker(line);
+        if (!line.hasMatchedOption("--watch")) {
+            return show(said(line, asker, sensors), json, out, err);
+        }
+        long every = every(line.matchedOptionValue("--watch", "2s"));
+        for (boolean first = true; ; first = false) {
+            if (!json) {
+                out.print(System.console() != null ? CLEAR : first ? "" : "\n");
+                out.println(OffsetDateTime.now().truncatedTo(ChronoUnit.SECONDS));
+            }
+            try {
+                show(said(line, asker, sensors), json, out, err);
+            } catch (IOException e) {
+                out.println(e.getMessage()); // the group may come back
+            }
+            out.flush();
+            try {
+                Thread.sleep(every);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return PeerCommand.OK;
+            }
+            if (out.checkError()) {
+                return PeerCommand.OK; // the reader of the pipe has gone
+            }
+        }
+    }
+
+    private static long every(String text) throws UsageException {
+        try {
+            Duration every = Durations.parse(text);
+            if (every.toMillis() >= 100) {
+                return every.toMillis();
+            }
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("--watch " + text + " " + e.getMessage());
+        }
+        throw new UsageException("--watch " + text + " must be at least 100ms");
+    }
+
+    /** Asks all peers. A stranger may have answered the broadcast, so time and memory are bounded. */
+    private static List<HttpText.Said> said(ParseResult line, HttpText asker, int sensors) throws UsageException, IOException {
+        try {
+            return asker.getAll(PeerOptions.find(line), "/status?sensors=" + sensors, ASK_MS, ALL_MS,
+                    Math.min(MOST_IN_ALL, MOST_BYTES + sensors * MOST_SENSOR));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    static int show(List<HttpText.Said> all, boolean json, PrintStream out, PrintStream err) throws IOException {
+        List<String> answers = new ArrayList<>();
+        List<Map<?, ?>> peers = new ArrayList<>();
+        IOException failure = null;
+        HttpText.TokenNeeded hidden = null;
+        for (HttpText.Said said : all) {
+            try {
+                peers.add(read(said));
+                answers.add(said.text().strip());
+            } catch (HttpText.TokenNeeded e) {
+                hidden = e; // nothing is wrong with that peer: the others know how it is
+            } catch (IOException e) {
+                if (all.size() == 1) {
+                    throw e; // that says everything
+                }
+                err.println("peer: " + e.getMessage());
+                failure = e;
+            }
+        }
+        if (answers.isEmpty() && failure == null && hidden != null) {
+            throw hidden;
+        }
+        if (answers.isEmpty()) {
+            throw failure == null ? new IOException("no peer answers") : new IOException("none of the peers answers", failure);
+        }
+        GroupTable table = new GroupTable(peers);
+        out.print(json ? "{\"peers\":[" + String.join(",", answers) + "]}\n" : table.toString());
+        return failure == null && table.isWell() ? PeerCommand.OK : NOT_WELL;
+    }
+
+    /** One answer that is none must not hide the others. */
+    private static Map<?, ?> read(HttpText.Said said) throws IOException {
+        if (said.failure() != null) {
+            throw said.failure();
+        }
+        try {
+            Map<?, ?> peer = (Map<?, ?>) JsonReader.read(said.text());
+            Objects.requireNonNull(new GroupTable(List.of(peer)).toString()); // so it has everything that is shown
+            return peer;
+        } catch (RuntimeException e) { // of several kinds
+            throw new IOException("the answer from " + HttpText.url(said.peer()) + " did not come from a peer", e);
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package sensornet.cli.command;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.base.Threads;
+import sensornet.cli.PathText;
+import sensornet.cli.PeerCommand;
+import sensornet.cli.PeerOptions;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.client.HttpText;
+import sensornet.client.ReadingFeed;
+import sensornet.client.ReadingProgress;
+import sensornet.export.RowFilter;
+import sensornet.export.RowFormat;
+import sensornet.json.JsonReader;
+
+/**
+ * {@code tail}: prints the delivered readings in their order, each once, from any peer of the group. If that peer goes away, it
+ * continues with another. See {@link ReadingFeed}.
+ */
+public final class TailCommand implements Subcommand {
+    private static final int MISSED = 3;
+    private static final int ASK_MS = 5_000;
+    private static final int MOST_BYTES = 1 << 20;
+    private static final long AGAIN_MS = 500;
+    private static final long CLOSE_MS = 2_000;
+    /** In characters. With the longest position, this stays below what a peer accepts as a URL. */
+    private static final int MOST_FILTERS = 1_300;
+    /** Options that are also parameters of {@code /readings}. */
+    private static final List<String> FILTERS = List.of("sensor", "since", "until", "quantity");
+
+    /** The last message: the same one again says nothing new. */
+    private String told = "";
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("tail");
+        spec.addOption(OptionSpec.builder("--from").type(String.class).paramLabel("SEQ|end").defaultValue("1")
+                .description("The first sequence number to print; end = only new readings. Default: 1.").build());
+        spec.addOption(OptionSpec.builder("--resume").type(String.class).paramLabel("FILE")
+                .description("Go on where the last run with this file stopped. Without the file: from --from on.").build());
+        spec.addOption(OptionSpec.builder("--identity")
+                .description("Also print who took each reading, that peer's own counter, and the reading's position.").build());
+        spec.addOption(OptionSpec.builder("-f", "--follow").description("Continue with new readings until Ctrl-C.").build());
+        spec.addOption(filter("--sensor", "ID", List.class, "Only this sensor. Repeatable."));
+        spec.addOption(filter("--since", "T", String.class, "Only readings of that time and later: 2026-01-31T06:00:00Z, or a day in UTC."));
+        spec.addOption(filter("--until", "T", String.class, "Only readings before that time."));
+        spec.addOption(filter("--quantity", "NAME", List.class, "Only this quantity, such as co2_ppm. Repeatable."));
+        spec.addOption(Format.option("csv", "json", "influx"));
+        PeerOptions.addTo(spec);
+        spec.usageMessage().header("Prints the delivered readings in sequence order, each once, for other programs.", "",
+                        "  java -jar peer.jar tail --follow", "      all readings, and new ones as they come",
+                        "  java -jar peer.jar tail --resume sent --follow --format json | mosquitto_pub -t sensors -q 1 -l",
+                        "      sends to MQTT, and goes on where it stopped when it is started again", "")
+                .footer("", "csv is as in the files, with the header line if it starts at 1, and another one in front of a reading with",
+                        "a quantity that the last one does not name; json is one object a line; influx is InfluxDB's line protocol.",
+                        "If a merge of two groups changes numbers, a line on stderr says so, and each reading is still printed once.",
+                        "Exit codes: 0 all printed, 1 no peer answers, 2 bad usage, 3 with --resume: readings had left the record",
+                        "(--keep-for) before they could be printed.");
+        return spec;
+    }
+
+    private static OptionSpec filter(String name, String label, Class<?> type, String description) {
+        return OptionSpec.builder(name).type(type).auxiliaryTypes(String.class).paramLabel(label).description(description).build();
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        RowFormat format = RowFormat.named(Format.of(line, "csv", "json", "influx"));
+        boolean follow = line.hasMatchedOption("--follow");
+        boolean identity = line.hasMatchedOption("--identity");
+        if (identity && format == RowFormat.INFLUX) {
+            throw new UsageException("--identity needs --format csv or json");
+        }
+        String from = line.matchedOptionValue("--from", "1");
+        if (!from.equals("end") && !from.matches("[1-9]\\d{0,17}")) {
+            throw new UsageException("--from " + from + " must be a sequence number from 1 on, or end");
+        }
+        RowFilter filter = filter(line);
+        String question = question(line) + (follow ? "&follow" : "");
+        String resume = line.matchedOptionValue("--resume", null);
+        ResumeFile file = resume == null ? null : new ResumeFile(resumePath(resume));
+        ReadingProgress progress = file == null ? new ReadingProgress() : file.load();
+        HttpText asker = PeerOptions.asker(line);
+        List<String> peers = PeerOptions.find(line);
+        long first = progress.position() != null ? 0 : from.equals("end") ? end(asker, peers.get(0)) : Long.parseLong(from);
+        ReadingFeed[] feed = {null};
+        TailOutput output = new TailOutput(direct(out), format, first == 1 || identity,
+                () -> feed[0].further().stream().filter(filter::hasQuantity).toList(), identity, filter, progress, file, text -> tell(err, text));
+        feed[0] = new ReadingFeed(asker, progress, first, identity, output);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> closeSoon(output), "tail-end"));
+        long got = -1;
+        int failures = 0;
+        for (int turn = 0; ; turn++) {
+            String peer = peers.get(turn % peers.size());
+            try {
+                feed[0].read(peer, question);
+                if (!follow) {
+                    break;
+                }
+                throw new IOException("the stream from " + peer + " ended");
+            } catch (IOException e) {
+                failures = progress.notes() > got ? 0 : failures + 1; // a long answer may break off often, and still get to its end
+                got = progress.notes();
+                if (output.hasFailed() || !follow && failures >= 2 * peers.size()) {
+                    return ended(output, e);
+                }
+                tell(err, e.getMessage() + (output.isBegun() ? "; continuing behind the last reading" : "; trying again"));
+            }
+            pause();
+            peers = PeerOptions.findAgain(line, peers);
+        }
+        try {
+            output.end();
+        } catch (IOException e) {
+            return ended(output, e);
+        }
+        if (!output.isBegun()) {
+            tell(err, "there is no " + (filter.isAll() ? "" : "such ") + "reading "
+                    + (first == 0 ? "behind the last one" : "from sequence " + first + " on") + " yet");
+        }
+        return first == 0 && output.hasMissed() ? MISSED : PeerCommand.OK;
+    }
+
+    /** The stream below the PrintStream, which would hide why it accepts no more text. */
+    private static OutputStream direct(PrintStream out) {
+        return out == System.out ? new FileOutputStream(FileDescriptor.out) : out;
+    }
+
+    private static int ended(TailOutput output, IOException e) throws IOException {
+        if (output.hasFailed() && e.getMessage().contains("pipe")) {
+            return PeerCommand.OK; // the reader of the pipe has closed it
+        }
+        throw e;
+    }
+
+    /** Closes the output when the process ends. A pipe that nobody reads must not keep the process alive. */
+    private static void closeSoon(TailOutput output) {
+        Threads.join(CLOSE_MS, Threads.start("tail-close", () -> closeQuietly(output)));
+    }
+
+    private static void closeQuietly(TailOutput output) {
+        try {
+            output.close();
+        } catch (IOException e) {
+            // The next run prints the last readings again; there is nobody left to tell.
+        }
+    }
+
+    private static Path resumePath(String text) throws UsageException {
+        Path path = PathText.of("--resume " + text, text);
+        if (text.isBlank() || Files.isDirectory(path)) {
+            throw new UsageException(text.isBlank() ? "--resume is empty: name a file, or leave it out"
+                    : "--resume " + text + " is a directory: name a file in it");
+        }
+        return path;
+    }
+
+    private static RowFilter filter(ParseResult line) throws UsageException {
+        try {
+            return RowFilter.parse(line.matchedOptionValue("--sensor", List.of()), line.matchedOptionValue("--since", null),
+                    line.matchedOptionValue("--until", null), line.matchedOptionValue("--quantity", List.of()));
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("--" + e.getMessage());
+        }
+    }
+
+    /** Peers refuse a long URL. Then they send the readings of all sensors, and {@link TailOutput} leaves out the others. */
+    private static String question(ParseResult line) {
+        String all = question(line, FILTERS);
+        return all.length() <= MOST_FILTERS ? all : question(line, List.of("since", "until"));
+    }
+
+    private static String question(ParseResult line, List<String> filters) {
+        StringBuilder question = new StringBuilder();
+        for (String name : filters) {
+            OptionSpec option = line.matchedOption("--" + name);
+            for (String value : option == null ? List.<String>of() : option.stringValues()) {
+                question.append('&').append(name).append('=').append(URLEncoder.encode(value, StandardCharsets.UTF_8));
+            }
+        }
+        return question.toString();
+    }
+
+    private void tell(PrintStream err, String message) {
+        if (!message.equals(told)) {
+            told = message;
+            err.println("peer: " + message);
+        }
+    }
+
+    private static void pause() throws IOException {
+        try {
+            Thread.sleep(AGAIN_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    private static long end(HttpText asker, String peer) throws IOException {
+        try {
+            Map<?, ?> status = (Map<?, ?>) JsonReader.read(asker.get(peer, "/status?brief", ASK_MS, MOST_BYTES));
+            return (Long) ((Map<?, ?>) status.get("log")).get("delivered") + 1;
+        } catch (RuntimeException e) {
+            throw new IOException("the answer from " + peer + " did not come from a peer", e);
+        }
+    }
+}

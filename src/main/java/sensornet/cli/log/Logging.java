@@ -1,0 +1,144 @@
+package sensornet.cli.log;
+
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.core.util.FileSize;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.function.Function;
+import org.slf4j.LoggerFactory;
+import sensornet.PeerFailure;
+import sensornet.store.NewDirectories;
+
+/**
+ * Prepares the peer's log file for {@link sensornet.cli.LogSetup}. Call it before the first logger exists, because logback is set up only once. So no
+ * class that the command line uses before may have a logger.
+ */
+public final class Logging {
+    /** The user's own logback configuration, which then replaces all of this. */
+    private static final String REPLACED = "logback.configurationFile";
+
+    /**
+     * When a new file begins, and how long the old ones stay.
+     *
+     * @param file size of one
+     * @param days the oldest
+     * @param total size of all
+     */
+    public record Limits(FileSize file, int days, FileSize total) {
+        private static Limits asked() throws PeerFailure {
+            return new Limits(property("peer.log.max.size", "10MB", FileSize::valueOf),
+                    property("peer.log.max.days", "14", Integer::parseUnsignedInt), property("peer.log.max.total", "200MB", FileSize::valueOf));
+        }
+
+        private static <T> T property(String name, String usual, Function<String, T> read) throws PeerFailure {
+            String text = System.getProperty(name, usual);
+            try {
+                return read.apply(text);
+            } catch (IllegalArgumentException e) {
+                throw new PeerFailure("-D" + name + "=" + text + " is not valid; the default is " + usual, e);
+            }
+        }
+    }
+
+    /** Open until the process ends, for its lock. */
+    private static FileChannel held;
+    /** Null in a program that is not a peer, and if the user's own configuration is used. */
+    private static volatile Path file;
+    private static volatile Limits limits;
+
+    private Logging() {
+    }
+
+    /**
+     * Prepares the log file.
+     *
+     * @param keep continue the file of the last start; otherwise it is emptied
+     * @throws PeerFailure if it cannot be written, or its limits are not valid
+     */
+    public static synchronized void start(Path file, boolean keep) throws PeerFailure {
+        if (System.getProperty(REPLACED) != null) {
+            return;
+        }
+        limits = Limits.asked();
+        try {
+            boolean first = lock(file);
+            try (FileChannel log = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                if (first && !keep) {
+                    log.truncate(0);
+                }
+            }
+        } catch (IOException e) {
+            throw new PeerFailure("cannot write the log file " + file + " (" + reason(e)
+                    + "): choose another directory with --log-dir", e);
+        }
+        Logging.file = file;
+    }
+
+    public static Path file() {
+        return file;
+    }
+
+    public static Limits limits() {
+        return limits;
+    }
+
+    /**
+     * Locks the log. A second process with this peer id is refused later, and must not empty the log of the first one: only the
+     * holder of the lock may do that. The lock has its own file, because the log is renamed when it is full. Logback only
+     * appends, so two processes cannot overwrite each other's lines.
+     *
+     * @return false if another process has it
+     */
+    static synchronized boolean lock(Path file) throws IOException {
+        Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+        if (held != null) {
+            held.close(); // its file was removed
+        }
+        held = FileChannel.open(lockOf(file), StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE);
+        return held.tryLock() != null;
+    }
+
+    /**
+     * Ends logging and removes the log, for a start that failed and whose id nobody will have again.
+     *
+     * @param made the directory of the log, as far as this start made it
+     */
+    public static synchronized void discard(Path file, NewDirectories made) throws IOException {
+        if (System.getProperty(REPLACED) != null) {
+            return;
+        }
+        if (Logging.file != null) {
+            ((LoggerContext) LoggerFactory.getILoggerFactory()).stop(); // the next line would make the file again
+        }
+        if (held != null) {
+            held.close();
+        }
+        Files.deleteIfExists(file);
+        Files.deleteIfExists(lockOf(file));
+        made.remove();
+    }
+
+    private static Path lockOf(Path file) {
+        return file.resolveSibling("." + file.getFileName() + ".lock");
+    }
+
+    static String reason(IOException e) {
+        if (e instanceof AccessDeniedException) {
+            return "access denied";
+        }
+        if (e instanceof FileAlreadyExistsException) {
+            return "there is a file with the name of the directory";
+        }
+        if (e instanceof FileSystemException f) {
+            return f.getReason() == null ? "no such directory, and it cannot be created" : f.getReason();
+        }
+        return e.toString();
+    }
+}

@@ -1,0 +1,213 @@
+package sensornet.client;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import sensornet.base.Fuse;
+import sensornet.tls.Tls;
+
+/**
+ * Asks the HTTP port of a peer. With a certificate of the group it always uses TLS, whatever a datagram says. A stranger may
+ * have forged that datagram and answer, so the length of the answer is bounded, and one deadline holds for all of it, which
+ * the JDK's clients do not offer. Any thread.
+ */
+public final class HttpText {
+    private static final String TLS = "https://";
+    private static final int AT_ONCE = 16;
+    private static final int MOST_WHY = 200;
+
+    private final Tls tls;
+
+    /** The answer of one of several peers: a text, or the reason why there is none. */
+    public record Said(String peer, String text, IOException failure) {
+    }
+
+    /** The peer is there, and shows its page to other hosts only with a token. */
+    public static final class TokenNeeded extends IOException {
+        private static final long serialVersionUID = 1;
+
+        public TokenNeeded(String message) {
+            super(message);
+        }
+    }
+
+    /** @param tls null: without TLS */
+    public HttpText(Tls tls) {
+        this.tls = tls;
+    }
+
+    /** @param peer HOST:PORT, with {@code https://} in front if it uses TLS, as peers announce their address */
+    public static String url(String peer) {
+        return peer.startsWith(TLS) ? peer : "http://" + peer;
+    }
+
+    /**
+     * Reads the whole answer.
+     *
+     * @param peer as for {@link #url}
+     * @param limitMs for all of it, from the connection to the last byte
+     * @param mostBytes of the body
+     * @throws IOException one line: the answer is late, incomplete or too long, or has another status than 200
+     */
+    public String get(String peer, String path, int limitMs, int mostBytes) throws IOException {
+        try (Stream stream = open(peer, path, limitMs, true)) {
+            try {
+                return stream.body.text(mostBytes);
+            } catch (IOException e) {
+                throw new IOException("no complete answer from " + url(peer) + " (" + stream.reason(e) + ")", e);
+            }
+        }
+    }
+
+    /**
+     * Asks several peers at the same time.
+     *
+     * @param eachMs for one answer
+     * @param allMs for all of them
+     * @return one for each peer, in their order
+     */
+    public List<Said> getAll(List<String> peers, String path, int eachMs, long allMs, int mostBytes)
+            throws InterruptedException {
+        if (peers.isEmpty()) {
+            return List.of();
+        }
+        ExecutorService threads = Executors.newFixedThreadPool(Math.min(AT_ONCE, peers.size()), r -> {
+            Thread thread = new Thread(r, "ask-peers");
+            thread.setDaemon(true);
+            return thread;
+        });
+        try {
+            List<Future<String>> answers = threads.invokeAll(peers.stream()
+                    .map(p -> (java.util.concurrent.Callable<String>) () -> get(p, path, eachMs, mostBytes)).toList(),
+                    allMs, TimeUnit.MILLISECONDS);
+            List<Said> said = new ArrayList<>();
+            for (int i = 0; i < answers.size(); i++) {
+                said.add(said(peers.get(i), answers.get(i)));
+            }
+            return said;
+        } finally {
+            threads.shutdownNow(); // open requests end at their own deadline
+        }
+    }
+
+    private static Said said(String peer, Future<String> answer) throws InterruptedException {
+        try {
+            return new Said(peer, answer.get(), null);
+        } catch (CancellationException e) {
+            return new Said(peer, null, new IOException("no answer from " + url(peer) + ": too many others were slow", e));
+        } catch (ExecutionException e) {
+            return new Said(peer, null, e.getCause() instanceof IOException io ? io
+                    : new IOException("asking " + url(peer) + " failed: " + e.getCause(), e));
+        }
+    }
+
+    /** An answer of any length. */
+    public static final class Stream implements Closeable {
+        private final Socket socket;
+        private final Fuse fuse;
+        private final int limitMs;
+        private HttpAnswer body;
+
+        private Stream(int limitMs) {
+            this.limitMs = limitMs;
+            socket = new Socket();
+            fuse = Fuse.lit(socket, System.nanoTime() + limitMs * 1_000_000L);
+        }
+
+        public InputStream body() {
+            return body;
+        }
+
+        private String reason(IOException e) {
+            return fuse.isBurnt() ? "not complete within " + limitMs + " ms" : e.getMessage();
+        }
+
+        @Override
+        public void close() throws IOException {
+            fuse.close();
+            socket.close(); // directly: JSSE might wait to send its goodbye
+        }
+    }
+
+    /**
+     * The answer as a stream; the caller closes it.
+     *
+     * @param limitMs until the body begins, and then for each read of it
+     * @throws IOException one line
+     */
+    public Stream open(String peer, String path, int limitMs) throws IOException {
+        return open(peer, path, limitMs, false);
+    }
+
+    private Stream open(String peer, String path, int limitMs, boolean whole) throws IOException {
+        if (tls == null && peer.startsWith(TLS)) {
+            throw new IOException(peer + " uses TLS: add --tls-keystore and --tls-password-file");
+        }
+        String address = peer.startsWith(TLS) ? peer.substring(TLS.length()) : peer;
+        String base = (tls == null ? "http://" : TLS) + address;
+        if (!address.matches(".+:\\d{1,5}") || Integer.parseInt(address.replaceAll(".*:", "")) > 65_535) {
+            throw new IOException(peer + " is not HOST:PORT");
+        }
+        Stream stream = new Stream(limitMs);
+        try {
+            stream.body = ask(stream.socket, address, path, limitMs);
+        } catch (UnknownHostException e) {
+            stream.close();
+            throw new IOException("the host name in " + base + " is unknown here: is it right? The address works, too", e);
+        } catch (IOException e) {
+            stream.close();
+            throw new IOException("no answer from " + base + " (" + stream.reason(e) + "): " + (stream.fuse.isBurnt()
+                    ? "is its host very busy, or is this not the HTTP port of a peer?"
+                    : "is it the HTTP port of a peer" + (tls == null ? ", and without TLS?" : " with TLS, of the same CA?")), e);
+        }
+        int code = stream.body.status();
+        if (code == 200) {
+            if (!whole) {
+                stream.fuse.close();
+            }
+            return stream;
+        }
+        String why = why(stream.body);
+        stream.close();
+        if (code == 401 && tls == null) {
+            throw new TokenNeeded(base + " asks other hosts for a token: run this command on its own host");
+        }
+        throw new IOException(code == 401 || tls != null && code == 403 ? base + " accepts only clients with a certificate from its group's CA"
+                : base + path.replaceFirst("\\?.*", "") + " answers with status " + code + why);
+    }
+
+    /** What a peer says about its refusal. A stranger may say anything, so only the beginning of one line is shown. */
+    private static String why(HttpAnswer refusal) {
+        try {
+            String text = new String(refusal.readNBytes(MOST_WHY), StandardCharsets.UTF_8).lines().findFirst().orElse("").strip();
+            return text.isEmpty() || text.startsWith("<") ? "" : ": " + text.replaceAll("\\p{C}", "?");
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** Never uses a proxy, because peers are on the local network. */
+    private HttpAnswer ask(Socket raw, String address, String path, int limitMs) throws IOException {
+        int colon = address.lastIndexOf(':');
+        String host = address.substring(0, colon).replaceAll("^\\[|]$", "");
+        raw.connect(new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))), limitMs);
+        raw.setSoTimeout(limitMs);
+        // The certificate names a peer's id and not its host. It is enough that the group's CA issued it.
+        Socket talk = tls == null ? raw : tls.client(raw);
+        talk.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: " + address.replaceAll("%[^\\]]*", "")
+                + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+        return new HttpAnswer(talk.getInputStream());
+    }
+}

@@ -1,0 +1,242 @@
+package sensornet.client;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.regex.Pattern;
+import sensornet.export.RowFormat;
+import sensornet.journal.Positions;
+import sensornet.payload.Ids;
+
+/**
+ * Reads delivered readings from the pages of peers. Each reading comes once, even after a merge or when another peer
+ * takes over, because {@link ReadingProgress} remembers how far this has come. Not thread-safe.
+ */
+public final class ReadingFeed {
+    /** The peer sends a sign of life every five seconds. */
+    private static final int SILENCE_MS = 20_000;
+    /** In lines. A long record has no pause by itself. */
+    private static final int PAUSE_EVERY = 4_096;
+    /** Begins a line in which the peer says up to where everything has been sent. */
+    public static final String REACHED = "#at ";
+    /** Begins a line in which the peer says that readings which were asked for have left the record, and which is the first now. */
+    public static final String FROM = "#from ";
+    /** Begins a line that names the view of the readings after it. */
+    public static final String VIEW = "#view ";
+    private static final Pattern ORIGIN = Pattern.compile("[\\w.-]{1,64}/[0-9a-f]{1,16}");
+    private static final int MOST_DIGITS = 18;
+    private static final int SENSOR = 2;
+    private static final int FIXED = RowFormat.COLUMNS.size();
+
+    /** Takes everything that comes, in its order. */
+    public interface Sink {
+        /**
+         * A reading that has not come before.
+         *
+         * @param row see {@link RowFormat}
+         * @param origin the peer that took it
+         * @param n that peer's own counter
+         * @param position see {@link Positions}; empty if the feed was not asked for it
+         */
+        void row(String[] row, String origin, long n, String position) throws IOException;
+
+        /**
+         * The next readings were ordered in that view. Only if the feed was not asked for positions.
+         *
+         * @param name its number and its leader, such as {@code 7/peer3}
+         */
+        default void view(String name) {
+        }
+
+        /**
+         * There is nothing more at this moment, or much has come. This is a good time to pass on buffered readings. As long as a
+         * peer answers, this comes every few seconds.
+         */
+        void pause() throws IOException;
+
+        /** The record has changed after that number. The next readings have numbers that other readings had before. */
+        void changed(long sequence) throws IOException;
+
+        /** Readings before that number should have come next. They were too old, and have left the record. */
+        default void missed(long first) throws IOException {
+        }
+    }
+
+    private final HttpText asker;
+    private final ReadingProgress progress;
+    private final long first;
+    private final boolean allPositions;
+    private final Sink sink;
+    private final Taker noting = this::note;
+    private RowInput input = new RowInput();
+    /** Usually the same as in the previous line. */
+    private String origin = "";
+    /** The highest number that the sink has had since the record last changed. */
+    private long highest;
+
+    /**
+     * @param progress where to continue. Its monitor is held while a reading is handed over and noted, so that the two
+     *        always agree
+     * @param first the number to begin with if there is no progress yet, at least 1
+     * @param allPositions whether the sink needs the position of each reading, which can be longer than all the rest
+     */
+    public ReadingFeed(HttpText asker, ReadingProgress progress, long first, boolean allPositions, Sink sink) {
+        this.asker = asker;
+        this.progress = progress;
+        this.first = first;
+        this.allPositions = allPositions;
+        this.sink = sink;
+        if (progress.position() == null && first == 1) {
+            progress.reached(Positions.START);
+        }
+        this.highest = progress.position() == null ? 0 : Positions.number(progress.position());
+    }
+
+    /** The further quantities that the peer has named. */
+    public List<String> further() {
+        return input.further();
+    }
+
+    /**
+     * Reads from one peer to the end of its answer.
+     *
+     * @param question more parameters of {@code /readings}, each with {@code &} in front
+     * @throws IOException one line: the peer or the sink failed; another peer can go on where this one stopped
+     */
+    public void read(String peer, String question) throws IOException {
+        if (progress.position() == null && first > 1) {
+            // A number is valid in one history only. So this remembers the position of the reading before it.
+            read(peer, "identity&limit=1&from=" + (first - 1), noting);
+        }
+        read(peer, (allPositions ? "identity&" : "identity=batch&")
+                + (progress.position() == null ? "from=" + first : "after=" + progress.position()) + question, this::take);
+    }
+
+    /** Takes a row with its identity. */
+    private interface Taker {
+        /** @return whether everything up to there is done */
+        boolean take(String[] row, long n, String position) throws IOException;
+    }
+
+    private void read(String peer, String question, Taker taker) throws IOException {
+        input = new RowInput();
+        try (HttpText.Stream stream = asker.open(peer, "/readings?" + question, SILENCE_MS)) {
+            try {
+                read(new AnswerLines(stream.body()), peer, taker);
+            } finally {
+                sink.pause();
+            }
+        }
+    }
+
+    private void read(AnswerLines lines, String peer, Taker taker) throws IOException {
+        int rows = 0;
+        for (String line = lines.next(); line != null; line = lines.next()) {
+            if (line.startsWith(REACHED)) {
+                reached(line.substring(REACHED.length()), peer);
+            } else if (line.startsWith(VIEW)) {
+                sink.view(line.substring(VIEW.length()));
+            } else if (line.startsWith(FROM) && taker != noting) {
+                int end = line.indexOf(' ', FROM.length());
+                sink.missed(number(line, FROM.length(), end < 0 ? line.length() : end, peer));
+            } else if (!line.isEmpty() && line.charAt(0) != '#') { // a sign of life, or another remark
+                split(line, peer, taker);
+            }
+            if (!lines.isReady() || ++rows % PAUSE_EVERY == 0) {
+                sink.pause();
+            }
+        }
+    }
+
+    private void split(String line, String peer, Taker taker) throws IOException {
+        int who = comma(line, 0, FIXED) + 1;
+        int n = comma(line, who, 1) + 1;
+        int at = comma(line, n, 1) + 1;
+        int end = comma(line, at, 1);
+        if (at > line.length()) {
+            throw noIdentity(peer);
+        }
+        String[] row = input.row(line.substring(0, who - 1) + line.substring(end));
+        if (row == null) {
+            if (!line.startsWith("origin,n,position", who)) {
+                throw noIdentity(peer);
+            }
+            return;
+        }
+        if (!Ids.isId(row[SENSOR])) { // a stranger may answer, and the sink uses it as a name
+            throw new IOException(peer + " gives a reading that no sensor can have sent");
+        }
+        if (n - 1 - who != origin.length() || !line.startsWith(origin, who)) {
+            origin = line.substring(who, n - 1);
+            if (!ORIGIN.matcher(origin).matches()) {
+                throw noIdentity(peer);
+            }
+        }
+        String position = line.substring(at, end);
+        if (taker.take(row, number(line, n, at - 1, peer), position) && !position.isEmpty()) {
+            reached(position, peer);
+        }
+    }
+
+    private void reached(String position, String peer) throws IOException {
+        if (!Positions.isPosition(position)) {
+            throw noIdentity(peer);
+        }
+        synchronized (progress) {
+            progress.reached(position);
+        }
+    }
+
+    private static long number(String line, int from, int to, String peer) throws IOException {
+        long number = 0;
+        for (int i = from; i < to; i++) {
+            char digit = line.charAt(i);
+            if (digit < '0' || digit > '9' || i - from >= MOST_DIGITS) {
+                throw noIdentity(peer);
+            }
+            number = number * 10 + digit - '0';
+        }
+        return number;
+    }
+
+    private static IOException noIdentity(String peer) {
+        return new IOException(peer + " is of a release that gives no positions: update it, or ask another one with --peer");
+    }
+
+    private boolean note(String[] row, long n, String position) {
+        if (row[0].equals(Long.toString(first - 1))) {
+            synchronized (progress) {
+                progress.note(origin, n);
+            }
+            highest = first - 1;
+            return true;
+        }
+        return false; // it has left the record
+    }
+
+    private boolean take(String[] row, long n, String position) throws IOException {
+        synchronized (progress) {
+            if (progress.isNew(origin, n)) {
+                long seq = Long.parseLong(row[0]);
+                if (seq <= highest) {
+                    sink.changed(seq - 1);
+                }
+                highest = seq;
+                sink.row(row, origin, n, position);
+            }
+            progress.note(origin, n);
+        }
+        return true;
+    }
+
+    /** The place of the {@code n}th comma after {@code from}, or the end. */
+    private static int comma(String line, int from, int n) {
+        int at = from - 1;
+        for (int i = 0; i < n; i++) {
+            at = line.indexOf(',', at + 1);
+            if (at < 0) {
+                return line.length();
+            }
+        }
+        return at;
+    }
+}

@@ -1,0 +1,99 @@
+package sensornet.csvfile;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import sensornet.payload.Scan;
+
+/**
+ * Reads a sensor's CSV file in blocks of whole lines, while its peer appends to it. The present block is
+ * {@code buf[0..length)}. Not thread-safe.
+ */
+public final class CsvBlocks implements Closeable {
+    /** A block ends with the first line that ends after so many bytes. */
+    public static final int BLOCK = 16 * 1024;
+    /** A row with all columns is shorter. */
+    private static final int LONGEST_LINE = 16 * 1024;
+
+    /** Takes rows one by one. */
+    @FunctionalInterface
+    public interface Sink {
+        void row(CsvRow row);
+    }
+
+    private final FileChannel channel;
+    private final CsvRow row = new CsvRow();
+    /** The names of the quantities, in the order of the columns. */
+    public final List<String> quantities = new ArrayList<>();
+    /** Where the first row starts. */
+    public final int headerLength;
+    public final byte[] buf = new byte[BLOCK + LONGEST_LINE];
+    public int length;
+
+    /** @throws java.nio.file.NoSuchFileException the sensor has no readings */
+    public CsvBlocks(Path file) throws IOException {
+        channel = FileChannel.open(file, StandardOpenOption.READ);
+        fill(0, buf.length);
+        int end = newline(0);
+        headerLength = end + 1;
+        row.read(buf, 0, Math.max(0, end));
+        for (int i = CsvRow.BEFORE; i < row.fields(); i++) {
+            quantities.add(row.text(i));
+        }
+    }
+
+    public long size() throws IOException {
+        return channel.size();
+    }
+
+    /** Reads the block that begins at {@code at}. False if there is no whole block yet. */
+    public boolean next(long at) throws IOException {
+        fill(at, buf.length);
+        int end = length <= BLOCK ? -1 : newline(BLOCK);
+        length = end + 1;
+        return length > 0;
+    }
+
+    /** Reads {@code bytes} from {@code at} on, or as many as there are whole lines. */
+    public void read(long at, int bytes) throws IOException {
+        fill(at, Math.min(bytes, buf.length));
+        while (length > 0 && buf[length - 1] != '\n') {
+            length--;
+        }
+    }
+
+    private void fill(long at, int most) throws IOException {
+        ByteBuffer into = ByteBuffer.wrap(buf, 0, most);
+        int n = 0;
+        while (into.hasRemaining() && n >= 0) {
+            n = channel.read(into, at + into.position());
+        }
+        length = into.position();
+    }
+
+    private int newline(int from) {
+        int at = Scan.indexOf(buf, from, length, (byte) '\n');
+        return at < length ? at : -1;
+    }
+
+    /** Hands over the readings of the present block. */
+    public void forEach(Sink sink) {
+        int start = 0;
+        for (int end = newline(0); end >= 0; end = newline(start)) {
+            if (row.read(buf, start, end).isReading()) {
+                sink.row(row);
+            }
+            start = end + 1;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}

@@ -1,0 +1,61 @@
+package sensornet.csvfile;
+
+import java.util.Arrays;
+import sensornet.payload.Numbers;
+import sensornet.payload.Times;
+
+/** A row of a sensor's CSV file, parsed in place. One instance reads any number of them. Not thread-safe. */
+public final class CsvRow {
+    /** The number of fields before the quantities: sequence, timestamp, sensor_id. */
+    static final int BEFORE = 3;
+
+    private byte[] buf;
+    /** Where each field starts, and at the end where the next one would start. */
+    private int[] starts = new int[16];
+    private int fields;
+
+    /** @param to where the newline is */
+    CsvRow read(byte[] bytes, int from, int to) {
+        buf = bytes;
+        fields = 0;
+        starts[0] = from;
+        for (int i = from; i <= to; i++) {
+            if (i == to || bytes[i] == ',') {
+                if (++fields == starts.length) {
+                    starts = Arrays.copyOf(starts, 2 * fields);
+                }
+                starts[fields] = i + 1;
+            }
+        }
+        return this;
+    }
+
+    /** False for a line that no peer wrote: other programs can change the file. */
+    boolean isReading() {
+        return fields > BEFORE && starts[1] < starts[2] - 1 && Times.end(buf, starts[1], starts[2] - 1) == starts[2] - 1;
+    }
+
+    /** Milliseconds since 1970; only of a row that {@link #isReading}. */
+    public long time() {
+        return Times.millis(buf, starts[1], starts[2] - 1);
+    }
+
+    /** The value of a quantity, 0 for the first; not a number if the field is missing, empty, something else, or too large. */
+    public double value(int quantity) {
+        int at = quantity + BEFORE;
+        if (at >= fields || Numbers.end(buf, starts[at], starts[at + 1] - 1) < starts[at + 1] - 1) {
+            return Double.NaN;
+        }
+        double value = Numbers.value(buf, starts[at], starts[at + 1] - 1);
+        return Double.isFinite(value) ? value : Double.NaN;
+    }
+
+    /** A field as text. In a header this is a name. */
+    String text(int field) {
+        return new String(buf, starts[field], starts[field + 1] - 1 - starts[field], java.nio.charset.StandardCharsets.US_ASCII);
+    }
+
+    int fields() {
+        return fields;
+    }
+}

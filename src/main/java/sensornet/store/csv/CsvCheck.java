@@ -1,0 +1,360 @@
+package sensornet.store.csv;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.payload.Digits;
+import sensornet.store.Disk;
+import sensornet.store.DiskFile;
+import sensornet.store.file.Bytes;
+import sensornet.store.file.BytesKey;
+import sensornet.store.log.Journal;
+
+/**
+ * Makes the CSV files equal to the journal up to the commit mark, and no further (attack F23). One pass over the journal
+ * computes what every file should be. If a file lacks something, a second pass writes it. Memory: a little per sensor,
+ * nothing per row.
+ *
+ * <p>After a crash it is normal that a file does not end at the commit mark: the mark may lag behind the rows, and the
+ * rows behind the mark. It is also normal that a file lacks its newest columns, or still has columns whose rows were cut.
+ * So a row is compared in the layout of the file's own header. Any other difference means that somebody, or a power cut,
+ * changed the file.
+ */
+public final class CsvCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(CsvCheck.class);
+    public static final String REBUILT = ".rebuild";
+    static final byte[] REBUILT_SUFFIX = (CsvFiles.SUFFIX + REBUILT).getBytes(StandardCharsets.US_ASCII);
+
+    /** The first three fields of a row are shorter. */
+    private static final int LONGEST_FRONT = 160;
+
+    /** What a sensor's file should be, and what it is. */
+    private static final class Sensor {
+        final String file;
+        /** The further columns that the file has. */
+        final SensorColumns columns;
+        /** The file's length, 0 if it is missing or empty. */
+        long actual;
+        final CRC32C crc = new CRC32C();
+        /** So many bytes of the file are known to be right; the checksum begins after them. */
+        final long known;
+        /** The length of the file with all rows so far that fit its columns. */
+        long length;
+        /** The length of the file with the rows up to the mark. */
+        long wanted;
+        /** Its last row up to the mark; 0 if there is none. */
+        long lastWanted;
+        /** If the file ends where a row ends: the CRC up to there and that row, else -1. */
+        long crcAtActual = -1;
+        long seqAtActual;
+        boolean rebuild;
+
+        /** @param front what is known of the file, or null */
+        Sensor(String file, long actual, List<String> columns, CsvNote.Front front) {
+            this.file = file;
+            this.actual = actual;
+            this.columns = SensorColumns.named(columns);
+            this.known = front == null ? 0 : front.length();
+            if (front != null) {
+                this.wanted = known;
+                this.lastWanted = front.last();
+                this.length = known;
+                add(new Bytes(0), lastWanted);
+                return;
+            }
+            Bytes header = CsvHeader.line(columns);
+            this.wanted = header.size;
+            add(header, 0);
+        }
+
+        /** @param seq of the last of these rows */
+        void add(Bytes rows, long seq) {
+            crc.update(rows.buf, 0, rows.size);
+            length += rows.size;
+            if (length == actual) {
+                crcAtActual = crc.getValue();
+                seqAtActual = seq;
+            }
+        }
+
+        boolean isBehind() {
+            return seqAtActual < lastWanted;
+        }
+    }
+
+    private final Disk disk;
+    private final Journal journal;
+    private final CsvFiles csv;
+    private final Map<BytesKey, Sensor> sensors = new HashMap<>();
+    private final BytesKey probe = new BytesKey();
+    /** Sorted by name. */
+    private final List<Sensor> existing = new ArrayList<>();
+    private final List<String> changed = new ArrayList<>();
+    private final List<String> missing = new ArrayList<>();
+    private Orphans orphans;
+
+    public CsvCheck(Disk disk, Journal journal, CsvFiles csv) {
+        this.disk = disk;
+        this.journal = journal;
+        this.csv = csv;
+    }
+
+    public void run() throws IOException {
+        setCopiesAside();
+        csv.trim().complete(journal.before(), journal.last());
+        long known = csv.note().open(journal);
+        findFiles();
+        journal.forEachReading(known + 1, journal.last(), new Expected());
+        orphans = new Orphans(disk, journal.before());
+        compareFiles();
+        List<Sensor> incomplete = sensors.values().stream().filter(s -> s.rebuild || s.isBehind()).toList();
+        if (!incomplete.isEmpty()) {
+            for (Sensor s : incomplete) {
+                if (s.actual == 0) {
+                    s.seqAtActual = 0;
+                    missing.add(s.file);
+                }
+            }
+            write(incomplete);
+        }
+        replaceChanged();
+        report();
+    }
+
+    /**
+     * Somebody has copied or renamed a CSV file. This comes first, since the steps after it remove rows that have left the record, or that
+     * another file has.
+     */
+    private void setCopiesAside() throws IOException {
+        List<String> copies = new ArrayList<>();
+        for (String name : disk.list()) {
+            if (name.endsWith(CsvFiles.SUFFIX)) {
+                String sensor = name.substring(0, name.length() - CsvFiles.SUFFIX.length());
+                if (isOfAnother(name, sensor)) {
+                    disk.rename(name, sensor + FileWatch.REPLACED);
+                    copies.add(name);
+                }
+            }
+        }
+        if (!copies.isEmpty()) {
+            LOG.warn("{}: {} files have the rows of a sensor with another name, and are kept as NAME{}: {}", disk, copies.size(),
+                    FileWatch.REPLACED, some(copies));
+        }
+    }
+
+    /** Whether the first row is of another sensor than the file's name says. */
+    private boolean isOfAnother(String name, String sensor) throws IOException {
+        try (DiskFile file = disk.open(name)) {
+            CsvHeader header = CsvHeader.read(file);
+            byte[] front = new byte[LONGEST_FRONT];
+            int length = header == null ? 0 : Math.max(0, file.read(header.length(), front, 0, front.length));
+            String[] fields = new String(front, 0, length, StandardCharsets.ISO_8859_1).split("\n", 2)[0].split(",", 4);
+            return fields.length == 4 && CsvTail.sequence(front, 0, length) > 0 && !fields[2].equals(sensor);
+        }
+    }
+
+    private void findFiles() throws IOException {
+        for (String name : disk.list()) {
+            if (name.endsWith(REBUILT)) {
+                disk.delete(name);
+            } else if (name.endsWith(CsvFiles.SUFFIX)) {
+                try (DiskFile file = disk.open(name)) {
+                    CsvHeader header = CsvHeader.read(file);
+                    BytesKey sensor = BytesKey.of(name.substring(0, name.length() - CsvFiles.SUFFIX.length()));
+                    Sensor s = new Sensor(name, file.size(), header == null ? List.of() : header.further(),
+                            csv.note().front(sensor));
+                    sensors.put(sensor, s);
+                    existing.add(s);
+                }
+            }
+        }
+    }
+
+    /** The first pass: makes every row, and notes what its file should be. */
+    private final class Expected implements Journal.ReadingSink {
+        private final Bytes text = new Bytes(256);
+        private final RowBlock block = new RowBlock();
+
+        @Override
+        public void reading(long seq, Row row) {
+            if (!row.isReading()) {
+                return;
+            }
+            Sensor s = sensor(row);
+            if (seq <= journal.committed() && row.payload().further() > 0) {
+                csv.columns().learn(seq, row);
+            }
+            text.clear();
+            row.write(text, seq, s.columns);
+            add(s, seq);
+        }
+
+        /** A block has only the six usual columns. It holds neither the row at which the file ends nor the one at the commit mark. */
+        @Override
+        public void following(long first, Row row, int count) throws IOException {
+            Sensor s = sensor(row);
+            long last = first + count - 1;
+            long mostBytes = (long) count * (Digits.MAX_LENGTH + 1 + row.payload().step());
+            if (last < journal.committed() && s.length + mostBytes < s.actual && s.columns.size() == 0 && row.payload().further() == 0
+                    && RowBlock.fits(row.payload(), first, count)) {
+                text.clear();
+                block.write(text, row, first, count);
+                add(s, last);
+            } else {
+                Journal.ReadingSink.super.following(first, row, count);
+            }
+        }
+
+        private void add(Sensor s, long last) {
+            s.add(text, last);
+            if (last <= journal.committed()) {
+                s.lastWanted = last;
+                s.wanted = s.length;
+            }
+        }
+    }
+
+    private Sensor sensor(Row row) {
+        Sensor s = sensors.get(probe.set(row.buf(), row.idFrom(), row.idTo()));
+        if (s == null) {
+            s = new Sensor(row.sensor() + CsvFiles.SUFFIX, 0, List.of(), null);
+            sensors.put(probe.copy(), s);
+        }
+        return s;
+    }
+
+    private void compareFiles() throws IOException {
+        byte[] block = new byte[256 * 1024];
+        for (Sensor s : existing) {
+            try (DiskFile file = disk.open(s.file)) {
+                s.rebuild = s.actual > 0 && (s.crcAtActual != crc(file, s.known, block) || !isInOrder(s));
+                if (s.rebuild) {
+                    changed.add(s.file);
+                } else if (s.seqAtActual > s.lastWanted && s.lastWanted > 0) {
+                    // The mark lagged behind the rows. They are written again when the group commits.
+                    file.truncate(s.wanted);
+                }
+            }
+            if (!s.rebuild && csv.columns().of(s.file).size() > s.columns.size() && disk.free() <= 2 * s.actual) {
+                disk.delete(s.file); // there is no room for a wider copy
+                s.actual = 0;
+                s.seqAtActual = 0;
+                continue;
+            }
+            if (!s.rebuild && s.lastWanted == 0) {
+                disk.delete(s.file);
+            } else if (!s.rebuild && commonColumns(s) < s.columns.size()) {
+                setColumns(s.file, commonColumns(s));
+            }
+        }
+    }
+
+    /** How many of the file's columns, counted from the first, are those that its sensor should have. */
+    private int commonColumns(Sensor s) {
+        SensorColumns wanted = csv.columns().of(s.file);
+        List<String> names = wanted.names(wanted.size());
+        List<String> found = s.columns.names(s.columns.size());
+        int common = 0;
+        while (common < Math.min(names.size(), found.size()) && names.get(common).equals(found.get(common))) {
+            common++;
+        }
+        return common;
+    }
+
+    /** Whether all columns that the file's rows need are in the right place. */
+    private boolean isInOrder(Sensor s) {
+        return csv.columns().of(s.file).sizeAt(Math.min(s.seqAtActual, s.lastWanted)) <= commonColumns(s);
+    }
+
+    /** Gives the file exactly the first {@code width} further columns of its sensor. */
+    private void setColumns(String name, int width) throws IOException {
+        try (DiskFile file = disk.open(name)) {
+            CsvHeader header = CsvHeader.read(file);
+            if (header == null || header.further().size() == width) {
+                return;
+            }
+        }
+        try (WidthChange change = new WidthChange(disk, name, csv.columns().of(name).names(width))) {
+            change.copy(Long.MAX_VALUE / 2);
+            change.finish();
+        }
+    }
+
+    private static long crc(DiskFile file, long from, byte[] block) throws IOException {
+        CRC32C crc = new CRC32C();
+        long at = from;
+        for (int n = file.read(from, block, 0, block.length); n >= 0; n = file.read(at, block, 0, block.length)) {
+            crc.update(block, 0, n);
+            at += n;
+        }
+        return crc.getValue();
+    }
+
+    /** Appends what is missing. A changed file is written anew beside the old one, with the rows above the mark too. */
+    private void write(List<Sensor> incomplete) throws IOException {
+        long from = 1 + Math.max(journal.before(), incomplete.stream().mapToLong(s -> s.rebuild ? 0 : s.seqAtActual).min().orElse(0));
+        boolean anew = incomplete.stream().anyMatch(s -> s.rebuild);
+        journal.forEachReading(from, anew ? journal.last() : journal.committed(), (seq, row) -> {
+            if (row.isReading()) {
+                Sensor s = sensor(row);
+                if (s.rebuild) {
+                    csv.add(seq, row, REBUILT_SUFFIX);
+                } else if (s.isBehind() && seq > s.seqAtActual && seq <= journal.committed()) {
+                    csv.add(seq, row, CsvFiles.SUFFIX_BYTES);
+                }
+            }
+        });
+        csv.flush();
+        while (csv.isChangingWidths()) {
+            csv.changeWidths(CsvFiles.PIECE);
+        }
+        csv.close();
+    }
+
+    /** Replaces the changed files. Rows that only they have are saved first. */
+    private void replaceChanged() throws IOException {
+        csv.columns().cut(journal.committed());
+        for (Sensor s : existing) {
+            if (s.rebuild) {
+                try (DiskFile old = disk.open(s.file); DiskFile anew = disk.open(s.file + REBUILT)) {
+                    orphans.takeFrom(s.file, old, anew);
+                }
+            }
+        }
+        orphans.finish();
+        for (Sensor s : existing) {
+            if (s.rebuild && s.lastWanted > 0) {
+                CsvTail.cut(disk, s.file + REBUILT, journal.committed());
+                setColumns(s.file + REBUILT, csv.columns().of(s.file).size());
+                disk.rename(s.file + REBUILT, s.file);
+            } else if (s.rebuild) {
+                disk.delete(s.file);
+                disk.delete(s.file + REBUILT);
+            }
+        }
+        if (!changed.isEmpty()) {
+            disk.forceDirectory();
+        }
+    }
+
+    private void report() {
+        if (!missing.isEmpty()) {
+            LOG.info("{}: {} CSV files were missing and were made from the journal: {}", disk, missing.size(),
+                    some(missing.stream().sorted().toList()));
+        }
+        if (!changed.isEmpty()) {
+            LOG.warn("{}: {} CSV files were not what the journal says and were made anew from it: {}", disk,
+                    changed.size(), some(changed));
+        }
+    }
+
+    static String some(List<String> names) {
+        return names.size() <= 5 ? names.toString() : names.subList(0, 5) + " and " + (names.size() - 5) + " more";
+    }
+}

@@ -1,0 +1,92 @@
+package sensornet.store.csv;
+
+import java.io.IOException;
+import java.util.List;
+import sensornet.store.Disk;
+import sensornet.store.DiskFile;
+
+/** Cuts the newest rows off a CSV file. It reads the file backwards, because rows are in sequence order. */
+public final class CsvTail {
+    private static final int BLOCK = 64 * 1024;
+
+    private CsvTail() {
+    }
+
+    /**
+     * Removes the rows above {@code to}; deletes the file if no row is left. Stops at anything that is not a row.
+     *
+     * @return how many further columns the file has; -1 if it was deleted
+     */
+    static int cut(Disk disk, String name, long to) throws IOException {
+        long size;
+        long keep;
+        long header;
+        int width;
+        try (DiskFile file = disk.open(name)) {
+            size = file.size();
+            CsvHeader found = CsvHeader.read(file);
+            header = found == null ? CsvHeader.line(List.of()).size : found.length();
+            width = found == null ? 0 : found.further().size();
+            keep = keep(file, size, header, to);
+            if (keep < size && keep > header) {
+                file.truncate(keep);
+            }
+        }
+        if (keep <= header && keep < size) {
+            disk.delete(name);
+            return -1;
+        }
+        return width;
+    }
+
+    /** Where the rows above {@code to} start, at the end of the file. */
+    private static long keep(DiskFile file, long size, long header, long to) throws IOException {
+        long keep = size;
+        while (keep > header) {
+            long start = Math.max(header, keep - BLOCK);
+            byte[] block = read(file, start, (int) (keep - start));
+            int end = block.length;
+            while (end > 0) {
+                int from = end - 1;
+                while (from > 0 && block[from - 1] != '\n') {
+                    from--;
+                }
+                if (from == 0 && start > header) {
+                    break;
+                }
+                long seq = sequence(block, from, end);
+                if (seq < 0 || seq <= to) {
+                    return start + end;
+                }
+                end = from;
+            }
+            if (start + end == keep) {
+                return keep;
+            }
+            keep = start + end;
+        }
+        return keep;
+    }
+
+    private static byte[] read(DiskFile file, long at, int length) throws IOException {
+        byte[] block = new byte[length];
+        for (int done = 0; done < length; ) {
+            int n = file.read(at + done, block, done, length - done);
+            if (n < 0) {
+                throw new IOException("the file became shorter while it was read");
+            }
+            done += n;
+        }
+        return block;
+    }
+
+    /** The sequence number that a CSV line starts with, -1 if there is none. */
+    public static long sequence(byte[] buf, int from, int to) {
+        long n = 0;
+        int i = from;
+        for (; i < to && i - from < 18 && buf[i] >= '0' && buf[i] <= '9'; i++) {
+            n = n * 10 + buf[i] - '0';
+        }
+        return i > from && i < to && buf[i] == ',' ? n : -1;
+    }
+}

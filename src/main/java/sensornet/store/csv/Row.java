@@ -1,0 +1,136 @@
+package sensornet.store.csv;
+
+import java.nio.charset.StandardCharsets;
+import sensornet.payload.Digits;
+import sensornet.payload.Payload;
+import sensornet.payload.Scan;
+import sensornet.payload.Times;
+import sensornet.store.file.Bytes;
+
+/**
+ * A payload as a row of a CSV file. Fields never contain anything that CSV would have to quote, so this class writes the
+ * same bytes as opencsv.
+ */
+public final class Row {
+    private final Payload payload = new Payload();
+    /** For each further column the number of its quantity in the payload, from 1 on. All are 0 between two calls. */
+    private final int[] cells = new int[CsvHeader.MOST_FURTHER];
+    private final SequenceText sequence = new SequenceText();
+    private boolean isReading;
+
+    /** Reads the payload that begins at {@code from}, and returns its end. Never throws; {@link #isReading} says whether it is one. */
+    public int read(byte[] bytes, int from, int to) {
+        int end = payload.read(bytes, from, to);
+        isReading = end == to || end >= 0 && bytes[end] == Payload.SEPARATOR;
+        return isReading ? end : Scan.indexOf(bytes, from, to, Payload.SEPARATOR);
+    }
+
+    /** If not, nothing else can be asked. */
+    public boolean isReading() {
+        return isReading;
+    }
+
+    public Payload payload() {
+        return payload;
+    }
+
+    byte[] buf() {
+        return payload.buf();
+    }
+
+    int idFrom() {
+        return payload.from(Payload.SENSOR);
+    }
+
+    int idTo() {
+        return payload.to(Payload.SENSOR);
+    }
+
+    /** In milliseconds since 1970. */
+    public long time() {
+        return Times.millis(payload.buf(), payload.from(Payload.TIME), payload.to(Payload.TIME));
+    }
+
+    String sensor() {
+        return field(Payload.SENSOR);
+    }
+
+    private String field(int field) {
+        int from = payload.from(field);
+        return new String(payload.buf(), from, payload.to(field) - from, StandardCharsets.ISO_8859_1);
+    }
+
+    /** The six columns that every CSV file has, then {@code name=value} for each further quantity, names ascending. */
+    public String[] fields(long seq) {
+        String[] fields = new String[6 + payload.further()];
+        fields[0] = Long.toString(seq);
+        fields[1] = field(Payload.TIME);
+        fields[2] = field(Payload.SENSOR);
+        fields[3] = field(Payload.TEMPERATURE);
+        fields[4] = field(Payload.HUMIDITY);
+        fields[5] = field(Payload.PRESSURE);
+        for (int i = 0; i < payload.further(); i++) {
+            int from = payload.nameFrom(i);
+            fields[6 + i] = new String(payload.buf(), from, payload.valueTo(i) - from, StandardCharsets.ISO_8859_1);
+        }
+        return fields;
+    }
+
+    /**
+     * Writes the row as a line of a file that has further columns.
+     *
+     * @return how many quantities were left out because the file has no column for them
+     */
+    int write(Bytes out, long seq, SensorColumns columns) {
+        write(out, seq);
+        int column = -1;
+        int without = 0;
+        for (int i = 0; i < payload.further(); i++) {
+            column = columns.indexOf(payload, i, column + 1);
+            if (column >= 0) {
+                cells[column] = i + 1;
+            } else {
+                without++;
+            }
+        }
+        out.size--;
+        for (int i = 0; i < columns.size(); i++) {
+            out.put(',');
+            if (cells[i] > 0) {
+                out.put(payload.buf(), payload.valueFrom(cells[i] - 1), payload.valueTo(cells[i] - 1));
+                cells[i] = 0;
+            }
+        }
+        out.put('\n');
+        return without;
+    }
+
+    /**
+     * Writes the row as a line of a file that has only the six columns, with its newline. It makes room once: with a check for each field,
+     * Java took several times as long to compile this, in the middle of the first flood.
+     */
+    void write(Bytes out, long seq) {
+        byte[] buf = payload.buf();
+        int id = payload.from(Payload.SENSOR);
+        int time = payload.from(Payload.TIME);
+        int values = payload.from(Payload.TEMPERATURE);
+        int end = payload.to(Payload.PRESSURE);
+        out.room(Digits.MAX_LENGTH + end - id + 2);
+        byte[] line = out.buf;
+        int at = sequence.write(line, out.size, seq);
+        at = cell(buf, time, values - 1, line, at);
+        at = cell(buf, id, time - 1, line, at);
+        at = cell(buf, values, end, line, at);
+        line[at - end + payload.to(Payload.TEMPERATURE)] = ',';
+        line[at - end + payload.to(Payload.HUMIDITY)] = ',';
+        line[at] = '\n';
+        out.size = at + 1;
+    }
+
+    /** Writes a comma and {@code buf[from..to)}, and returns the end. */
+    private static int cell(byte[] buf, int from, int to, byte[] line, int at) {
+        line[at] = ',';
+        System.arraycopy(buf, from, line, at + 1, to - from);
+        return at + 1 + to - from;
+    }
+}

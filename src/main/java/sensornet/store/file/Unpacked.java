@@ -1,0 +1,57 @@
+package sensornet.store.file;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.zip.GZIPInputStream;
+import sensornet.store.DiskFile;
+
+/** The content of a gzip file, to be read once from its beginning to its end. */
+public final class Unpacked extends ReadOnlyFile {
+    private static final int BLOCK = 64 * 1024;
+    private final DiskFile packed;
+    private final GZIPInputStream content;
+
+    /** @param packed is closed with this file */
+    public Unpacked(DiskFile packed) throws IOException {
+        this.packed = packed;
+        content = new GZIPInputStream(new InputStream() {
+            private long at;
+
+            @Override
+            public int read() throws IOException {
+                byte[] one = new byte[1];
+                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+            }
+
+            @Override
+            public int read(byte[] buf, int off, int len) throws IOException {
+                int n = packed.read(at, buf, off, len);
+                at += Math.max(0, n);
+                return n;
+            }
+
+            /** Without this, GZIPInputStream takes the first member for the last. */
+            @Override
+            public int available() throws IOException {
+                return (int) Math.min(Integer.MAX_VALUE, packed.size() - at);
+            }
+        }, BLOCK);
+    }
+
+    /** Unknown, but there is a limit to the size of any buffer for it. */
+    @Override
+    public long size() {
+        return Long.MAX_VALUE / 2;
+    }
+
+    /** @param pos is where the last call ended */
+    @Override
+    public int read(long pos, byte[] buf, int off, int len) throws IOException {
+        return content.read(buf, off, len);
+    }
+
+    @Override
+    public void close() throws IOException {
+        packed.close();
+    }
+}

@@ -1,0 +1,467 @@
+package sensornet.store.log;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.journal.JournalSnapshot;
+import sensornet.journal.StoreEvents.ReadResult;
+import sensornet.journal.StoreOp;
+import sensornet.model.Base;
+import sensornet.model.Entries;
+import sensornet.model.Identity;
+import sensornet.model.ViewId;
+import sensornet.model.ViewMark;
+import sensornet.payload.Payload;
+import sensornet.store.Disk;
+import sensornet.store.DiskFile;
+import sensornet.store.csv.FileWatch;
+import sensornet.store.csv.Row;
+import sensornet.store.file.Bytes;
+import sensornet.store.file.ChangedByOthers;
+import sensornet.store.file.LineScanner;
+import sensornet.store.file.SideFile;
+
+/**
+ * The journal: a growing file with the newest entries, and what comes before it, the {@link SealedPart}. Appended records are
+ * collected, and {@link #flush} writes them together. Memory does not depend on the length of the history.
+ */
+public final class Journal {
+    public static final String NAME = "journal";
+    private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
+    /** More than a batch of {@link sensornet.store.StoreThread}, so that a batch is flushed only at its end. */
+    private static final int FLUSH_BYTES = 1536 * 1024;
+
+    /** Takes readings one by one. */
+    public interface ReadingSink {
+        /** @param row for this call only; if it {@linkplain Row#isReading is no reading}, a leader has accepted something malformed */
+        void reading(long seq, Row row) throws IOException;
+
+        /** Takes the readings from {@code first} on that {@linkplain Payload#following follow} the row, and advances it to the last of them. */
+        default void following(long first, Row row, int count) throws IOException {
+            for (int i = 0; i < count; i++) {
+                row.payload().advance(1);
+                reading(first + i, row);
+            }
+        }
+    }
+
+    private final Disk disk;
+    private final boolean fsync;
+    private final JournalNumbers numbers;
+    private final SealedPart past;
+    private final RecentRuns recent = new RecentRuns();
+    private final Bytes pending = new Bytes(64 * 1024);
+    /** The growing file. */
+    private DiskFile file;
+    /** Something was written since the last force, and an acknowledgement may depend on it. */
+    private boolean unforced;
+    /** Whether {@link #open} found any record, other than the version of the format. */
+    private boolean hasRecords;
+
+    // Invariant: 0 <= before() <= marked <= committed <= last(); marked is the commit mark in the file, marked == committed
+    // after sync.
+    private long committed;
+    private long marked;
+
+    /** @param sealed bytes of text in a sealed file */
+    public Journal(Disk disk, boolean fsync, int sealed) {
+        this.disk = disk;
+        this.fsync = fsync;
+        this.numbers = new JournalNumbers(SealedPart.stride(sealed));
+        this.past = new SealedPart(disk, sealed, numbers);
+    }
+
+    /**
+     * Reads the growing file, and trusts the sealed ones.
+     *
+     * @return false if stored readings, perhaps acknowledged ones, are lost
+     */
+    public boolean open() throws IOException {
+        boolean whole = read();
+        if (!past.open(!hasRecords)) {
+            file.close();
+            past.recover();
+            read();
+            past.open(false);
+            whole = false;
+        }
+        past.begin();
+        trimViews();
+        committed = Math.max(Math.min(committed, last()), Math.max(numbers.start(), before()));
+        marked = committed;
+        return whole;
+    }
+
+    /** Reads the growing file. The first bad line and everything after it is moved aside. */
+    private boolean read() throws IOException {
+        file = disk.open(NAME);
+        numbers.reset();
+        committed = 0;
+        JournalLine line = new JournalLine();
+        LineScanner scanner = new LineScanner(file, 0);
+        while (scanner.next()) {
+            if (!scanner.complete || !line.parse(scanner.buf, scanner.from, scanner.to) || !numbers.take(line, scanner)) {
+                return moveDamaged(scanner, line);
+            }
+            committed = line.kind == JournalLine.COMMIT ? line.first : committed;
+            hasRecords |= line.kind != JournalLine.FORMAT && !numbers.isInHead();
+        }
+        return !numbers.isInHead() || moveDamaged(scanner, line);
+    }
+
+    /** Whether the file has any record. After a cut to nothing it still has one. */
+    public boolean hasRecords() {
+        return hasRecords;
+    }
+
+    /** Whether a reading in the journal may have further quantities. */
+    public boolean hasFurther() {
+        return numbers.further();
+    }
+
+    private boolean moveDamaged(LineScanner scanner, JournalLine line) throws IOException {
+        long at = numbers.isInHead() ? 0 : scanner.offset;
+        long bytes = file.size() - at;
+        boolean tailOnly = true;
+        while (scanner.next()) {
+            tailOnly &= !(scanner.complete && line.parse(scanner.buf, scanner.from, scanner.to));
+        }
+        String aside = SideFile.nextName(disk, "damaged-");
+        try (SideFile to = new SideFile(disk, aside)) {
+            to.copy(file, at);
+            to.finish();
+        }
+        file.truncate(at);
+        file.force();
+        if (at == 0) {
+            numbers.reset();
+        }
+        LOG.warn("{}: the journal was {} at byte {}: {} bytes from there on were moved to {}; it now ends at sequence {}",
+                disk, tailOnly ? "torn" : "damaged", at, bytes, aside, last());
+        return tailOnly;
+    }
+
+    public void append(Entries e) throws IOException {
+        if (e.first() != last() + 1 || e.run().count() < 1 || e.run().size() > LineScanner.MAX_LINE / 2) {
+            throw new IllegalStateException("append of " + e.first() + ".." + e.last() + " (" + e.run().size()
+                    + " bytes) to a journal that ends at " + last());
+        }
+        beginFile(e.run().hasFurther());
+        numbers.append(e, file.size() + pending.size);
+        JournalLine.entries(pending, e);
+        recent.add(e);
+        unforced = true;
+        if (pending.size > FLUSH_BYTES) {
+            flush();
+        }
+    }
+
+    /**
+     * Writes the version before the first record that needs it. It is not written at the start, because a journal that
+     * was lost must stay empty.
+     */
+    private void beginFile(boolean hasFurther) throws IOException {
+        if (hasFurther && !numbers.further()) {
+            JournalLine.format(pending, JournalLine.ANY_QUANTITY);
+        } else if (pending.isEmpty() && file.size() == 0) {
+            JournalLine.format(pending, JournalLine.THREE_QUANTITIES);
+        }
+    }
+
+    public void mark(ViewMark mark) throws IOException {
+        if (mark.first() < 1 || mark.first() > last() + 1) {
+            throw new IllegalStateException(mark + " in a journal that ends at " + last());
+        }
+        beginFile(false);
+        JournalLine.mark(pending, mark);
+        numbers.views().add(mark);
+        unforced = true;
+    }
+
+    /** Raises the commit mark. A lower one is ignored: {@code committed} goes down only by a cut. */
+    public void commit(long upTo) {
+        if (upTo > last()) {
+            throw new IllegalStateException("commit up to " + upTo + " of a journal that ends at " + last());
+        }
+        committed = Math.max(committed, upTo);
+    }
+
+    /** Hands the collected records to the operating system. */
+    void flush() throws IOException {
+        if (!pending.isEmpty()) {
+            file.append(pending.buf, 0, pending.size);
+            pending.clear();
+        }
+    }
+
+    /**
+     * Writes the batch with at most one commit mark, and forces it with {@code fsync}. A mark alone is not forced. It may
+     * lag: then recovery shows a little less until the group commits again.
+     */
+    public void sync() throws IOException {
+        if (committed != marked) {
+            JournalLine.commit(pending, committed);
+        }
+        flush();
+        marked = committed;
+        if (fsync && unforced) {
+            force();
+        }
+    }
+
+    /** Bytes written. */
+    public long size() throws IOException {
+        return file.size();
+    }
+
+    /** Whether the journal's name still leads to the open file, and nobody else has written to it. */
+    public boolean isInPlace() throws IOException {
+        return disk.length(NAME) == file.size();
+    }
+
+    /**
+     * Copies the open file to its old name, which is gone or leads to another file.
+     *
+     * @throws IOException another program has changed the open file
+     */
+    public void writeAnew() throws IOException {
+        flush();
+        try (JournalCopy copy = past.copy(numbers.startBase(), numbers.begin())) {
+            copy.run(file, Long.MAX_VALUE / 2);
+            if (disk.exists(NAME)) {
+                disk.rename(NAME, NAME + FileWatch.REPLACED);
+            }
+            past.writeAnew(); // first, because the growing file does not count without what comes before
+            replaceBy(copy);
+            past.begin();
+        } catch (JournalLines.BadLine e) {
+            throw new ChangedByOthers(NAME); // another program has touched the file, or there would be no copy
+        }
+    }
+
+    /** The copy has the same last entry. */
+    private void replaceBy(JournalCopy copy) throws IOException {
+        if (copy.hash() != numbers.hash()) {
+            throw new ChangedByOthers(NAME);
+        }
+        switchTo(copy);
+    }
+
+    private void switchTo(JournalCopy copy) throws IOException {
+        committed = Math.min(committed, copy.last());
+        marked = committed;
+        copy.finish(marked);
+        file.close();
+        file = disk.open(NAME);
+        numbers.moved(copy);
+        unforced = false;
+    }
+
+    /** How many entries the growing file has. */
+    public long growing() {
+        return last() - numbers.start();
+    }
+
+    /** Whether {@link #seal} has work. */
+    public boolean isSealing(long delivered) {
+        return past.isChecking() || past.hasWork(delivered);
+    }
+
+    /**
+     * Checks a little of what was sealed before the start, or compresses a little of what is old: the rows up to
+     * {@code delivered} are in the CSV files.
+     *
+     * @param bytes about how many bytes to copy at most
+     * @param goesOn as in {@link Sealer#run}
+     */
+    public void seal(long delivered, long bytes, BooleanSupplier goesOn) throws IOException {
+        if (past.isChecking()) {
+            past.check();
+            return;
+        }
+        flush();
+        JournalCopy shorter = past.seal(file, delivered, bytes, goesOn);
+        if (shorter != null) {
+            replaceBy(shorter);
+            past.replaced(shorter);
+            trimViews();
+        }
+    }
+
+    /** How many bytes {@link #seal} may still need on the disk until it makes room there. */
+    public long roomToSeal() throws IOException {
+        return past.isChecking() ? 0 : past.roomToSeal(file);
+    }
+
+    /** Gives up what {@link #seal} is in the middle of, with the room that it takes. */
+    public void stopSealing() throws IOException {
+        past.begin();
+        disk.delete(SealedWriter.NAME + SideFile.TEMP);
+        disk.delete(NAME + SideFile.TEMP);
+    }
+
+    /**
+     * Continues to drop the entries up to {@code upTo}, and reads about so many bytes for that. True when they are gone.
+     * {@code upTo} is committed, and no row up to there is still to be made from the journal.
+     */
+    public boolean trim(long upTo, long bytes) throws IOException {
+        flush();
+        if (upTo > before() && past.prepareTrim(upTo, file, bytes)) {
+            if (before() == 0) {
+                JournalLine.format(pending, JournalLine.WITH_BASE); // earlier versions do not know what a base is
+            }
+            force(); // the base counts only if the journal goes further
+            past.trim();
+            trimViews();
+        }
+        return before() >= upTo;
+    }
+
+    /** Gives up the trim that is under way. */
+    public void stopTrim() throws IOException {
+        past.stop();
+    }
+
+    /** The growing file may still have entries that are trimmed. Without their views it could not be sealed. */
+    private void trimViews() {
+        numbers.views().trim(Math.min(before(), numbers.start()));
+    }
+
+    /** Begins again after {@code next}. Call it when nothing is left of the journal. */
+    public void adopt(Base next) throws IOException {
+        flush();
+        past.adopt(next);
+        try (JournalCopy copy = past.copy(next, file.size())) {
+            committed = next.seq();
+            switchTo(copy);
+            numbers.begin(next, copy.index());
+        }
+        past.begin();
+    }
+
+    /** What the journal knows of the entries before its first one; null if that is entry 1. */
+    public Base base() {
+        return past.base();
+    }
+
+    /** The last entry that is not held any more, 0 if all are. */
+    public long before() {
+        return past.before();
+    }
+
+    public void force() throws IOException {
+        flush();
+        file.force();
+        unforced = false;
+    }
+
+    public long last() {
+        return numbers.last();
+    }
+
+    public long committed() {
+        return committed;
+    }
+
+    /** The commit mark that is in the file: rows may be shown up to here. */
+    public long marked() {
+        return marked;
+    }
+
+    public ViewId tag() {
+        return numbers.views().tag();
+    }
+
+    public JournalSnapshot state() {
+        return new JournalSnapshot(before(), last(), committed, RunningHash.shown(numbers.hash()), numbers.origins().toMap(),
+                numbers.views().from(before()));
+    }
+
+    /** The running hash over 1..seq; {@code before() <= seq <= last}. */
+    public long hashAt(long seq) throws IOException {
+        flush();
+        return reader().hashAt(seq);
+    }
+
+    /** See {@link StoreOp.Read}. */
+    public ReadResult read(StoreOp.Read op) throws IOException {
+        flush();
+        return op.from() <= before() ? new ReadResult(op.tag(), op.from(), List.of(), op.from(), false) : reader().read(op);
+    }
+
+    /** Hands over those of the readings {@code from..to} that are held, one by one; {@code to <= last}. */
+    public void forEachReading(long from, long to, ReadingSink sink) throws IOException {
+        flush();
+        reader().forEachReading(Math.max(from, before() + 1), to, sink);
+    }
+
+    private JournalReader reader() {
+        return new JournalReader(seq -> past.lines(file, seq), numbers, recent);
+    }
+
+    /** Whether a cut to {@code to} changes anything. */
+    public boolean needsCut(long to) {
+        return to < last() || numbers.views().anyAbove(to);
+    }
+
+    /**
+     * Finds out what a cut of the growing file would do, and hands all entries above {@code to} to {@code kept}, also those of
+     * sealed files. Changes nothing yet.
+     *
+     * @param to 0 or at least {@link #before}
+     * @param counted readings that need not be kept: for each origin those up to this counter
+     * @param kept null if they are kept already
+     */
+    public JournalCut planCut(long to, Map<Identity, Long> counted, KeptFiles.Writer kept) throws IOException {
+        force();
+        JournalCut plan = JournalCut.plan(to, past, file, numbers, new JournalCut.Kept(kept, before(), counted));
+        plan.finish(Math.min(committed, plan.to()));
+        return plan;
+    }
+
+    /** Carries out the cut of the growing file. Call it when the cut entries and the note of the cut are safe. */
+    public void cut(JournalCut plan) throws IOException {
+        JournalCut.redo(file, plan.offset(), plan.lines());
+        numbers.cut(plan);
+        committed = Math.min(committed, last());
+        marked = committed;
+        recent.clear();
+        if (last() == 0) {
+            past.clear();
+        } else {
+            past.begin();
+        }
+        unforced = false;
+    }
+
+    /**
+     * Makes the sealed file that holds entry {@code seq} the growing file, so that it can be cut there. Call it when nothing is
+     * left of the growing file. False if that holds the entry itself.
+     */
+    public boolean unseal(long seq) throws IOException {
+        if (seq == 0 || seq >= numbers.start()) {
+            return false;
+        }
+        try (JournalCopy copy = past.unseal(seq)) {
+            switchTo(copy);
+            numbers.views().cut(last());
+            numbers.countOrigins(file);
+            past.unsealed();
+        }
+        return true;
+    }
+
+    public void close() throws IOException {
+        if (file != null) {
+            past.close();
+            sync();
+            if (fsync) {
+                force();
+            }
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package sensornet.store.log;
+
+import java.io.IOException;
+import sensornet.payload.Payload;
+import sensornet.payload.Scan;
+import sensornet.store.csv.Row;
+
+/** Walks over the payloads of runs, and reads each once. Not thread-safe. */
+public final class Payloads {
+    private final Row row = new Row();
+
+    /** Hands over the readings {@code from..to} of the run {@code buf[start..end)}. */
+    public void forEach(long first, byte[] buf, int start, int end, long from, long to, Journal.ReadingSink sink) throws IOException {
+        int at = start;
+        long seq = first;
+        for (; seq < from && at <= end; seq++) {
+            at = Scan.indexOf(buf, at, end, Payload.SEPARATOR) + 1;
+        }
+        while (seq <= to && at <= end) {
+            at = row.read(buf, at, end) + 1;
+            sink.reading(seq++, row);
+            int following = row.isReading() ? row.payload().following(end, (int) Math.min(to - seq + 1, Integer.MAX_VALUE)) : 0;
+            if (following > 0) {
+                sink.following(seq, row, following);
+                seq += following;
+                at = row.payload().end() + 1;
+            }
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package sensornet.store.log;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import sensornet.store.Disk;
+import sensornet.store.DiskFile;
+import sensornet.store.file.SideFile;
+
+/**
+ * The sealed files of a journal. Their names say which entries they hold. Together they hold everything up to the place
+ * where the growing file begins, without a gap.
+ */
+public final class SealedFiles {
+    private static final Pattern NAME = Pattern.compile("sealed-([1-9]\\d{0,17})-([1-9]\\d{0,17})");
+
+    /** The entries of one file. */
+    public record Part(long first, long last) {
+        public String name() {
+            return "sealed-" + first + "-" + last;
+        }
+    }
+
+    /**
+     * So many files stay open. If somebody removes the directory, they are the only copy; more could exceed what the system
+     * allows.
+     */
+    private static final int MOST_OPEN = 500;
+    private final Disk disk;
+    /** Ascending, each beginning where the one before ends. */
+    private final List<Part> parts = new ArrayList<>();
+    private final Map<Part, DiskFile> open = new HashMap<>();
+    /** Trusted at the start. They are checked one after another while the peer runs; {@link #block} of the first is next. */
+    private final Deque<Part> unchecked = new ArrayDeque<>();
+    private int block;
+
+    SealedFiles(Disk disk) {
+        this.disk = disk;
+    }
+
+    public static boolean isName(String name) {
+        return NAME.matcher(name).matches();
+    }
+
+    /** The sealed files among these, by their first entries. */
+    public static List<Part> among(List<String> names) {
+        List<Part> found = new ArrayList<>();
+        for (String name : names) {
+            Matcher matcher = NAME.matcher(name);
+            if (matcher.matches()) {
+                found.add(new Part(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2))));
+            }
+        }
+        found.sort(Comparator.comparing(Part::first));
+        return found;
+    }
+
+    /**
+     * Finds the files that hold the entries from {@code first} on. Files with entries that the growing file has too are left
+     * from sealing that was not finished: they are deleted, and made again.
+     *
+     * @param start the last entry before those of the growing file
+     * @return false if an entry is missing, or a file is left over; then {@link #parts} are those before the gap
+     */
+    boolean open(long first, long start) throws IOException {
+        close();
+        parts.clear();
+        long next = first;
+        int used = 0;
+        List<Part> found = among(disk.list());
+        for (Part part : found) {
+            if (part.first > start) {
+                disk.delete(part.name());
+                used++;
+            } else if (part.last < first) {
+                parts.add(part); // deleted by the next trim
+                used++;
+            } else if (part.first <= next && next <= part.last && isSound(part)) {
+                add(part);
+                next = part.last + 1;
+                used++;
+            }
+        }
+        unchecked.addAll(parts);
+        return used == found.size() && next > start;
+    }
+
+    /** Whether the file ends with its index, so it is whole, unless single bytes are damaged. */
+    private boolean isSound(Part part) throws IOException {
+        try (SealedFile file = open(part)) {
+            return file.blocks() > 0;
+        } catch (SealedFile.Damage e) {
+            return false;
+        }
+    }
+
+    boolean isChecking() {
+        return !unchecked.isEmpty();
+    }
+
+    /** Checks the next block. */
+    void check() throws IOException {
+        try (SealedFile file = open(unchecked.peek())) {
+            file.packed(block++);
+            if (block == file.blocks()) {
+                unchecked.remove();
+                block = 0;
+            }
+        }
+    }
+
+    private void keepOpen(Part part) throws IOException {
+        if (open.size() < MOST_OPEN) {
+            open.put(part, disk.open(part.name()));
+        }
+    }
+
+    /** The file that holds the entry, null if none does. */
+    Part holding(long seq) {
+        int low = 0;
+        int high = parts.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            Part part = parts.get(middle);
+            if (seq < part.first) {
+                high = middle - 1;
+            } else if (seq > part.last) {
+                low = middle + 1;
+            } else {
+                return part;
+            }
+        }
+        return null;
+    }
+
+    /** The text of a part, to be closed by the caller. */
+    SealedFile open(Part part) throws IOException {
+        DiskFile file = open.get(part);
+        if (file == null && !disk.exists(part.name())) {
+            throw new IOException(part.name() + " was removed; start again, and what it held is fetched from the other peers");
+        }
+        return new SealedFile(disk, file == null ? disk.open(part.name()) : file, part.name(), file == null);
+    }
+
+    void add(Part part) throws IOException {
+        parts.add(part);
+        keepOpen(part);
+    }
+
+    /** Copies open files to their old names, if those are gone. */
+    void writeAnew() throws IOException {
+        for (Part part : parts) {
+            if (open.containsKey(part) && !disk.exists(part.name())) {
+                try (SideFile copy = new SideFile(disk, part.name())) {
+                    copy.copy(open.get(part), 0);
+                    copy.finish();
+                }
+            }
+        }
+    }
+
+    /** Ascending. A view. */
+    List<Part> parts() {
+        return Collections.unmodifiableList(parts);
+    }
+
+    /** Deletes the files that hold no entry above {@code seq}. */
+    void deleteUpTo(long seq) throws IOException {
+        while (!parts.isEmpty() && parts.get(0).last <= seq) {
+            delete(parts.remove(0));
+        }
+    }
+
+    private void delete(Part part) throws IOException {
+        DiskFile file = open.remove(part);
+        if (file != null) {
+            file.close();
+        }
+        block = part.equals(unchecked.peek()) ? 0 : block;
+        unchecked.remove(part);
+        disk.delete(part.name());
+    }
+
+    /** Deletes the files that hold an entry from {@code seq} on. */
+    void deleteFrom(long seq) throws IOException {
+        while (!parts.isEmpty() && parts.get(parts.size() - 1).last >= seq) {
+            delete(parts.remove(parts.size() - 1));
+        }
+    }
+
+    void close() throws IOException {
+        for (DiskFile file : open.values()) {
+            file.close();
+        }
+        open.clear();
+        unchecked.clear();
+        block = 0;
+    }
+}

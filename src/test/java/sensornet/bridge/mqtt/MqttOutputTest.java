@@ -1,0 +1,88 @@
+package sensornet.bridge.mqtt;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import sensornet.bridge.ProgressLine;
+import sensornet.bridge.TargetFailure;
+import sensornet.client.ReadingProgress;
+
+class MqttOutputTest {
+    private static final Topics TOPICS = new Topics("t");
+    private static final int READINGS = 30;
+
+    /** Keeps what the broker got before the connection broke. */
+    private static final class BreakingBroker implements Publisher {
+        final List<Publication> got = new ArrayList<>();
+        private int left;
+
+        BreakingBroker(int left) {
+            this.left = left;
+        }
+
+        @Override
+        public void send(Publication publication) throws TargetFailure {
+            settle();
+            left--;
+            got.add(publication);
+        }
+
+        @Override
+        public void settle() throws TargetFailure {
+            if (left <= 0) {
+                throw new TargetFailure("broken", false, null);
+            }
+        }
+
+        List<String> numbers() {
+            return got.stream().filter(each -> each.topic().equals(TOPICS.readings("s"))).map(each -> each.properties().get("n")).toList();
+        }
+
+        ReadingProgress progress() {
+            return got.stream().filter(each -> each.topic().equals(TOPICS.progress())).reduce((a, b) -> b)
+                    .map(each -> ReadingProgress.parse(each.payload())).orElseGet(ReadingProgress::new);
+        }
+    }
+
+    /** Sends what is new after that progress, with a pause after every fourth reading. */
+    private static void send(BreakingBroker broker, ReadingProgress progress) {
+        MqttOutput output = new MqttOutput(broker, TOPICS, null, progress, new ProgressLine(new PrintStream(PrintStream.nullOutputStream())));
+        try {
+            for (int n = 1; n <= READINGS; n++) {
+                if (progress.isNew("a/1", n)) {
+                    output.row(new String[] {"" + n, "2026-01-01T00:00:00Z", "s", "20.0", "", ""}, "a/1", n, "x-" + n);
+                }
+                if (n % 4 == 0) {
+                    output.pause();
+                }
+            }
+            output.close();
+        } catch (TargetFailure e) {
+            // As meant.
+        }
+    }
+
+    @Test
+    void whereverTheConnectionBreaksTheNextBridgeLeavesNoReadingOut() {
+        int repeated = 0;
+        for (int broken = 0; broken < 3 * READINGS; broken++) {
+            BreakingBroker first = new BreakingBroker(broken);
+            send(first, new ReadingProgress());
+            BreakingBroker second = new BreakingBroker(Integer.MAX_VALUE);
+            send(second, first.progress());
+            List<String> all = new ArrayList<>(first.numbers());
+            all.addAll(second.numbers());
+            List<String> expected = new ArrayList<>();
+            for (int n = 1; n <= READINGS; n++) {
+                expected.add("" + n);
+            }
+            assertEquals(expected, all.stream().distinct().toList(), "broken after " + broken);
+            repeated = Math.max(repeated, all.size() - READINGS);
+        }
+        assertTrue(repeated > 0 && repeated <= 4, "only what came since the last pause comes again, and not " + repeated);
+    }
+}

@@ -1,0 +1,42 @@
+package sensornet.cli.command;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import sensornet.json.JsonReader;
+
+class GroupTableTest {
+    private static String table(String missing, String further) {
+        return new GroupTable(List.of((Map<?, ?>) JsonReader.read("{'peer':{'id':'a','address':'127.0.0.1:1','http':'127.0.0.1:2','phase':'LEADER','group':'g',"
+                .concat("'uptime_seconds':1.0},'view':null,'missing':[" + missing + "],'log':{'last':1,'committed':1},'rates':{},'queues':{},")
+                .concat("'sensor_count':1,'sensors':[{'id':'s','sequence':1,'further':{" + further + "}}]}").replace('\'', '"')))).toString();
+    }
+
+    /** A column stays when a sensor does not give that quantity any more. */
+    @Test
+    void onlyQuantitiesWithAValueAreCounted() {
+        String none = "'a':null,'b':null,'c':null,'d':null,'e':null,'f':null,";
+        assertTrue(table("", none + "'x':1.5").contains("x 1.5\n"), table("", none + "'x':1.5"));
+        String many = "'g':1,'h':1,'i':1,'j':1,'k':1,'l':1,'m':1,'n':1";
+        assertTrue(table("", none + many).contains("l 1, and 2 more\n"), table("", none + many));
+    }
+
+    @Test
+    void oneMemberIsNotMany() {
+        String alone = "{\"peer\":{\"id\":\"a\",\"http\":\"127.0.0.1:2\",\"phase\":\"LEADER\",\"group\":\"g\"},\"view\":{\"id\":1,\"leader\":\"a\","
+                + "\"members\":[{\"id\":\"a\"}]},\"missing\":[],\"log\":{},\"rates\":{},\"queues\":{},\"sensors\":[]}";
+        String text = new GroupTable(List.of((Map<?, ?>) JsonReader.read(alone))).toString();
+        assertTrue(text.startsWith("group g: view 1, leader a, 1 member\n"), text);
+    }
+
+    /** Without TLS anybody can answer. What he says must not steer the terminal. */
+    @Test
+    void aStrangerDoesNotWriteControlCharacters() {
+        String text = table("'\\u001b[2Jx\\u009b'", "'\\u001b]0;y':1");
+        assertFalse(text.replace("\n", "").matches("(?s).*\\p{Cc}.*"), text);
+        assertTrue(text.contains("?[2Jx?") && text.contains("?]0;y 1"), text);
+    }
+}

@@ -1,0 +1,52 @@
+package sensornet.query;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+import sensornet.csvfile.SensorFile;
+
+class PaceTest {
+    private static final long MINUTE = 60_000;
+    private static final long DAY = 24 * 60 * MINUTE;
+
+    private static Pace after(long... intervals) {
+        long[] times = new long[intervals.length + 1];
+        for (int i = 0; i < intervals.length; i++) {
+            times[i + 1] = times[i] + intervals[i];
+        }
+        return Pace.of(times);
+    }
+
+    private static boolean isQuietAfter(Pace pace, long silence) {
+        return pace.isQuiet(pace.heard() + silence);
+    }
+
+    @Test
+    void aSensorIsQuietAfterMoreThanThreeOfItsUsualIntervals() {
+        Pace everyMinute = after(MINUTE, MINUTE, MINUTE, MINUTE);
+        assertFalse(isQuietAfter(everyMinute, 3 * MINUTE));
+        assertTrue(isQuietAfter(everyMinute, 3 * MINUTE + 1));
+        assertFalse(isQuietAfter(after(DAY, DAY), 2 * DAY), "a rain gauge");
+    }
+
+    @Test
+    void anOutageAndABurstAreNotUsual() {
+        assertEquals(MINUTE, after(MINUTE, MINUTE, DAY, MINUTE, MINUTE, MINUTE).usualMillis());
+        assertEquals(MINUTE, after(200, MINUTE, 200, 200, MINUTE, 200, 200).usualMillis());
+    }
+
+    @Test
+    void aSensorThatHasBecomeSlowerIsNotQuiet() {
+        assertFalse(isQuietAfter(after(1_000, 1_000, 1_000, 1_000, 1_000, 1_000, DAY), DAY));
+    }
+
+    @Test
+    void aFastSensorMayPauseForAMomentAndOneReadingSaysNothing() {
+        assertFalse(isQuietAfter(after(10, 10, 10), 4_000));
+        assertTrue(isQuietAfter(after(10, 10, 10), 6_000));
+        assertFalse(isQuietAfter(after(), 1_000 * DAY));
+        assertFalse(Pace.of(new long[] {SensorFile.NO_TIME}).isQuiet(DAY));
+    }
+}

@@ -1,0 +1,49 @@
+package sensornet.store.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.store.StoreFixture.A;
+import static sensornet.store.StoreFixture.run;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import sensornet.model.Entries;
+import sensornet.model.Run;
+
+class RecentRunsTest {
+    private final RecentRuns runs = new RecentRuns();
+
+    /** The rest has to be read from the file. */
+    @Test
+    void onlyWhatIsInMemoryIsFound() {
+        assertEquals(-1, runs.indexOf(5));
+        runs.add(new Entries(5, run(A, 1, 3)));
+        runs.add(new Entries(8, run(A, 4, 4)));
+        assertEquals(List.of(-1, 0, 0, 1, -1), Stream.of(4, 5, 7, 8, 9).map(runs::indexOf).toList());
+    }
+
+    @Test
+    void onlyTheNewestRunsStay() {
+        for (int n = 1; n <= 10_000; n++) {
+            runs.add(new Entries(n, run(A, n, n)));
+        }
+        assertEquals(4_096, runs.size());
+        assertEquals(-1, runs.indexOf(10_000 - 4_096));
+        assertEquals(0, runs.indexOf(10_001 - 4_096));
+        assertEquals(4_095, runs.indexOf(10_000));
+    }
+
+    /** G10. If the count of bytes drifted, a peer that runs for long would keep ever more, or read every row from its file. */
+    @Test
+    void asManyLargeRunsStayAfterALongTimeAsAtFirst() {
+        byte[] payloads = new byte[50_000];
+        int atFirst = 0;
+        for (int n = 1; n <= 10_000; n++) {
+            runs.add(new Entries(n, new Run(A, n, 1, payloads)));
+            atFirst = n == 1_000 ? runs.size() : atFirst;
+        }
+        assertTrue(atFirst > 1 && atFirst * payloads.length <= 8 << 20, "runs: " + atFirst);
+        assertEquals(atFirst, runs.size());
+    }
+}
