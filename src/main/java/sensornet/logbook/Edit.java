@@ -1,0 +1,88 @@
+package sensornet.logbook;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * What an event says. The constructor throws IllegalArgumentException, with one line for the user, for anything past a limit.
+ *
+ * @param kind which feature it belongs to, such as {@code rule}: 1-32 of {@code a-z 0-9 _ . -}, beginning with a letter
+ * @param key any text of up to {@link #MAX_KEY} characters
+ * @param fields up to {@link #MAX_FIELDS}, named like kinds, each any text of up to {@link #MAX_TEXT} characters
+ */
+public record Edit(Action action, String kind, String key, Map<String, String> fields) {
+    public static final int MAX_KEY = 1_000;
+    public static final int MAX_TEXT = 2_000;
+    public static final int MAX_FIELDS = 32;
+    /** Key, field names and values together, in UTF-8. */
+    public static final int MAX_BYTES = 8_192;
+    /** The field with a sentence for people, which {@code peer logbook} prints in place of the others. */
+    public static final String SUMMARY = "summary";
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_.-]{0,31}");
+
+    /** What an event does to the state of its kind and key. */
+    public enum Action {
+        /** Sets the value. */
+        PUT,
+        /** Removes the values that its author had seen. The key then takes no memory. */
+        REMOVE,
+        /** Nothing: it is only in the history. */
+        LOG
+    }
+
+    public Edit {
+        Objects.requireNonNull(action);
+        checkName(kind);
+        if (fields.size() > MAX_FIELDS) {
+            throw new IllegalArgumentException("a logbook event has " + fields.size() + " fields; the limit is " + MAX_FIELDS);
+        }
+        int bytes = checkText("the " + kind, key, MAX_KEY);
+        for (Map.Entry<String, String> field : fields.entrySet()) {
+            checkName(field.getKey());
+            bytes += field.getKey().length() + checkText("the " + field.getKey(), field.getValue(), MAX_TEXT);
+        }
+        if (bytes > MAX_BYTES) {
+            throw new IllegalArgumentException("the " + kind + " has " + bytes + " bytes of text; shorten it to " + MAX_BYTES);
+        }
+        fields = Collections.unmodifiableMap(new TreeMap<>(fields));
+    }
+
+    public static Edit put(String kind, String key, Map<String, String> fields) {
+        return new Edit(Action.PUT, kind, key, fields);
+    }
+
+    public static Edit remove(String kind, String key) {
+        return remove(kind, key, Map.of());
+    }
+
+    /** @param fields for the history, such as why */
+    public static Edit remove(String kind, String key, Map<String, String> fields) {
+        return new Edit(Action.REMOVE, kind, key, fields);
+    }
+
+    public static Edit log(String kind, String key, Map<String, String> fields) {
+        return new Edit(Action.LOG, kind, key, fields);
+    }
+
+    private static void checkName(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("a kind or field of the logbook is named with 1-32 of a-z 0-9 _ . -");
+        }
+    }
+
+    /** Returns the size in UTF-8. Half a surrogate pair has no UTF-8 form, so other hosts would get another text. */
+    static int checkText(String what, String text, int limit) {
+        if (text.length() > limit) {
+            throw new IllegalArgumentException(what + " has " + text.length() + " characters; shorten it to " + limit);
+        }
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (!new String(bytes, StandardCharsets.UTF_8).equals(text)) {
+            throw new IllegalArgumentException(what + " is not valid Unicode; type it again");
+        }
+        return bytes.length;
+    }
+}

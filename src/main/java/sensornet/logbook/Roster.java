@@ -1,0 +1,30 @@
+package sensornet.logbook;
+
+import java.util.List;
+
+/**
+ * Who is in this peer's view. Both lists are empty while it has none: before the first view, and while it joins another group.
+ * During an election they are those of the last view.
+ *
+ * @param self this peer's id
+ * @param keepers the members that keep a logbook: the leader first if it is one, then by descending priority
+ * @param members all members, those of earlier releases too, in the same order
+ * @param recording whether the view has its quorum
+ * @param caughtUp whether this peer holds all that the keepers held when the view began. False for a moment after each new view
+ */
+public record Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp) {
+    public Roster {
+        keepers = List.copyOf(keepers);
+        members = List.copyOf(members);
+    }
+
+    /** Without a view. */
+    public static Roster outside(String self) {
+        return new Roster(self, List.of(), List.of(), false, false);
+    }
+
+    /** Whether this peer is the one that acts for the view, and knows enough to do so. */
+    public boolean isWatcher() {
+        return caughtUp && !keepers.isEmpty() && keepers.get(0).equals(self);
+    }
+}
