@@ -1,0 +1,81 @@
+package sensornet.feed;
+
+import sensornet.feed.Arrival.Kind;
+
+/**
+ * The rule that tells a sensor's present value from an old row. One instance judges the readings of one sensor, in the order of the
+ * record. Pure; not thread-safe.
+ *
+ * <p>Neither order alone will do. By sequence, an import replaces the present value. By timestamp, a clock that steps back, or one
+ * reading dated next year, freezes the sensor. So the newest timestamp wins, with two exceptions. A time in the future sets no bar for
+ * later readings. And timestamps that advance as fast as this host's clock come from a running clock, however wrong it is: an import or
+ * a backlog covers hours in a second.
+ */
+public final class SensorClock {
+    /** A reading that arrives within this time of when its clock lets one expect it is live. */
+    public static final long PUNCTUAL_MS = 10_000;
+    /** Two readings must arrive this far apart to show the speed of their clock. */
+    private static final long WATCH_MS = 2_000;
+    /** Many timestamps are whole seconds. */
+    private static final long JITTER_MS = 1_000;
+    private static final long NONE = Long.MIN_VALUE;
+
+    /** How far the sensor's clock is behind this host's. */
+    private long behind;
+    /** Readings before this time of the sensor's clock are old. */
+    private long newest = NONE;
+    /** A reading that did not fit the known clock, and when it arrived. */
+    private long oddTime = NONE;
+    private long oddArrival;
+
+    /**
+     * Judges the next reading.
+     *
+     * @param time its {@link CommittedReading#millis}
+     * @param now this host's wall clock when it arrived. For rows that are read from the past, pass one value for all
+     */
+    public Arrival judge(long time, long now) {
+        if (time == CommittedReading.NO_TIME) {
+            return new Arrival(Kind.LIVE, now);
+        }
+        if (!isPunctual(time, now) && Math.abs(now - time) <= PUNCTUAL_MS) {
+            adopt(time, 0); // the wrong clock has been set
+        }
+        if (!(isPunctual(time, now) && time >= newest) && keepsPace(time, now)) {
+            adopt(time, now - time);
+        }
+        long heard = Math.min(now, time + behind);
+        if (time < newest) {
+            return new Arrival(Kind.OLD, heard);
+        }
+        if (isPunctual(time, now)) {
+            newest = heard - behind;
+            oddTime = NONE;
+        } else if (heard < now) {
+            newest = time;
+            return new Arrival(Kind.LATE, heard);
+        }
+        return new Arrival(Kind.LIVE, heard);
+    }
+
+    private boolean isPunctual(long time, long now) {
+        return Math.abs(now - behind - time) <= PUNCTUAL_MS;
+    }
+
+    private void adopt(long time, long error) {
+        behind = error;
+        newest = Math.min(newest, time);
+    }
+
+    /** Whether as much time lies between this reading and an earlier odd one as between their arrivals. */
+    private boolean keepsPace(long time, long now) {
+        long waited = now - oddArrival;
+        if (oddTime != NONE && waited >= 0 && waited < WATCH_MS) {
+            return false;
+        }
+        boolean keeps = oddTime != NONE && waited > 0 && Math.abs(time - oddTime - waited) <= JITTER_MS + waited / 10;
+        oddTime = time;
+        oddArrival = now;
+        return keeps;
+    }
+}
