@@ -1,0 +1,44 @@
+package sensornet.sensor.limit;
+
+import java.util.Arrays;
+import sensornet.payload.Payload;
+import sensornet.sensor.source.ReadingSink;
+
+/** The admitted readings of one put. Nothing is copied while none has been left out. Not thread-safe. */
+final class Batch {
+    private final byte[] payloads;
+    private final ReadingSink outbox;
+    /** Null while the readings are the first {@link #length} bytes of the payloads. */
+    private byte[] copy;
+    private int length;
+    private int count;
+
+    Batch(byte[] payloads, ReadingSink outbox) {
+        this.payloads = payloads;
+        this.outbox = outbox;
+    }
+
+    /** Adds {@code payloads[from..to)}. */
+    void keep(int from, int to) {
+        int at = count++ == 0 ? 0 : length + 1;
+        if (copy == null && at != from) {
+            copy = payloads.clone();
+        }
+        if (copy != null) {
+            if (at > 0) {
+                copy[length] = Payload.SEPARATOR;
+            }
+            System.arraycopy(payloads, from, copy, at, to - from);
+        }
+        length = at + to - from;
+    }
+
+    /** Hands over what was added since the last time. */
+    void flush() throws InterruptedException {
+        if (count > 0) {
+            int n = count;
+            count = 0;
+            outbox.put(copy == null && length == payloads.length ? payloads : Arrays.copyOf(copy == null ? payloads : copy, length), n);
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package sensornet.sensor.limit;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.base.RateLimitedLog;
+import sensornet.payload.Payload;
+import sensornet.payload.Scan;
+import sensornet.sensor.source.ReadingSink;
+import sensornet.sensor.source.RecordedIds;
+
+/**
+ * Stands in front of the outbox, and refuses readings of sensors beyond {@code --max-sensors} and of ids whose recording was
+ * stopped. A reading that has been ordered can no longer be refused, and every sensor costs every host a file and some memory.
+ * Sensors that the record has are never refused for their number. Thread-safe.
+ */
+public final class SensorLimit {
+    /** How long a sensor's thread waits for the group to show how many sensors it has. */
+    public static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final Logger LOG = LoggerFactory.getLogger(SensorLimit.class);
+    private static final int ID_START = "DATA|".length();
+    private static final int CACHE_BITS = 10;
+    private static final long HASH_FACTOR = 0x9E3779B97F4A7C15L;
+    private static final long WAIT_MILLIS = 10;
+    private static final long WARNING_NANOS = Duration.ofDays(1).toNanos();
+
+    /** The stopped ids, and a cache of ids that have passed them. They are replaced together. */
+    private record Rules(Predicate<String> stopped, int generation, AtomicReferenceArray<byte[]> passed) {
+        Rules(Predicate<String> stopped, int generation) {
+            this(stopped, generation, new AtomicReferenceArray<>(1 << CACHE_BITS));
+        }
+    }
+
+    private record LastRefusal(String sensor, long nanos) {
+    }
+
+    private final int max;
+    private final SensorCount count;
+    private final LongSupplier nanos;
+    private final RateLimitedLog log = new RateLimitedLog(LOG, 1, Duration.ofHours(1));
+    private final AtomicLong overLimit = new AtomicLong();
+    private final AtomicLong stopped = new AtomicLong();
+    private final AtomicReference<Rules> rules = new AtomicReference<>(new Rules(id -> false, 0));
+    private volatile LastRefusal last;
+
+    /**
+     * @param directory the peer's data directory
+     * @param caughtUp whether its files show the group's record, see {@link CatchUp}; asked by one thread at a time
+     */
+    public SensorLimit(Path directory, int max, BooleanSupplier caughtUp) {
+        this(directory, max, caughtUp, System::nanoTime);
+    }
+
+    SensorLimit(Path directory, int max, BooleanSupplier caughtUp, LongSupplier nanos) {
+        this.max = max;
+        this.count = new SensorCount(new RecordedIds(directory), max, caughtUp, nanos);
+        this.nanos = nanos;
+    }
+
+    /** From now on refuses the ids that match. Answers are cached, so call it again whenever they change. */
+    public void stopRecording(Predicate<String> ids) {
+        rules.set(new Rules(ids, count.generation()));
+    }
+
+    /** A sink for sources that have nobody to tell about a refusal. */
+    public ReadingSink before(ReadingSink outbox) {
+        return (payloads, n) -> submit(payloads, outbox, PATIENCE);
+    }
+
+    /**
+     * Passes the admitted readings on, in their order. The outbox may be called once, several times or never.
+     *
+     * @param payloads valid ones, as for {@link ReadingSink#put}
+     * @param patience the longest wait for the group at each new id; after it, this host decides by what it knows
+     * @return the readings that were refused; usually none
+     */
+    public List<Refusal> submit(byte[] payloads, ReadingSink outbox, Duration patience) throws InterruptedException {
+        int generation = count.generation();
+        Rules now = rules.updateAndGet(old -> old.generation == generation ? old : new Rules(old.stopped, generation));
+        List<Refusal> refused = new ArrayList<>();
+        Batch batch = new Batch(payloads, outbox);
+        for (int from = 0, index = 0; from < payloads.length; index++) {
+            int idEnd = Scan.indexOf(payloads, from + ID_START, payloads.length, Payload.BAR);
+            int end = Scan.indexOf(payloads, idEnd, payloads.length, Payload.SEPARATOR);
+            // Ids mostly differ at their ends. A short one is filled up with the bytes in front of it.
+            int slot = (int) (Scan.word(payloads, Math.max(from, idEnd - Long.BYTES)) * HASH_FACTOR >>> Long.SIZE - CACHE_BITS);
+            byte[] cached = now.passed.get(slot);
+            if (cached == null || !Arrays.equals(cached, 0, cached.length, payloads, from + ID_START, idEnd)) {
+                byte[] id = Arrays.copyOfRange(payloads, from + ID_START, idEnd);
+                String sensor = new String(id, StandardCharsets.US_ASCII);
+                Refusal.Reason reason = judge(sensor, now, batch, patience);
+                if (reason != null) {
+                    refused.add(new Refusal(index, sensor, reason));
+                    from = end + 1;
+                    continue;
+                }
+                now.passed.lazySet(slot, id);
+            }
+            batch.keep(from, end);
+            from = end + 1;
+        }
+        batch.flush();
+        return refused;
+    }
+
+    /** Null if the sensor is admitted. */
+    private Refusal.Reason judge(String sensor, Rules now, Batch batch, Duration patience) throws InterruptedException {
+        if (now.stopped.test(sensor)) {
+            stopped.incrementAndGet();
+            return Refusal.Reason.RECORDING_STOPPED;
+        }
+        SensorCount.Verdict verdict = count.admit(sensor, !patience.isZero());
+        if (verdict == SensorCount.Verdict.WAIT) {
+            batch.flush(); // it may hold the very ids whose files are awaited
+            verdict = await(sensor, patience);
+        }
+        if (verdict == SensorCount.Verdict.ADMITTED) {
+            return null;
+        }
+        overLimit.incrementAndGet();
+        last = new LastRefusal(sensor, nanos.getAsLong());
+        log.warn("full", "Sensor " + sensor + " is not recorded: " + wayOut());
+        return Refusal.Reason.TOO_MANY_SENSORS;
+    }
+
+    private SensorCount.Verdict await(String sensor, Duration patience) throws InterruptedException {
+        long began = nanos.getAsLong();
+        while (nanos.getAsLong() - began < patience.toNanos()) {
+            Thread.sleep(WAIT_MILLIS);
+            SensorCount.Verdict verdict = count.admit(sensor, true);
+            if (verdict != SensorCount.Verdict.WAIT) {
+                return verdict;
+            }
+        }
+        count.stalled();
+        return count.admit(sensor, false);
+    }
+
+    /** The refused readings since the start, by the names of their counters. */
+    public Map<String, Long> counters() {
+        return Map.of("readings_over_max_sensors", overLimit.get(), "readings_of_stopped_sensors", stopped.get());
+    }
+
+    /** One line for {@code status} and the page; null if nothing was refused for the limit within a day. */
+    public String warning() {
+        LastRefusal refusal = last;
+        if (refusal == null || nanos.getAsLong() - refusal.nanos > WARNING_NANOS) {
+            return null;
+        }
+        long n = overLimit.get();
+        return (n == 1 ? "1 reading of a new sensor was" : n + " readings of new sensors were") + " refused, last of " + refusal.sensor
+                + ": " + wayOut();
+    }
+
+    private String wayOut() {
+        return "the record has reached --max-sensors " + max + ". Existing sensors go on. Keep unwanted ids out at their source"
+                + " (rtl_433 -R), let old ones expire with --keep-for, or raise --max-sensors";
+    }
+}
