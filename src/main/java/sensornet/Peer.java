@@ -15,9 +15,11 @@ import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
 import sensornet.base.PauseAwareClock;
 import sensornet.base.TimerThread;
+import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
 import sensornet.group.Effects;
 import sensornet.http.HttpFront;
+import sensornet.http.HttpToken;
 import sensornet.http.PeerPages;
 import sensornet.journal.JournalState;
 import sensornet.journal.Recovered;
@@ -260,8 +262,21 @@ public final class Peer {
         }
         PeerPages.serve(http, status, config.peerDir(), history, storeThread::deliveredUpTo, disk, config.broadcastPort(), version,
                 new HttpText(config.tls()));
+        allowChanges();
         http.start();
         LOG.info("Page, /status and /metrics at {}/", HttpText.url(http.address()));
+    }
+
+    /** A full disk must not keep the peer from starting: expiry may be about to free it. */
+    private void allowChanges() {
+        String token = ChangeAccess.tokenOf(config.peerDir());
+        http.allowChanges(HttpToken.of(token));
+        try {
+            new ChangeAccess(token, http.address(), config.group(), config.broadcastPort()).write(config.peerDir());
+        } catch (IOException e) {
+            LOG.warn("Cannot write {} ({}): commands that change something need another peer until this one is restarted",
+                    config.peerDir().resolve(ChangeAccess.FILE), e.toString());
+        }
     }
 
     /** A peer whose disk hangs must not look alive to others (attack F18). */

@@ -28,18 +28,33 @@ import sensornet.tls.Tls;
  * @param tls null: without TLS
  * @param httpToken allows viewing the page without a client certificate; null: nothing does. Only with {@code tls} or {@code httpBind}
  * @param warnings one line each, to be logged at the start
+ * @param maxSensors readings of further sensor ids are refused; at least 1
  */
 public record PeerConfig(String peerId, String group, String bind, int port, int broadcastPort,
                          String broadcastAddress, List<Settings.Seed> seeds, Duration heartbeatInterval,
                          Duration heartbeatTimeout, Duration electionTimeout, Duration joinTimeout,
                          List<SensorSpec> sensors, Duration sensorInterval, Priority priority, int quorum,
                          boolean keepData, boolean fsync, Duration keepFor, Path archive, Path dataDir, Path logDir,
-                         int httpPort, String httpBind, Tls tls, HttpToken httpToken, List<String> warnings) {
+                         int httpPort, String httpBind, Tls tls, HttpToken httpToken, List<String> warnings,
+                         int maxSensors) {
+    /** The default of {@code --max-sensors}. */
+    public static final int MAX_SENSORS = 20_000;
 
     public PeerConfig {
         seeds = List.copyOf(seeds);
         sensors = List.copyOf(sensors);
         warnings = List.copyOf(warnings);
+    }
+
+    /** With the options of 0.2.0, and the defaults of later ones. */
+    public PeerConfig(String peerId, String group, String bind, int port, int broadcastPort, String broadcastAddress,
+                      List<Settings.Seed> seeds, Duration heartbeatInterval, Duration heartbeatTimeout, Duration electionTimeout,
+                      Duration joinTimeout, List<SensorSpec> sensors, Duration sensorInterval, Priority priority, int quorum,
+                      boolean keepData, boolean fsync, Duration keepFor, Path archive, Path dataDir, Path logDir, int httpPort,
+                      String httpBind, Tls tls, HttpToken httpToken, List<String> warnings) {
+        this(peerId, group, bind, port, broadcastPort, broadcastAddress, seeds, heartbeatInterval, heartbeatTimeout, electionTimeout,
+                joinTimeout, sensors, sensorInterval, priority, quorum, keepData, fsync, keepFor, archive, dataDir, logDir, httpPort,
+                httpBind, tls, httpToken, warnings, MAX_SENSORS);
     }
 
     /** The part that the protocol needs. */

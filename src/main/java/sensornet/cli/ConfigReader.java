@@ -23,6 +23,8 @@ final class ConfigReader {
 
     private static final Duration LONGEST_KEPT = Duration.ofDays(100 * 365);
 
+    private static final Value NO_SENSOR = new Value("none", "--sensor none", "default");
+
     private final RawOptions raw;
     private final TlsOptions tls;
     private final String madeUpId;
@@ -53,7 +55,8 @@ final class ConfigReader {
     static String table(RawOptions raw, PeerConfig config) {
         Table table = new Table("option", "value", "from");
         for (Opt opt : Opt.values()) {
-            List<Value> values = raw.values(opt);
+            boolean noSensor = opt == Opt.SENSOR && !raw.isGiven(opt) && config.mockSensors().isEmpty();
+            List<Value> values = noSensor ? List.of(NO_SENSOR) : raw.values(opt);
             for (Value value : values) {
                 table.row(opt.flag, value.text(), value.from());
             }
@@ -78,7 +81,8 @@ final class ConfigReader {
                 interval, timeout, positive(Opt.ELECTION_TIMEOUT), positive(Opt.JOIN_TIMEOUT), sensors(peerId),
                 duration(Opt.SENSOR_INTERVAL), priority(), number(Opt.QUORUM, 1, 10_000), flag(Opt.KEEP_DATA),
                 flag(Opt.FSYNC), keepFor(), archive(), dataDir(), logDir(), httpPort(),
-                raw.value(Opt.HTTP_BIND) == null ? null : notBlank(Opt.HTTP_BIND), tls.tls(), tls.token(), warnings(peerId));
+                raw.value(Opt.HTTP_BIND) == null ? null : notBlank(Opt.HTTP_BIND), tls.tls(), tls.token(), warnings(peerId),
+                number(Opt.MAX_SENSORS, 1, 10_000_000));
     }
 
     private String peerId() throws UsageException {
@@ -105,6 +109,10 @@ final class ConfigReader {
         if (keepFor() != null && keepFor().compareTo(Duration.ofDays(1)) < 0) {
             warnings.add(raw.value(Opt.KEEP_FOR).shown() + ": all peers drop readings that are older than " + keepFor().toSeconds()
                     + " seconds; for days, write a d behind the number");
+        }
+        if (optionThatRulesOutMock() != null) {
+            warnings.add(optionThatRulesOutMock() + " without --sensor: this peer measures nothing, and records what the others measure;"
+                    + " say what to measure, such as --sensor iio, or --sensor none if this is meant (--sensor mock makes readings up)");
         }
         warnings.addAll(tls.warnings());
         warnings.addAll(PeerDirectories.misplaced(dataDir().resolve(peerId)));
@@ -267,18 +275,13 @@ final class ConfigReader {
     }
 
     /** Made-up readings must not get into a record that is kept, or into that of other machines, because an option was forgotten. */
-    private void checkSensorIsChosen() throws UsageException {
-        String where = flag(Opt.KEEP_DATA) ? Opt.KEEP_DATA.flag
+    private String optionThatRulesOutMock() throws UsageException {
+        return raw.isGiven(Opt.SENSOR) ? null : flag(Opt.KEEP_DATA) ? Opt.KEEP_DATA.flag
                 : Interfaces.isThisMachineOnly(notBlank(Opt.BIND)) ? null : raw.value(Opt.BIND).shown();
-        if (where != null && !raw.isGiven(Opt.SENSOR)) {
-            throw new UsageException(where + " needs a --sensor: say what to measure, such as --sensor iio, or --sensor none for"
-                    + " a peer without sensors (--sensor mock makes readings up)");
-        }
     }
 
     private List<SensorSpec> sensors(String peerId) throws UsageException {
-        checkSensorIsChosen();
-        List<Value> values = raw.values(Opt.SENSOR);
+        List<Value> values = optionThatRulesOutMock() == null ? raw.values(Opt.SENSOR) : List.of(NO_SENSOR);
         for (Value value : values) {
             PathText.checkLetters(value.shown(), value.text()); // a command would not find its files
         }

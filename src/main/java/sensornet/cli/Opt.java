@@ -1,6 +1,7 @@
 package sensornet.cli;
 
 import java.util.Locale;
+import sensornet.PeerConfig;
 
 /** Every option: its name, its default and its help text. */
 enum Opt {
@@ -22,13 +23,15 @@ enum Opt {
     JOIN_TIMEOUT("--join-timeout", "D", "2s", "How long a new peer looks for a group before it starts one."),
     SENSOR("--sensor", "[ID=]SOURCE", "mock", "mock (made-up weather), iio[:NAME|PATH] or hwmon[:CHIP[/LABEL]|PATH] (Linux"
             + " devices; 'sensors' lists them), exec:COMMAND (runs at every interval and prints readings), follow:COMMAND (keeps"
-            + " running and prints a reading a line), stdin (a reading a line) or none. Repeatable. Must be given with --keep-data, and"
-            + " with a --bind that other machines can reach."),
+            + " running and prints a reading a line), stdin (a reading a line) or none. Repeatable. With --keep-data, or a --bind"
+            + " that other machines can reach, the default is none."),
     SENSOR_OPTION("--sensor-option", "[ID:]KEY=VALUE", null, "For one sensor, or for all: temperature-offset, humidity-offset,"
             + " pressure-offset (added to each value); temperature-range, humidity-range, pressure-range (MIN..MAX; other"
             + " values are rejected); humidity-unit (auto, percent, milli-percent); time-limit (D, for one reading; default 10s); of named"
             + " values: map (PATH:NAME), only and drop (NAME,...), dedup (D, without repeats), time-zone (of times without one). Repeatable."),
     SENSOR_INTERVAL("--sensor-interval", "D", "15s", "For sources that are polled; 0 = as fast as the group accepts readings."),
+    MAX_SENSORS("--max-sensors", "N", Integer.toString(PeerConfig.MAX_SENSORS), "Once the record has N sensors, this peer refuses and"
+            + " counts its readings of further sensor ids. Sensors that the record has always go on."),
     PRIORITY("--priority", "NAME", "id", "Who wins elections: id = peer ids compared as strings; numeric = ids that are"
             + " numbers by their value."),
     QUORUM("--quorum", "N", "1", "A group of fewer than N peers orders nothing and keeps its readings until it is large"
@@ -47,7 +50,7 @@ enum Opt {
     HTTP_PORT("--http-port", "N|off", "0", "TCP port of the page, /status and /metrics; 0 = any free port. It"
             + " listens on the address of --bind with TLS, or if that is loopback; otherwise on 127.0.0.1."),
     HTTP_BIND("--http-bind", "ADDRESS|INTERFACE", null, "Where the page listens instead. Without TLS, everyone who reaches that"
-            + " address can read it; nobody can change anything."),
+            + " address can read it; changes need a token."),
     TLS_KEYSTORE("--tls-keystore", "FILE", null, "PKCS12 file with this peer's key and certificate and the group's CA"
             + " (scripts/make-certs.sh makes it). All TCP then uses mutual TLS 1.3, and no other CA is trusted. The certificate"
             + " names the peer id."),

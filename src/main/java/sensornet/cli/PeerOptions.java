@@ -36,16 +36,35 @@ public final class PeerOptions {
     }
 
     /** Asks peers, with TLS if the options say so. */
-    public static HttpText asker(ParseResult line) throws UsageException, IOException {
+    public static HttpText client(ParseResult line) throws UsageException, IOException {
         Path keystore = path(line, Opt.TLS_KEYSTORE);
         Opt named = keystore == null ? Opt.TLS_PASSWORD_FILE : Opt.TLS_KEYSTORE;
         String text = line.matchedOptionValue(named.flag, fromEnvironment(named));
         return new HttpText(TlsOptions.load(keystore, path(line, Opt.TLS_PASSWORD_FILE), shown(line, named, text)));
     }
 
-    private static Path path(ParseResult line, Opt opt) throws UsageException {
+    /** The name of {@link #client} in 0.2.0. */
+    public static HttpText asker(ParseResult line) throws UsageException, IOException {
+        return client(line);
+    }
+
+    static Path path(ParseResult line, Opt opt) throws UsageException {
         String text = line.matchedOptionValue(opt.flag, fromEnvironment(opt));
         return text == null ? null : PathText.of(shown(line, opt, text), text);
+    }
+
+    /** Whether it is on the line or in the environment. */
+    static boolean isGiven(ParseResult line, Opt opt) {
+        String variable = System.getenv(opt.variable());
+        return line.hasMatchedOption(opt.flag) || variable != null && !variable.isBlank();
+    }
+
+    static int broadcastPort(ParseResult line) throws UsageException {
+        String port = line.matchedOptionValue("--broadcast-port", fromEnvironment(Opt.BROADCAST_PORT));
+        if (!port.matches("\\d{1,5}") || Integer.parseInt(port) < 1 || Integer.parseInt(port) > 65_535) {
+            throw new UsageException(shown(line, Opt.BROADCAST_PORT, port) + " must be a whole number from 1 to 65535");
+        }
+        return Integer.parseInt(port);
     }
 
     /** The name of the group, as given or by default. */
@@ -90,14 +109,11 @@ public final class PeerOptions {
             return List.of(peer.replaceFirst("^http://", "").replaceFirst("/$", ""));
         }
         String group = group(line);
-        String port = line.matchedOptionValue("--broadcast-port", fromEnvironment(Opt.BROADCAST_PORT));
-        if (!port.matches("\\d{1,5}") || Integer.parseInt(port) < 1 || Integer.parseInt(port) > 65_535) {
-            throw new UsageException(shown(line, Opt.BROADCAST_PORT, port) + " must be a whole number from 1 to 65535");
-        }
+        int port = broadcastPort(line);
         if (!SensorIds.isValid(group)) {
             throw new UsageException(shown(line, Opt.GROUP, group) + " is not a valid group name");
         }
-        List<Found> found = PeerFinder.find(group, Integer.parseInt(port), FIND_MS, member -> true, all -> false);
+        List<Found> found = PeerFinder.find(group, port, FIND_MS, member -> true, all -> false);
         List<String> pages = found.stream().filter(f -> f.http() != null).map(Found::http).toList();
         if (pages.isEmpty()) {
             throw new IOException(found.isEmpty() ? "no peer of group " + group + " answers on UDP port " + port

@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The answer to one GET, read from a socket: the status, then the body as a stream. A stranger may answer, so the head is
+ * The answer to one request, read from a socket: the status, then the body as a stream. A stranger may answer, so the head is
  * bounded, and redirects are not followed. An answer that is cut short ends with an exception and never looks complete. One
  * thread.
  */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -24,6 +25,9 @@ import sensornet.tls.Tls;
  * the JDK's clients do not offer. Any thread.
  */
 public final class HttpText {
+    /** The header that says who makes a change, encoded as in a URL. */
+    public static final String AUTHOR = "Sensornet-Author";
+    private static final int MOST_REPLY = 8 << 20;
     private static final String TLS = "https://";
     private static final int AT_ONCE = 16;
     private static final int MOST_WHY = 200;
@@ -32,6 +36,14 @@ public final class HttpText {
 
     /** The answer of one of several peers: a text, or the reason why there is none. */
     public record Said(String peer, String text, IOException failure) {
+    }
+
+    /** A request that changes something. */
+    public record Post(String token, String author, byte[] body) {
+    }
+
+    /** The answer to a {@link Post}. */
+    public record Reply(int status, String text) {
     }
 
     /** The peer is there, and shows its page to other hosts only with a token. */
@@ -65,6 +77,22 @@ public final class HttpText {
         try (Stream stream = open(peer, path, limitMs, true)) {
             try {
                 return stream.body.text(mostBytes);
+            } catch (IOException e) {
+                throw new IOException("no complete answer from " + url(peer) + " (" + stream.reason(e) + ")", e);
+            }
+        }
+    }
+
+    /**
+     * Sends a change, and reads the answer whatever its status.
+     *
+     * @param limitMs for all of it
+     * @throws IOException one line: there is no complete answer
+     */
+    public Reply post(String peer, String path, Post post, int limitMs) throws IOException {
+        try (Stream stream = send(peer, path, post, limitMs)) {
+            try {
+                return new Reply(stream.body.status(), stream.body.text(MOST_REPLY));
             } catch (IOException e) {
                 throw new IOException("no complete answer from " + url(peer) + " (" + stream.reason(e) + ")", e);
             }
@@ -151,7 +179,8 @@ public final class HttpText {
         return open(peer, path, limitMs, false);
     }
 
-    private Stream open(String peer, String path, int limitMs, boolean whole) throws IOException {
+    /** @param post null for a GET */
+    private Stream send(String peer, String path, Post post, int limitMs) throws IOException {
         if (tls == null && peer.startsWith(TLS)) {
             throw new IOException(peer + " uses TLS: add --tls-keystore and --tls-password-file");
         }
@@ -162,7 +191,7 @@ public final class HttpText {
         }
         Stream stream = new Stream(limitMs);
         try {
-            stream.body = ask(stream.socket, address, path, limitMs);
+            stream.body = ask(stream.socket, address, path, post, limitMs);
         } catch (UnknownHostException e) {
             stream.close();
             throw new IOException("the host name in " + base + " is unknown here: is it right? The address works, too", e);
@@ -172,6 +201,12 @@ public final class HttpText {
                     ? "is its host very busy, or is this not the HTTP port of a peer?"
                     : "is it the HTTP port of a peer" + (tls == null ? ", and without TLS?" : " with TLS, of the same CA?")), e);
         }
+        return stream;
+    }
+
+    private Stream open(String peer, String path, int limitMs, boolean whole) throws IOException {
+        Stream stream = send(peer, path, null, limitMs);
+        String base = tls == null || peer.startsWith(TLS) ? url(peer) : TLS + peer;
         int code = stream.body.status();
         if (code == 200) {
             if (!whole) {
@@ -199,15 +234,21 @@ public final class HttpText {
     }
 
     /** Never uses a proxy, because peers are on the local network. */
-    private HttpAnswer ask(Socket raw, String address, String path, int limitMs) throws IOException {
+    private HttpAnswer ask(Socket raw, String address, String path, Post post, int limitMs) throws IOException {
         int colon = address.lastIndexOf(':');
         String host = address.substring(0, colon).replaceAll("^\\[|]$", "");
         raw.connect(new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))), limitMs);
         raw.setSoTimeout(limitMs);
         // The certificate names a peer's id and not its host. It is enough that the group's CA issued it.
         Socket talk = tls == null ? raw : tls.client(raw);
-        talk.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: " + address.replaceAll("%[^\\]]*", "")
-                + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+        String headers = post == null ? "" : "Authorization: Bearer " + post.token() + "\r\n" + AUTHOR + ": "
+                + URLEncoder.encode(post.author(), StandardCharsets.UTF_8) + "\r\nContent-Length: " + post.body().length + "\r\n";
+        talk.getOutputStream().write(((post == null ? "GET " : "POST ") + path + " HTTP/1.1\r\nHost: " + address.replaceAll("%[^\\]]*", "")
+                + "\r\n" + headers + "Connection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+        if (post != null) {
+            raw.setTcpNoDelay(true);
+            talk.getOutputStream().write(post.body());
+        }
         return new HttpAnswer(talk.getInputStream());
     }
 }

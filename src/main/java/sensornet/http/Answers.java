@@ -24,15 +24,16 @@ final class Answers {
      * Whether to continue; otherwise the request was answered here.
      *
      * @param anyName whether any host name is allowed: only if clients must authenticate
+     * @param isChange whether it is a POST to a path that takes one
      */
-    static boolean isAllowed(HttpExchange exchange, boolean anyName) throws IOException {
+    static boolean isAllowed(HttpExchange exchange, boolean anyName, boolean isChange) throws IOException {
         Headers headers = exchange.getResponseHeaders();
         headers.set("Content-Security-Policy", POLICY);
         headers.set("X-Content-Type-Options", "nosniff");
         headers.set("Referrer-Policy", "no-referrer");
         headers.set("Cache-Control", "no-store");
         String host = exchange.getRequestHeaders().getFirst("Host");
-        if (!exchange.getRequestMethod().equals("GET") && !isHead(exchange)) {
+        if (!isChange && !exchange.getRequestMethod().equals("GET") && !isHead(exchange)) {
             headers.set("Allow", "GET, HEAD");
             text(exchange, 405, "only GET and HEAD\n");
         } else if (!anyName && (host == null || !HOST.matcher(host).matches() && !OwnNames.include(host))) {

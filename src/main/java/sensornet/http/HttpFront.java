@@ -15,6 +15,7 @@ import java.nio.channels.ClosedByInterruptException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,8 +31,11 @@ import sensornet.tls.Tls;
  */
 public final class HttpFront implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpFront.class);
-    /** More than all streams and questions about the history together take: who asks whether the peer is alive must not wait for them. */
-    static final int THREADS = 16;
+    /** More than all streams, questions and changes together take: who asks whether the peer is alive must not wait for them. */
+    static final int THREADS = 24;
+    /** Each waits for the whole group. */
+    private static final int MOST_CHANGES = 4;
+    private static final long CHANGE_WAIT_MS = 5_000;
     private static final int WAITING = 32;
     /** {@code /readings?follow} sends something every five seconds. */
     private static final long STALLED_MS = 30_000;
@@ -46,11 +50,12 @@ public final class HttpFront implements AutoCloseable {
     }
 
     private final HttpServer server;
-    /** Null: everybody who reaches the port may look. */
     private final HttpGate gate;
     private final boolean encrypted;
     private final ThreadPoolExecutor threads;
     private final Map<String, HttpHandler> handlers = new ConcurrentHashMap<>();
+    private final Map<String, Change> changes = new ConcurrentHashMap<>();
+    private final Semaphore changing = new Semaphore(MOST_CHANGES);
     private final String address;
     /** Null before {@link #start}: it has a thread, which a port that is in use must not cost. */
     private volatile StalledAnswers stalled;
@@ -65,7 +70,7 @@ public final class HttpFront implements AutoCloseable {
      * @throws IOException one line
      */
     public HttpFront(InetAddress at, int port, Tls tls, HttpToken token, Counters counters) throws IOException {
-        gate = tls == null && token == null ? null : new HttpGate(tls, token, counters);
+        gate = new HttpGate(tls, token, counters);
         encrypted = tls != null;
         try {
             server = create(new InetSocketAddress(at, port), tls);
@@ -135,13 +140,22 @@ public final class HttpFront implements AutoCloseable {
         handlers.put(path, handler);
     }
 
+    /** Adds what a POST to exactly this path does. Call it before {@link #start}. */
+    public void serveChange(String path, Change change) {
+        changes.put(path, change);
+    }
+
+    /** Sets the token that every POST needs. Without one, all are refused. */
+    public void allowChanges(HttpToken token) {
+        gate.allowChanges(token);
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
         stalled.begin(exchange);
         try {
-            if (Answers.isAllowed(exchange, encrypted) && (gate == null || gate.admits(exchange))) {
-                HttpHandler handler = handlers.get(exchange.getRequestURI().getPath());
-                (handler == null ? handlers.get("/") : handler).handle(exchange);
-            }
+            route(exchange);
+        } catch (ChangeRefused e) {
+            Answers.text(exchange, e.status(), e.getMessage() + "\n");
         } catch (Query.Refused e) {
             Answers.text(exchange, 400, e.getMessage() + "\n");
         } catch (IOException | RuntimeException | Error e) {
@@ -149,6 +163,36 @@ public final class HttpFront implements AutoCloseable {
         } finally {
             exchange.close();
             stalled.end();
+        }
+    }
+
+    private void route(HttpExchange exchange) throws IOException {
+        String asked = exchange.getRequestURI().getPath();
+        String path = asked.length() > 1 && asked.endsWith("/") ? asked.substring(0, asked.length() - 1) : asked;
+        Change change = exchange.getRequestMethod().equals("POST") ? changes.get(path) : null;
+        if (!Answers.isAllowed(exchange, encrypted, change != null)) {
+            return;
+        }
+        if (change == null && gate.admits(exchange)) {
+            handlers.getOrDefault(path, handlers.get("/")).handle(exchange);
+        } else if (change != null && gate.admitsChange(exchange)) {
+            apply(change, exchange);
+        }
+    }
+
+    private void apply(Change change, HttpExchange exchange) throws IOException {
+        try {
+            if (!changing.tryAcquire(CHANGE_WAIT_MS, TimeUnit.MILLISECONDS)) {
+                throw new ChangeRefused(503, "the peer is busy with " + MOST_CHANGES + " other changes: try again in a moment");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ChangeRefused(503, "the peer is stopping: try another one");
+        }
+        try {
+            Answers.json(exchange, change.apply(ChangeRequest.read(exchange)));
+        } finally {
+            changing.release();
         }
     }
 

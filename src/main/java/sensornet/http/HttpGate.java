@@ -15,7 +15,7 @@ import sensornet.tls.Tls;
 /**
  * Admits clients that have a certificate from the group's CA, or the token. The token comes as {@code Bearer}, or as the
  * password of {@code Basic} with any user name, which every browser asks for. So it never appears in a URL, a history or a
- * log. Any thread.
+ * log. Nobody changes anything without the change token. Any thread.
  */
 final class HttpGate {
     /** Open to all, for load balancers: it only tells that something listens, which the client knows already. */
@@ -24,11 +24,14 @@ final class HttpGate {
     private final Tls tls;
     private final HttpToken token;
     private final Counters counters;
+    private final WrongTokens wrongTokens = new WrongTokens(System::nanoTime);
+    /** Null: nobody can change anything. */
+    private volatile HttpToken changeToken;
     private final RateLimitedLog limitedLog = new RateLimitedLog(LoggerFactory.getLogger(HttpGate.class));
 
     /**
      * @param tls null: without TLS
-     * @param token null if there is none; not without TLS
+     * @param token null if there is none; then everybody may look, unless there is TLS
      */
     HttpGate(Tls tls, HttpToken token, Counters counters) {
         this.tls = tls;
@@ -36,12 +39,67 @@ final class HttpGate {
         this.counters = counters;
     }
 
+    /** From now on, this token allows changes, and viewing too. */
+    void allowChanges(HttpToken secret) {
+        changeToken = secret;
+    }
+
+    /**
+     * Whether to continue with a change; otherwise the request was answered here. Only {@code Bearer} counts: a browser adds a
+     * remembered password, or its certificate, to a form of another site too.
+     */
+    boolean admitsChange(HttpExchange exchange) throws IOException {
+        String header = exchange.getRequestHeaders().getFirst("Authorization");
+        String given = header != null && header.strip().regionMatches(true, 0, "Bearer ", 0, 7) ? secret(header) : null;
+        if (given != null && !awaitTurn(exchange)) {
+            return false;
+        }
+        if (matches(changeToken, given)) {
+            return true;
+        }
+        counters.count("http_unauthorized");
+        if (given != null) {
+            onWrongToken(exchange);
+            limitedLog.warn("unauthorized", "HTTP: refused a change from " + exchange.getRemoteAddress() + ", which has a wrong token");
+        }
+        exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
+        Answers.text(exchange, 401, "a change needs the change token, as Bearer" + (given == null ? "" : ", and this one is wrong") + "\n");
+        return false;
+    }
+
+    private boolean awaitTurn(HttpExchange exchange) throws IOException {
+        if (wrongTokens.awaitTurn(exchange.getRemoteAddress().getAddress())) {
+            return true;
+        }
+        counters.count("http_unauthorized");
+        exchange.getResponseHeaders().set("Retry-After", "1");
+        Answers.text(exchange, 429, "too many wrong tokens came from this address: try again in a moment\n");
+        return false;
+    }
+
+    private void onWrongToken(HttpExchange exchange) {
+        counters.count("http_wrong_token");
+        wrongTokens.onWrong(exchange.getRemoteAddress().getAddress());
+    }
+
+    private static boolean matches(HttpToken secret, String given) {
+        return secret != null && given != null && secret.matches(given);
+    }
+
     /** Whether to continue; otherwise the request was answered here. */
     boolean admits(HttpExchange exchange) throws IOException {
-        String given = secret(exchange.getRequestHeaders().getFirst("Authorization"));
-        if (exchange.getRequestURI().getPath().equals(OPEN) || hasCertificate(exchange)
-                || token != null && given != null && token.matches(given)) {
+        if (tls == null && token == null || exchange.getRequestURI().getPath().equals(OPEN) || hasCertificate(exchange)) {
             return true;
+        }
+        String given = secret(exchange.getRequestHeaders().getFirst("Authorization"));
+        if (given != null && !awaitTurn(exchange)) {
+            return false;
+        }
+        if (matches(token, given) || matches(changeToken, given)) {
+            return true;
+        }
+        if (given != null) {
+            onWrongToken(exchange);
         }
         counters.count("http_unauthorized");
         if (given != null || token == null) { // otherwise it is probably a browser, which now asks its user

@@ -7,13 +7,18 @@ import java.security.NoSuchAlgorithmException;
 import sensornet.tls.SecretFiles;
 import sensornet.tls.TlsException;
 
-/** Allows viewing the page without a client certificate. Never shown, and compared in constant time. */
+/** A secret that allows viewing the page without a client certificate, or changing things. Never shown, and compared in constant time. */
 public final class HttpToken {
     static final int LEAST = 16;
     private final byte[] digest;
 
     private HttpToken(String token) {
         digest = digest(token);
+    }
+
+    /** @param token too long to be guessed */
+    public static HttpToken of(String token) {
+        return new HttpToken(token);
     }
 
     /** @throws TlsException one line; a token that is too short could be guessed */

@@ -66,6 +66,7 @@ public final class PeerPages {
         front.serve("/readings", new ReadingsHandler(directory, status::views, delivered, sensors, () -> status.snapshot().isInView()));
         HistoryQuestions questions = new HistoryQuestions();
         front.serve("/query", new QueryHandler(history, questions));
+        front.serve("/series", new SeriesHandler(directory, questions));
         front.serve("/history", new HistoryHandler(history, questions));
     }
 

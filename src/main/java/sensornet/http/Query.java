@@ -12,6 +12,8 @@ import java.util.Map;
 /** The parameters of a request. One that is unknown or malformed is refused, so that a misspelled filter is not ignored. */
 final class Query {
     private static final int MOST_SHOWN = 40;
+    /** Libraries of browsers add it to get past caches. */
+    private static final String CACHE_BUSTER = "_";
 
     /** Answered with status 400 and its message: one line that names the parameter. */
     static final class Refused extends IOException {
@@ -31,7 +33,7 @@ final class Query {
         for (String part : query == null ? new String[0] : query.split("&")) {
             int equals = part.indexOf('=');
             String name = decoded(equals < 0 ? part : part.substring(0, equals));
-            if (!part.isEmpty() && !List.of(known).contains(name)) {
+            if (!part.isEmpty() && !name.equals(CACHE_BUSTER) && !List.of(known).contains(name)) {
                 throw new Refused("unknown parameter " + shown(name) + ": there are " + String.join(", ", known));
             }
             values.computeIfAbsent(name, n -> new ArrayList<>()).add(equals < 0 ? "" : decoded(part.substring(equals + 1)));

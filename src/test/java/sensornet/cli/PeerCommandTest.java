@@ -215,10 +215,10 @@ class PeerCommandTest {
         }
         for (String[] args : new String[][] {{"--keep-data"}, {"--bind", "192.0.2.1"}, {"--bind", "no-such-interface"}, {"--bind",
                 "0.0.0.0"}, {"--bind", "192.0.2.1", "--keep-data"}}) {
-            Outcome refused = run(Map.of("PEER_SENSOR", ""), args);
-            assertEquals(2, refused.code, refused.err);
-            assertEquals(1, refused.err.lines().count(), refused.err);
-            assertTrue(refused.err.contains(" needs a --sensor: ") && refused.err.contains("--sensor none"), refused.err);
+            Outcome started = run(Map.of("PEER_SENSOR", ""), args);
+            assertEquals(0, started.code, started.err);
+            assertEquals(List.of("none"), started.config.sensors().stream().map(SensorSpec::source).toList());
+            assertEquals(1, started.config.warnings().stream().filter(w -> w.contains(" without --sensor: ")).count());
             for (String sensor : List.of("none", "mock")) {
                 assertEquals(sensor, run(Map.of("PEER_SENSOR", sensor), args).config.sensors().get(0).source());
             }

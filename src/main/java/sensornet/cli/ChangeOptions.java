@@ -1,0 +1,107 @@
+package sensornet.cli;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.client.ChangeAccess;
+import sensornet.client.HttpText;
+import sensornet.store.DataDirectory;
+
+/** How a command that changes something finds a peer, and proves that it may: it reads the data directory of one on this host. */
+public final class ChangeOptions {
+    /** Where the service of the Debian package keeps its data. */
+    private static final Path OF_SERVICE = Path.of("/var/lib/sensornet");
+
+    /** A peer that runs on this host. */
+    private record Local(String id, ChangeAccess access) {
+    }
+
+    private ChangeOptions() {
+    }
+
+    /** Adds the options of {@link PeerOptions}, and those that {@link #target} reads. */
+    public static void addTo(CommandSpec spec) {
+        PeerOptions.addTo(spec);
+        spec.addOption(OptionSpec.builder(Opt.DATA_DIR.flag).type(String.class).paramLabel("D")
+                .description("As given to a peer that runs on this host: whoever can read it may change things. Also "
+                        + Opt.DATA_DIR.variable() + ". Default: " + Opt.DATA_DIR.byDefault + ", or else " + OF_SERVICE + ".").build());
+    }
+
+    /** @throws IOException one line: no such peer runs, or its directory cannot be read */
+    public static ChangeTarget target(ParseResult line) throws UsageException, IOException {
+        HttpText client = PeerOptions.client(line);
+        Path directory = PeerOptions.path(line, Opt.DATA_DIR);
+        List<Local> running = running(directory);
+        if (running.isEmpty() && !PeerOptions.isGiven(line, Opt.DATA_DIR)) {
+            running = running(OF_SERVICE);
+        }
+        if (running.isEmpty()) {
+            throw new IOException("no running peer has its data in " + directory
+                    + ": a change needs the --data-dir of a peer on this host");
+        }
+        Local chosen = line.hasMatchedOption("--peer") ? named(running, PeerOptions.find(line).get(0)) : ofGroup(running, line);
+        return new ChangeTarget(client, chosen.access().page(), chosen.access().token(),
+                System.getProperty("user.name", "somebody") + "@" + chosen.id());
+    }
+
+    private static List<Local> running(Path directory) throws IOException {
+        try {
+            List<Path> all = !Files.exists(directory) ? List.of()
+                    : PeerDirectories.isOfPeer(directory) ? List.of(directory) : PeerDirectories.in(directory);
+            return withAccess(all.stream().filter(DataDirectory::isInUse).toList());
+        } catch (AccessDeniedException e) {
+            throw new IOException("cannot read " + e.getFile()
+                    + " (permission denied): run this command with sudo, or as the peer's user", e);
+        }
+    }
+
+    private static List<Local> withAccess(List<Path> directories) throws IOException {
+        List<Local> peers = new ArrayList<>();
+        Path without = null;
+        for (Path directory : directories) {
+            try {
+                peers.add(new Local(String.valueOf(directory.toAbsolutePath().normalize().getFileName()), ChangeAccess.read(directory)));
+            } catch (NoSuchFileException e) {
+                without = directory;
+            }
+        }
+        if (peers.isEmpty() && without != null) {
+            throw new IOException("the peer in " + without + " takes no changes: it is still starting, has --http-port off, or runs an"
+                    + " earlier release");
+        }
+        return peers;
+    }
+
+    /** Names of hosts have many spellings, and on one host the port is enough to tell peers apart. */
+    private static Local named(List<Local> running, String page) throws IOException {
+        String port = page.substring(page.lastIndexOf(':'));
+        List<Local> same = running.stream().filter(p -> p.access().page().endsWith(port)).toList();
+        return same.stream().filter(p -> p.access().page().endsWith(page)).findFirst().or(() -> same.stream().findFirst())
+                .orElseThrow(() -> new IOException("--peer " + page + " is not among the peers with that data directory, which are at "
+                        + running.stream().map(p -> p.access().page()).toList() + ": give its --data-dir, or leave --peer out"));
+    }
+
+    /** An option that is not given need not match if all peers here are of one group. */
+    private static Local ofGroup(List<Local> running, ParseResult line) throws UsageException, IOException {
+        String group = PeerOptions.group(line);
+        int port = PeerOptions.broadcastPort(line);
+        List<Local> possible = running.stream()
+                .filter(p -> p.access().group().equals(group) || !PeerOptions.isGiven(line, Opt.GROUP))
+                .filter(p -> p.access().broadcastPort() == port || !PeerOptions.isGiven(line, Opt.BROADCAST_PORT)).toList();
+        boolean isOneGroup = possible.stream().map(ChangeOptions::optionsOf).distinct().count() == 1;
+        return possible.stream().filter(p -> isOneGroup || p.access().group().equals(group) && p.access().broadcastPort() == port)
+                .findFirst().orElseThrow(() -> new IOException("no peer of group " + group + " on UDP port " + port
+                        + " has its data there: those that do have " + running.stream().map(ChangeOptions::optionsOf).distinct().toList()));
+    }
+
+    private static String optionsOf(Local peer) {
+        return "--group " + peer.access().group() + " --broadcast-port " + peer.access().broadcastPort();
+    }
+}

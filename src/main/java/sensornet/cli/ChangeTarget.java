@@ -1,0 +1,56 @@
+package sensornet.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import sensornet.client.HttpText;
+
+/** The running peer that takes a command's changes, with the proof that the command may make them. */
+public final class ChangeTarget {
+    /** A change waits for every member, and the group needs 20 seconds by default to give up one that hangs. */
+    private static final int LIMIT_MS = 60_000;
+
+    private final HttpText client;
+    private final String page;
+    private final String token;
+    private final String author;
+
+    public ChangeTarget(HttpText client, String page, String token, String author) {
+        this.client = client;
+        this.page = page;
+        this.token = token;
+        this.author = author;
+    }
+
+    /** Its address, as for {@link HttpText#url}. */
+    public String page() {
+        return page;
+    }
+
+    public String token() {
+        return token;
+    }
+
+    /** As {@link #post(String, byte[], int)}, with a JSON object. */
+    public String post(String path, String json) throws UsageException, IOException {
+        return post(path, json.getBytes(StandardCharsets.UTF_8), LIMIT_MS);
+    }
+
+    /**
+     * Makes one change, and returns the peer's answer.
+     *
+     * @throws UsageException the peer refuses what the user asked for
+     * @throws IOException one line; the change may have been made
+     */
+    public String post(String path, byte[] body, int limitMs) throws UsageException, IOException {
+        HttpText.Reply reply = client.post(page, path, new HttpText.Post(token, author, body), limitMs);
+        if (reply.status() == 200) {
+            return reply.text();
+        }
+        String line = reply.text().lines().findFirst().orElse("").strip().replaceAll("\\p{C}", "?");
+        if (reply.status() == 400) {
+            throw new UsageException(line);
+        }
+        throw new IOException(reply.status() == 405 ? HttpText.url(page) + " runs a release without this command: upgrade it"
+                : line.isEmpty() ? HttpText.url(page) + " answers with status " + reply.status() : line);
+    }
+}

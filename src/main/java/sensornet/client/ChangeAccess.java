@@ -1,0 +1,68 @@
+package sensornet.client;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * The file {@code change-token} in a peer's directory. Whoever can read it may change things in the group. It also says where the
+ * peer listens, so that the token never goes to a stranger who answers a broadcast. One line for each component.
+ *
+ * @param page as for {@link HttpText#url}
+ */
+public record ChangeAccess(String token, String page, String group, int broadcastPort) {
+    public static final String FILE = "change-token";
+    private static final int TOKEN_BYTES = 16;
+    private static final int MAX_BYTES = 1_024;
+
+    /** The token of an earlier start, which a phone may remember, or a new one. */
+    public static String tokenOf(Path directory) {
+        try {
+            return read(directory).token();
+        } catch (IOException e) {
+            byte[] random = new byte[TOKEN_BYTES];
+            new SecureRandom().nextBytes(random);
+            return HexFormat.of().formatHex(random);
+        }
+    }
+
+    /** @throws IOException the file is missing, not readable or damaged */
+    public static ChangeAccess read(Path directory) throws IOException {
+        Path file = directory.resolve(FILE);
+        try (InputStream in = Files.newInputStream(file)) {
+            List<String> lines = new String(in.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII).lines().toList();
+            if (lines.size() < 4 || !lines.get(0).matches("[!-~]{32,}") || !lines.get(3).matches("\\d{1,5}")) {
+                throw new IOException(file + " is damaged: restart that peer");
+            }
+            return new ChangeAccess(lines.get(0), lines.get(1), lines.get(2), Integer.parseInt(lines.get(3)));
+        }
+    }
+
+    /** Replaces the file. Its owner and its group may read it. */
+    public void write(Path directory) throws IOException {
+        Path next = directory.resolve(FILE + ".new");
+        Files.deleteIfExists(next);
+        try {
+            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
+            }
+            Files.writeString(next, token + "\n" + page + "\n" + group + "\n" + broadcastPort + "\n", StandardCharsets.US_ASCII);
+            Files.move(next, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(next);
+        }
+    }
+
+    /** Without the token. */
+    @Override
+    public String toString() {
+        return "group " + group + " at " + page;
+    }
+}

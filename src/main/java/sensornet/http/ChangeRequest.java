@@ -1,0 +1,105 @@
+package sensornet.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import sensornet.client.HttpText;
+import sensornet.json.JsonReader;
+
+/** The body of a POST and who sent it. The body is a JSON object, unless the route reads its bytes. One thread. */
+public final class ChangeRequest {
+    /** Bytes of a body. */
+    public static final int MAX_BODY = 4 << 20;
+    /** Bytes of a body that is read as JSON, which takes many times its size in memory. */
+    private static final int MAX_JSON = 64 << 10;
+    private static final int MAX_AUTHOR = 80;
+
+    private final String author;
+    private final byte[] body;
+    private Map<?, ?> members;
+
+    public ChangeRequest(String author, byte[] body) {
+        this.author = author;
+        this.body = body;
+    }
+
+    static ChangeRequest read(HttpExchange exchange) throws IOException {
+        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
+        if (body.length > MAX_BODY) {
+            throw new ChangeRefused(413, "the request is larger than " + (MAX_BODY >> 20) + " MiB: send less at a time");
+        }
+        return new ChangeRequest(author(exchange), body);
+    }
+
+    private static String author(HttpExchange exchange) throws ChangeRefused {
+        String header = exchange.getRequestHeaders().getFirst(HttpText.AUTHOR);
+        if (header == null || header.isBlank()) {
+            return "page at " + exchange.getRemoteAddress().getAddress().getHostAddress();
+        }
+        try {
+            String name = URLDecoder.decode(header, StandardCharsets.UTF_8).replaceAll("\\p{C}", " ").strip();
+            return name.substring(0, name.offsetByCodePoints(0, Math.min(MAX_AUTHOR, name.codePointCount(0, name.length()))));
+        } catch (IllegalArgumentException e) {
+            throw new ChangeRefused(400, "the header " + HttpText.AUTHOR + " is not encoded as in a URL");
+        }
+    }
+
+    /** As the sender calls itself. The token proves the right to change, not the name. */
+    public String author() {
+        return author;
+    }
+
+    public byte[] body() {
+        return body;
+    }
+
+    /** @throws ChangeRefused the member is missing */
+    public String text(String name) throws ChangeRefused {
+        String text = text(name, null);
+        if (text == null) {
+            throw new ChangeRefused(400, "the request needs the member " + name);
+        }
+        return text;
+    }
+
+    /** A number is taken as its text. */
+    public String text(String name, String byDefault) throws ChangeRefused {
+        Object value = members().get(name);
+        if (value != null && !(value instanceof String) && !(value instanceof Number)) {
+            throw new ChangeRefused(400, "the member " + name + " must be a string");
+        }
+        return value == null ? byDefault : value.toString();
+    }
+
+    /** False if the member is missing. */
+    public boolean flag(String name) throws ChangeRefused {
+        Object value = members().get(name);
+        if (value != null && !(value instanceof Boolean)) {
+            throw new ChangeRefused(400, "the member " + name + " must be true or false");
+        }
+        return Boolean.TRUE.equals(value);
+    }
+
+    private Map<?, ?> members() throws ChangeRefused {
+        if (members == null) {
+            members = parse();
+        }
+        return members;
+    }
+
+    private Map<?, ?> parse() throws ChangeRefused {
+        if (body.length > MAX_JSON) {
+            throw new ChangeRefused(400, "the request is larger than " + (MAX_JSON >> 10) + " KiB: use a shorter text");
+        }
+        try {
+            if (JsonReader.read(body.length == 0 ? "{}" : new String(body, StandardCharsets.UTF_8)) instanceof Map<?, ?> object) {
+                return object;
+            }
+        } catch (IllegalArgumentException e) {
+            throw new ChangeRefused(400, "the request is not JSON: " + e.getMessage());
+        }
+        throw new ChangeRefused(400, "the request must be a JSON object");
+    }
+}

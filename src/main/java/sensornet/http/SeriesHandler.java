@@ -1,0 +1,149 @@
+package sensornet.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.IntStream;
+import sensornet.csvfile.CsvBlocks;
+import sensornet.csvfile.CsvRow;
+import sensornet.csvfile.SensorFile;
+import sensornet.json.JsonWriter;
+import sensornet.payload.Ids;
+import sensornet.status.StatusJson;
+
+/**
+ * {@code /series?sensor=ID[&since=SEQUENCE][&all]}, for programs written against 0.1.0: the newest rows of a sensor, or with
+ * {@code all} its whole file in at most 1,000 points. New programs use {@code /query}, which has an index and all quantities.
+ */
+final class SeriesHandler implements HttpHandler {
+    private static final List<String> QUANTITIES = List.of("temperature_c", "humidity_pct", "pressure_hpa");
+    private static final int NEWEST = 600;
+    private static final int POINTS = 1_000;
+
+    /** One row, or the extremes of several with the time of the first. */
+    private record Point(long time, double[] min, double[] max) {
+        static Point of(CsvRow row) {
+            double[] values = IntStream.range(0, QUANTITIES.size()).mapToDouble(row::value).toArray();
+            return new Point(row.time(), values, values.clone());
+        }
+
+        void include(int quantity, double value) {
+            if (!Double.isNaN(value)) {
+                min[quantity] = Double.isNaN(min[quantity]) ? value : Math.min(min[quantity], value);
+                max[quantity] = Double.isNaN(max[quantity]) ? value : Math.max(max[quantity], value);
+            }
+        }
+    }
+
+    /** Points of equally many rows. When they are too many, each two become one. */
+    private static final class Overview implements CsvBlocks.Sink {
+        private final Deque<Point> points = new ArrayDeque<>();
+        private long rows;
+        private long rowsPerPoint = 1;
+
+        @Override
+        public void row(CsvRow row) {
+            if (rows % rowsPerPoint == 0) {
+                if (points.size() == POINTS) {
+                    halve();
+                }
+                points.add(Point.of(row));
+            } else {
+                for (int q = 0; q < QUANTITIES.size(); q++) {
+                    points.getLast().include(q, row.value(q));
+                }
+            }
+            rows++;
+        }
+
+        private void halve() {
+            for (int i = 0; i < POINTS / 2; i++) {
+                Point first = points.remove();
+                Point second = points.remove();
+                for (int q = 0; q < QUANTITIES.size(); q++) {
+                    first.include(q, second.min()[q]);
+                    first.include(q, second.max()[q]);
+                }
+                points.add(first);
+            }
+            rowsPerPoint *= 2;
+        }
+    }
+
+    private final Path directory;
+    private final HistoryQuestions questions;
+
+    SeriesHandler(Path directory, HistoryQuestions questions) {
+        this.directory = directory;
+        this.questions = questions;
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) throws IOException {
+        Query query = new Query(exchange, "sensor", "since", "all");
+        String sensor = query.text("sensor", "");
+        QueryHandler.check(Ids.isId(sensor), query, "sensor", "the id of a sensor");
+        long since = query.number("since", 0, 0);
+        questions.ask(exchange, () -> {
+            try {
+                Path file = directory.resolve(sensor + ".csv");
+                JsonWriter json = new JsonWriter().beginObject().member("sensor", sensor);
+                Answers.json(exchange, (query.has("all") ? all(file, json) : newest(file, since, json)).endObject().toString());
+            } catch (NoSuchFileException e) {
+                Answers.text(exchange, 404, "no sensor with the id " + sensor + " has readings\n");
+            }
+        });
+    }
+
+    private static JsonWriter newest(Path file, long since, JsonWriter json) throws IOException {
+        List<Point> rows = new ArrayList<>();
+        json.name("sequence").beginArray();
+        try (SensorFile csv = new SensorFile(file)) {
+            csv.newest(NEWEST, since).forEach(row -> {
+                json.value(Long.parseLong(row[0]));
+                double[] values = IntStream.range(3, 6).mapToDouble(cell -> StatusJson.number(row[cell])).toArray();
+                rows.add(new Point(SensorFile.millis(row[1]), values, values));
+            });
+        }
+        times(json.endArray(), rows);
+        for (int q = 0; q < QUANTITIES.size(); q++) {
+            values(json.name(QUANTITIES.get(q)), rows.stream().map(Point::min).toList(), q);
+        }
+        return json;
+    }
+
+    private static JsonWriter all(Path file, JsonWriter json) throws IOException {
+        Overview overview = new Overview();
+        try (CsvBlocks csv = new CsvBlocks(file)) {
+            long end = csv.size();
+            for (long at = csv.headerLength; at < end && csv.length > 0; at += csv.length) {
+                csv.read(at, Integer.MAX_VALUE);
+                csv.forEach(overview);
+            }
+        }
+        times(json.member("rows", overview.rows).member("rows_per_point", overview.rowsPerPoint).member("read", 1.0), overview.points);
+        for (int q = 0; q < QUANTITIES.size(); q++) {
+            values(json.name(QUANTITIES.get(q) + "_min"), overview.points.stream().map(Point::min).toList(), q);
+            values(json.name(QUANTITIES.get(q) + "_max"), overview.points.stream().map(Point::max).toList(), q);
+        }
+        return json;
+    }
+
+    private static void times(JsonWriter json, Iterable<Point> points) {
+        json.name("time").beginArray();
+        points.forEach(point -> json.value(point.time()));
+        json.endArray();
+    }
+
+    private static void values(JsonWriter json, List<double[]> points, int quantity) {
+        json.beginArray();
+        points.forEach(values -> json.value(values[quantity]));
+        json.endArray();
+    }
+}
