@@ -154,6 +154,7 @@ public final class HttpFront implements AutoCloseable {
         stalled.begin(exchange);
         try {
             route(exchange);
+            exchange.close();
         } catch (ChangeRefused e) {
             Answers.text(exchange, e.status(), e.getMessage() + "\n");
         } catch (Query.Refused e) {
@@ -161,7 +162,6 @@ public final class HttpFront implements AutoCloseable {
         } catch (IOException | RuntimeException | Error e) {
             failed(exchange, e);
         } finally {
-            exchange.close();
             stalled.end();
         }
     }
@@ -204,20 +204,11 @@ public final class HttpFront implements AutoCloseable {
             LOG.warn("answering {} failed: {}", exchange.getRequestURI(), e.toString(), e);
         }
         if (begun) {
-            breakOff(exchange);
-        } else {
-            Answers.text(exchange, 500, "internal error; see the log of the peer\n");
+            // Closing the exchange would write the end of the answer, and the client would take what it has for the whole. After an
+            // exception the JDK's server drops the connection, and only then does it stop counting towards maxConnections.
+            throw new IOException("the answer is broken off", e);
         }
-    }
-
-    /**
-     * The JDK's server would write the end of the answer, and the client would take what it has for the whole. An interrupt closes
-     * the connection instead.
-     */
-    private static void breakOff(HttpExchange exchange) {
-        Thread.currentThread().interrupt();
-        exchange.close();
-        Thread.interrupted();
+        Answers.text(exchange, 500, "internal error; see the log of the peer\n");
     }
 
     /** Begins to answer. */
