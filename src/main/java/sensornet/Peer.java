@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,8 +99,13 @@ public final class Peer {
      * @throws PeerFailure it could not start, or had to stop; one line
      */
     public static int run(PeerConfig config, String version) throws PeerFailure {
+        return run(config, version, leave -> StopSignal.onStop(leave, STOP_BOUND_MS));
+    }
+
+    /** @param onStop gets what makes the peer leave; tests run a peer in their own process, without a signal handler */
+    static int run(PeerConfig config, String version, Consumer<IntSupplier> onStop) throws PeerFailure {
         Peer peer = new Peer(config, version);
-        StopSignal.onStop(peer::leave, STOP_BOUND_MS);
+        onStop.accept(peer::leave);
         try {
             peer.start();
         } catch (FileSystemException e) { // its own message is little more than the name of a file
