@@ -1,0 +1,37 @@
+package sensornet.notify;
+
+import java.util.List;
+
+/**
+ * One channel of the group, for the page and {@code status}. Holds no secret.
+ *
+ * @param name what a rule says after {@code to}; a name with several destinations appears once for each
+ * @param kind ntfy, telegram, pushover, mail, webhook, run or ping
+ * @param afterMs above 0 for an escalation
+ * @param hosts the members of the present view that have it
+ * @param waiting how many messages it has not got yet
+ * @param problem why the last try failed, or empty if it did not
+ * @param broken whether waiting will not help: the service refuses, or no running host has the channel
+ */
+public record ChannelHealth(String name, String kind, long afterMs, List<String> hosts, int waiting, String problem, boolean broken) {
+
+    public ChannelHealth {
+        hosts = List.copyOf(hosts);
+    }
+
+    /** What people should know about it in one line, or empty if all is well. */
+    public String warning() {
+        String what = "channel " + name;
+        if (hosts.isEmpty()) {
+            return "no running host has " + what + ": give its --" + option() + " to more hosts";
+        }
+        if (!problem.isEmpty()) {
+            return what + (broken ? " is broken: " : " fails and is tried again: ") + problem;
+        }
+        return hosts.size() > 1 ? "" : "only " + hosts.get(0) + " has " + what + ": give its --" + option() + " to a second host";
+    }
+
+    private String option() {
+        return kind.equals("ping") ? "ping" : "notify";
+    }
+}

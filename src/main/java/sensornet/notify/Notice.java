@@ -1,0 +1,84 @@
+package sensornet.notify;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import sensornet.json.JsonWriter;
+
+/**
+ * One message that is due. Two members that decide on the same message make the same {@link #key}, so it counts once.
+ *
+ * @param alarm the id of the alarm, from raised to cleared; an alarm that comes back has a new id
+ * @param number counts the reminders of an alarm from 1; 0 for the other states
+ * @param sensor empty if the alarm is not about a sensor
+ * @param host empty if the alarm is not about a host
+ * @param value null if there is none
+ * @param since when the trouble began, in milliseconds since 1970
+ * @param text the sentence for people, without a link
+ * @param to the name of the only channel that is told, or empty for all
+ */
+public record Notice(String alarm, State state, long number, String rule, String sensor, String host, BigDecimal value, long since,
+        String text, String to) {
+
+    /** In the order in which the messages of one alarm follow each other. */
+    public enum State {
+        RAISED, REMINDER, CLEARED, TEST;
+
+        /** As the webhook spells it. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public Notice {
+        Objects.requireNonNull(alarm);
+        Objects.requireNonNull(state);
+        Objects.requireNonNull(text);
+        rule = Objects.requireNonNullElse(rule, "");
+        sensor = Objects.requireNonNullElse(sensor, "");
+        host = Objects.requireNonNullElse(host, "");
+        to = Objects.requireNonNullElse(to, "");
+    }
+
+    /** The message of {@code alarm test}. Every channel gets it at once, escalations too. Each test needs a new {@code id}. */
+    public static Notice test(String id, long now, String text) {
+        return new Notice(id, State.TEST, 0, "", "", "", null, now, text, "");
+    }
+
+    /** Sixteen hexadecimal digits that follow from the alarm, the state and the number. */
+    public String key() {
+        return digest(alarm + "\n" + state + "\n" + number);
+    }
+
+    /** Sixteen hexadecimal digits that are the same on every host. They tell texts apart, and protect nothing. */
+    public static String digest(String text) {
+        UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().toHexDigits(hash.getMostSignificantBits() ^ hash.getLeastSignificantBits());
+    }
+
+    /**
+     * The body of the webhook.
+     *
+     * @param link the address of the page, or empty
+     */
+    public String json(String link) {
+        JsonWriter json = new JsonWriter().beginObject().member("key", key()).member("alarm", alarm).member("state", state.word())
+                .member("rule", rule);
+        if (host.isEmpty() || !sensor.isEmpty()) {
+            json.member("sensor", sensor);
+        }
+        if (!host.isEmpty()) {
+            json.member("host", host);
+        }
+        json.member("value", value == null ? Double.NaN : value.doubleValue());
+        json.member("since", Instant.ofEpochMilli(since).toString()).member("text", text);
+        if (!link.isEmpty()) {
+            json.member("link", link);
+        }
+        return json.endObject().toString();
+    }
+}
