@@ -5,9 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import sensornet.json.JsonWriter;
+import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookEvent;
 
 /**
  * One message that is due. Two members that decide on the same message make the same {@link #key}, so it counts once.
@@ -23,6 +27,10 @@ import sensornet.json.JsonWriter;
  */
 public record Notice(String alarm, State state, long number, String rule, String sensor, String host, BigDecimal value, long since,
         String text, String to) {
+    /** Its kind in the logbook. */
+    public static final String KIND = "message";
+    /** Longer sentences are cut, so that no message is too large for the logbook. */
+    public static final int MAX_TEXT = 900;
 
     /** In the order in which the messages of one alarm follow each other. */
     public enum State {
@@ -37,8 +45,8 @@ public record Notice(String alarm, State state, long number, String rule, String
     public Notice {
         Objects.requireNonNull(alarm);
         Objects.requireNonNull(state);
-        Objects.requireNonNull(text);
-        rule = Objects.requireNonNullElse(rule, "");
+        text = line(text, MAX_TEXT);
+        rule = line(Objects.requireNonNullElse(rule, ""), Edit.MAX_KEY);
         sensor = Objects.requireNonNullElse(sensor, "");
         host = Objects.requireNonNullElse(host, "");
         to = Objects.requireNonNullElse(to, "");
@@ -47,6 +55,39 @@ public record Notice(String alarm, State state, long number, String rule, String
     /** The message of {@code alarm test}. Every channel gets it at once, escalations too. Each test needs a new {@code id}. */
     public static Notice test(String id, long now, String text) {
         return new Notice(id, State.TEST, 0, "", "", "", null, now, text, "");
+    }
+
+    /** Appending this hands the message over. One member does it, best in one append with the event that causes it. */
+    public Edit edit() {
+        return Edit.put(KIND, key(), Map.of("alarm", alarm, "state", state.word(), "number", Long.toString(number), "rule", rule,
+                "sensor", sensor, "host", host, "value", value == null ? "" : value.toString(), "since", Long.toString(since),
+                Edit.SUMMARY, text, "to", to));
+    }
+
+    /** Reads {@link #edit} back; empty for an event that this release does not understand. */
+    public static Optional<Notice> of(LogbookEvent event) {
+        try {
+            String value = event.field("value");
+            return Optional.of(new Notice(event.field("alarm"), State.valueOf(event.field("state").toUpperCase(Locale.ROOT)),
+                    Long.parseLong(event.field("number")), event.field("rule"), event.field("sensor"), event.field("host"),
+                    value.isEmpty() ? null : new BigDecimal(value), Long.parseLong(event.field("since")), event.field(Edit.SUMMARY),
+                    event.field("to")));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The text as one line of valid Unicode with at most {@code limit} chars, so that it is safe in a header or a log. */
+    public static String line(String text, int limit) {
+        StringBuilder line = new StringBuilder();
+        text.codePoints().limit(limit + 1L).forEach(c -> line.appendCodePoint(switch (Character.getType(c)) {
+            case Character.CONTROL, Character.SURROGATE, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR -> ' ';
+            default -> c;
+        }));
+        if (line.length() <= limit) {
+            return line.toString();
+        }
+        return line.substring(0, Character.isLowSurrogate(line.charAt(limit - 3)) ? limit - 4 : limit - 3) + "...";
     }
 
     /** Sixteen hexadecimal digits that follow from the alarm, the state and the number. */
