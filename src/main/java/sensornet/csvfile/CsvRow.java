@@ -51,11 +51,23 @@ public final class CsvRow {
     }
 
     /** A field as text. In a header this is a name. */
-    String text(int field) {
+    public String text(int field) {
         return new String(buf, starts[field], starts[field + 1] - 1 - starts[field], java.nio.charset.StandardCharsets.US_ASCII);
     }
 
-    int fields() {
+    /** The row's number in the record; 0 if the field is something else. */
+    public long sequence() {
+        long number = 0;
+        for (int i = starts[0]; i < starts[1] - 1; i++) {
+            if (buf[i] < '0' || buf[i] > '9' || number > Long.MAX_VALUE / 100) {
+                return 0;
+            }
+            number = number * 10 + buf[i] - '0';
+        }
+        return number;
+    }
+
+    public int fields() {
         return fields;
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 import sensornet.model.Base;
+import sensornet.store.csv.Row;
 import sensornet.store.file.FileView;
 import sensornet.store.file.LineScanner;
 import sensornet.store.log.BaseFile;
@@ -33,6 +34,13 @@ public final class JournalFollower implements Closeable {
     public interface Sink {
         /** @param fields the six columns that every CSV file has, then {@code name=value} for each further quantity */
         void row(long seq, String[] fields) throws IOException;
+    }
+
+    /** Takes readings one by one, as they are parsed. */
+    @FunctionalInterface
+    public interface PayloadSink {
+        /** @param row for this call only */
+        void reading(long seq, Row row) throws IOException;
     }
 
     private final Path directory;
@@ -107,6 +115,11 @@ public final class JournalFollower implements Closeable {
      * @throws IOException the file cannot be read, or what the sink throws
      */
     public void read(long upTo, int maxRows, Sink sink) throws IOException {
+        readParsed(upTo, maxRows, (seq, row) -> sink.row(seq, row.fields(seq)));
+    }
+
+    /** As {@link #read}, without making text of the fields. */
+    public void readParsed(long upTo, int maxRows, PayloadSink sink) throws IOException {
         if (next > upTo) {
             return;
         }
@@ -136,11 +149,11 @@ public final class JournalFollower implements Closeable {
         }
     }
 
-    private void handOver(long to, int[] left, Sink sink) throws IOException {
+    private void handOver(long to, int[] left, PayloadSink sink) throws IOException {
         origin = new String(line.buf, line.identityFrom, line.identityTo - line.identityFrom, StandardCharsets.US_ASCII);
         payloads.forEach(line.first, line.buf, line.payloadFrom, line.payloadTo, next, to, (seq, row) -> {
             if (row.isReading()) {
-                sink.row(seq, row.fields(seq));
+                sink.reading(seq, row);
             }
             left[0]--;
             next = seq + 1;

@@ -72,6 +72,7 @@ public final class StoreThread implements AutoCloseable {
     private volatile boolean idle = true;
     private volatile long lastProgressNanos = System.nanoTime();
     private volatile long delivered;
+    private volatile Runnable onDelivered = () -> { };
 
     StoreThread(Store store, StoreEvents events) {
         this(store, events, () -> { });
@@ -94,6 +95,11 @@ public final class StoreThread implements AutoCloseable {
         this.delivered = store.deliveredUpTo();
         thread = new Thread(this::run, "store");
         thread.setDaemon(true);
+    }
+
+    /** @param listener run after each batch, once that is acknowledged and {@link #deliveredUpTo} is up to date; must not block */
+    public void onDelivered(Runnable listener) {
+        onDelivered = listener;
     }
 
     public void start() {
@@ -310,6 +316,7 @@ public final class StoreThread implements AutoCloseable {
             execute(reads); // last: a peer that catches up can wait, but the group waits for the acknowledgement
             store.deliverRows(ROWS_AT_A_TIME);
             delivered = store.deliveredUpTo();
+            onDelivered.run();
             if (mayTidy) {
                 tidy();
             }
