@@ -13,12 +13,26 @@ import sensornet.client.ReadingProgress;
 public final class GroupReader {
     private static final long AGAIN_MS = 500;
     private static final int ANSWER_MS = 5_000;
+    private static final long SHORT_NANOS = 1_000_000_000;
     private static final int MOST_ANSWER = 1_000;
 
     private final ParseResult line;
     private final boolean follow;
     private final ProgressLine progressLine;
     private final HttpText asker;
+
+    /** Is told whether the readings that come are a backlog. */
+    public interface Backlog {
+        /** A peer is asked, at the start or after another has failed. */
+        void behind();
+
+        /**
+         * Everything has come that was recorded when the peer was asked.
+         *
+         * @param caughtUp false if that took so long that a new backlog may have built up; then this is called again
+         */
+        void reachedEnd(boolean caughtUp) throws TargetFailure;
+    }
 
     /** Something to do with one peer. */
     private interface Errand {
@@ -57,6 +71,26 @@ public final class GroupReader {
         tryPeers(peer -> {
             feed.read(peer, follow ? "&follow" : "");
             if (follow) {
+                throw new IOException("the stream from " + peer + " ended");
+            }
+        });
+    }
+
+    /** As {@link #read}, with positions. A stream that follows does not mark the end of the record, so this first reads to there. */
+    public void catchUpAndRead(ReadingProgress progress, ReadingFeed.Sink sink, Backlog backlog) throws UsageException, IOException {
+        ReadingFeed feed = new ReadingFeed(asker, progress, 1, true, sink);
+        tryPeers(peer -> {
+            backlog.behind();
+            boolean caughtUp;
+            do {
+                long since = System.nanoTime();
+                long before = progress.sequence();
+                feed.read(peer, "");
+                caughtUp = !follow || System.nanoTime() - since < SHORT_NANOS || progress.sequence() == before;
+                backlog.reachedEnd(caughtUp);
+            } while (!caughtUp);
+            if (follow) {
+                feed.read(peer, "&follow");
                 throw new IOException("the stream from " + peer + " ended");
             }
         });

@@ -17,18 +17,21 @@ import sensornet.bridge.mqtt.Topics;
 public final class Standby {
     /** How often an active bridge says so. Its last will is missing if the broker died with it. */
     public static final long SIGN_MS = 10_000;
-    private static final long SILENCE_MS = 3 * SIGN_MS;
+    private static final int MISSED_SIGNS = 3;
     private static final long FIRST_MS = 700;
     private static final int LOOK_MS = 200;
 
     private final MqttBroker broker;
     private final Topics topics;
     private final String self;
+    private final long signMs;
     private final Consumer<String> tell;
     private final BlockingQueue<String> heard = new ArrayBlockingQueue<>(64);
     private String active;
 
-    public Standby(MqttBroker broker, Topics topics, String self, Consumer<String> tell) {
+    /** @param signMs how often the active bridge gives a sign */
+    public Standby(MqttBroker broker, Topics topics, String self, long signMs, Consumer<String> tell) {
+        this.signMs = signMs;
         this.broker = broker;
         this.topics = topics;
         this.self = self;
@@ -57,7 +60,7 @@ public final class Standby {
                     tell.accept((wait ? "standing by" : "waiting for another sign") + ": the bridge " + status.bridge() + " is active since "
                             + status.since());
                     active = status.bridge();
-                    until = later(SILENCE_MS);
+                    until = later(MISSED_SIGNS * signMs);
                 } else if (active == null || active.equals(status.bridge())) {
                     until = later(0);
                 }

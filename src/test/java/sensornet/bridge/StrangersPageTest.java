@@ -48,7 +48,7 @@ class StrangersPageTest {
             });
             front.start();
             ReadingProgress progress = new ReadingProgress();
-            MqttOutput output = new MqttOutput(broker, new Topics("t"), null, progress, new ProgressLine(new PrintStream(PrintStream.nullOutputStream())));
+            MqttOutput output = new MqttOutput(broker, new Topics("t"), progress, new ProgressLine(new PrintStream(PrintStream.nullOutputStream())));
             IOException refused = assertThrows(IOException.class,
                     () -> new ReadingFeed(new HttpText(null), progress, 1, true, output).read(front.address(), ""));
             assertTrue(refused.getMessage().contains(front.address()), refused.getMessage());

@@ -139,15 +139,16 @@ class MqttBridgeIT {
         Map<String, String> kept = new TreeMap<>();
         subscribed("retained").forEach(line -> kept.put(line.substring(0, line.indexOf(' ')), line.substring(line.indexOf(' ') + 1)));
         assertEquals("{\"sequence\":4,\"timestamp\":\"2026-01-01T00:30:00Z\",\"sensor_id\":\"attic\",\"temperature_c\":20.80,\"humidity_pct\":43,"
-                + "\"pressure_hpa\":null}", kept.get("sensornet/sensors/state/attic"));
+                + "\"pressure_hpa\":1013,\"co2_ppm\":612,\"soil_moisture_pct\":33}", kept.get("sensornet/sensors/state/attic"));
         Map<String, String> found = new TreeMap<>();
         for (Map.Entry<String, String> each : kept.entrySet()) {
             if (each.getKey().startsWith("homeassistant/sensor/")) {
                 Map<?, ?> entity = (Map<?, ?>) JsonReader.read(each.getValue());
                 assertTrue(each.getKey().matches("homeassistant/sensor/[A-Za-z0-9_-]+/[a-z0-9_]+/config"), each.getKey());
-                assertEquals("sensornet/sensors/state/attic", entity.get("state_topic"));
+                String quantity = each.getKey().split("/")[3];
+                assertEquals("sensornet/sensors/current/attic/" + quantity, entity.get("state_topic"));
                 assertEquals("sensornet/sensors/status", entity.get("availability_topic"));
-                assertEquals(3_600L, entity.get("expire_after"));
+                assertEquals(quantity.matches("temperature_c|humidity_pct") ? 3_600L : 86_400L, entity.get("expire_after"));
                 found.put((String) entity.get("name"), entity.get("device_class") + " " + entity.get("unit_of_measurement"));
             }
         }

@@ -16,9 +16,16 @@ record EntityKind(Pattern name, Pattern ending, String deviceClass, String unit,
     private static final String MEASUREMENT = "measurement";
     private static final String TOTAL = "total_increasing";
     private static final String PARTICLES = "\u00b5g/m\u00b3";
+    private static final String STORED = naming("stored|remaining|capacity|available");
     /** The first one that fits counts. */
     private static final List<EntityKind> KNOWN = List.of(
             kind("color_temperature", "k", null, "K"),
+            // A last letter may be a phase or a channel. Then the unit is unknown, and a wrong one is worse than none.
+            plain("(.*_)?(phase|channel|ch)_[a-z]"),
+            plain(naming("voltage|volts?|current|power|energy|frequency|factor|humidity|pressure") + "_[cfk]", "temp"),
+            plain(naming("voltage|volts?|power|energy|frequency|factor|temp|temperature|humidity|pressure|level") + "_a", "current"),
+            plain(naming("current|energy|temp|temperature|humidity|pressure") + "_v", "volt"),
+            plain(naming("voltage|current|temp|temperature|humidity|pressure") + "_w", "power"),
             kind(".*", "c", "temperature", "\u00b0C"),
             kind(".*", "f", "temperature", "\u00b0F"),
             kind(".*", "k", "temperature", "K"),
@@ -49,7 +56,11 @@ record EntityKind(Pattern name, Pattern ending, String deviceClass, String unit,
             kind("(.*_)?wind.*", "deg", "wind_direction", "\u00b0", "measurement_angle"),
             kind(".*", "deg", null, "\u00b0"),
             kind(".*", "mm_h", "precipitation_intensity", "mm/h"),
+            // Rain gauges count up, as rtl_433 reports them. A name that says otherwise is the amount of a sliding period.
+            kind("(.*_)?(rain|precipitation)(fall)?(_(total|today|daily|day|week|month|year))?\\d?", "mm", "precipitation", "mm", TOTAL),
             kind("(.*_)?(rain|precipitation).*", "mm", "precipitation", "mm"),
+            kind("(.*_)?(rain|precipitation)(fall)?(_total)?", "in", "precipitation", "in", TOTAL),
+            kind("(.*_)?(rain|precipitation).*", "in_h", "precipitation_intensity", "in/h"),
             kind(".*", "mm", "distance", "mm"),
             kind(".*", "cm", "distance", "cm"),
             kind(".*", "m", "distance", "m"),
@@ -61,6 +72,9 @@ record EntityKind(Pattern name, Pattern ending, String deviceClass, String unit,
             kind(".*", "a", "current", "A"),
             kind(".*", "kw", "power", "kW"),
             kind(".*", "w", "power", "W"),
+            // What a battery holds goes up and down; as a total, each fall would be booked as a new meter.
+            kind(STORED, "kwh", "energy_storage", "kWh"),
+            kind(STORED, "wh", "energy_storage", "Wh"),
             kind(".*", "kwh", "energy", "kWh", TOTAL),
             kind(".*", "wh", "energy", "Wh", TOTAL),
             kind(".*", "j", "energy", "J", TOTAL),
@@ -79,6 +93,21 @@ record EntityKind(Pattern name, Pattern ending, String deviceClass, String unit,
 
     private static EntityKind kind(String what, String ending, String deviceClass, String unit, String stateClass) {
         return new EntityKind(Pattern.compile(what + "_" + ending), Pattern.compile("_" + ending + "$"), deviceClass, unit, stateClass);
+    }
+
+    /** Matches a name that has one of these words. */
+    private static String naming(String words) {
+        return "(.*_)?(" + words + ")\\d*(_.*)?";
+    }
+
+    /** A number without a unit. */
+    private static EntityKind plain(String name) {
+        return new EntityKind(Pattern.compile(name), Pattern.compile("$"), null, null, MEASUREMENT);
+    }
+
+    /** The same, except for names with that text in them. */
+    private static EntityKind plain(String name, String except) {
+        return plain("(?!.*" + except + ")" + name);
     }
 
     static EntityKind of(String quantity) {

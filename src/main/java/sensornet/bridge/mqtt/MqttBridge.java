@@ -23,34 +23,29 @@ import sensornet.client.ReadingProgress;
  * on the broker, so any bridge can continue.
  */
 final class MqttBridge {
-    /** The broker sends a retained message at once, if there is one. */
-    private static final long RETAINED_MS = 2_000;
-    private static final long ANSWER_MS = 10_000;
-    /** A search for a peer that lasted longer than this: another bridge may have begun to send. */
-    private static final long LONG_NANOS = 10_000_000_000L;
+    /** Each attempt that is refused at the same place sends the readings before it again. */
+    private static final int MOST_REFUSALS = 3;
 
     private final MqttBroker broker;
     private final Topics topics;
-    private final boolean discovery;
+    private final MqttSettings settings;
+    private final MqttTiming timing;
     private final GroupReader reader;
-    private final boolean once;
     private final ProgressLine line;
     private final String self;
     /** The last progress that this process has seen: a broker may lose its retained messages. Null before the first connection. */
     private ReadingProgress known;
+    private int refusals;
     private volatile MqttSession session;
     private volatile MqttOutput output;
 
-    /**
-     * @param self the name of this bridge; no other has it
-     * @param once whether to end at the end of the record, and at the first failure
-     */
-    MqttBridge(MqttBroker broker, Topics topics, boolean discovery, GroupReader reader, boolean once, ProgressLine line, String self) {
+    /** @param self the name of this bridge; no other has it */
+    MqttBridge(MqttBroker broker, MqttSettings settings, MqttTiming timing, GroupReader reader, ProgressLine line, String self) {
         this.broker = broker;
-        this.topics = topics;
-        this.discovery = discovery;
+        this.topics = settings.topics();
+        this.settings = settings;
+        this.timing = timing;
         this.reader = reader;
-        this.once = once;
         this.line = line;
         this.self = self;
     }
@@ -58,10 +53,14 @@ final class MqttBridge {
     /** Returns at the end of the record, if it is to end there. */
     void run() throws UsageException, IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::leave, "bridge-end"));
-        Attempts attempts = new Attempts(once, line);
+        Attempts attempts = new Attempts(settings.once(), line);
         attempts.run(() -> {
             awaitTurn(attempts);
-            send(attempts);
+            try {
+                send(attempts);
+            } catch (MessageTooLarge e) {
+                throw new IOException(e.getMessage(), e);
+            }
         });
     }
 
@@ -69,13 +68,13 @@ final class MqttBridge {
     private void awaitTurn(Attempts attempts) throws UsageException, IOException {
         long since;
         do {
-            new Standby(broker, topics, self, message -> {
+            new Standby(broker, topics, self, timing.signMs(), message -> {
                 attempts.accepted(); // the broker does work, and this bridge must still be there when it is needed
                 line.tell(message);
-            }).await(!once);
+            }).await(!settings.once());
             since = System.nanoTime();
             reader.awaitPeer();
-        } while (System.nanoTime() - since > LONG_NANOS);
+        } while (System.nanoTime() - since > timing.signMs() * 1_000_000); // another bridge may have begun meanwhile
     }
 
     private void send(Attempts attempts) throws UsageException, IOException {
@@ -84,22 +83,28 @@ final class MqttBridge {
         try (MqttSession connected = new MqttSession(broker, topics.activeClient(), will)) {
             session = connected;
             sign(connected, since, 0);
-            ReadingProgress progress = progress(connected);
-            known = ReadingProgress.parse(progress.text());
+            RetainedStates retained = new RetainedStates();
+            known = progress(connected, retained);
+            ReadingProgress progress = known == null ? new ReadingProgress() : known;
             attempts.accepted();
             line.begin(progress.sequence());
-            MqttOutput sink = new MqttOutput(connected, topics, discovery ? new HomeAssistant(topics) : null, progress, line);
+            StateTopics states = new StateTopics(topics, settings.discovery() ? new HomeAssistant(topics) : null, retained.states(),
+                    System::currentTimeMillis);
+            MqttOutput sink = new MqttOutput(connected, settings, states, known, line);
             output = sink;
             Thread signs = new Thread(() -> signs(connected, sink, since), "bridge-signs");
             signs.setDaemon(true);
             signs.start();
             try {
-                reader.read(progress, true, sink);
+                reader.catchUpAndRead(retained.start(progress), sink, sink);
                 sink.close();
+            } catch (TargetFailure e) {
+                refusals = e.isLasting() && progress.text().equals(sink.settled()) ? refusals + 1 : 0;
+                throw refusals < MOST_REFUSALS ? e : new IOException(e.getMessage(), e);
             } finally {
                 line.end();
                 signs.interrupt();
-                known = ReadingProgress.parse(sink.settled());
+                known = sink.settled() == null ? null : ReadingProgress.parse(sink.settled());
             }
         }
     }
@@ -111,8 +116,8 @@ final class MqttBridge {
     private void signs(MqttSession connected, MqttOutput sink, String since) {
         try {
             while (true) {
-                Pause.ofMillis(Standby.SIGN_MS);
-                if (sink.hasHeardWithin(Standby.SIGN_MS)) { // otherwise another bridge, with another peer, shall take over
+                Pause.ofMillis(timing.signMs());
+                if (sink.hasHeardWithin(timing.signMs())) { // otherwise another bridge, with another peer, shall take over
                     sign(connected, since, sink.readings());
                 }
             }
@@ -123,10 +128,13 @@ final class MqttBridge {
 
     /**
      * Where to continue. What this process knows counts too, if the broker has lost its last messages; then the broker gets it
-     * again, for the next bridge.
+     * again, for the next bridge. Null at the very first start.
      */
-    private ReadingProgress progress(MqttSession connected) throws IOException {
-        String text = kept(connected);
+    private ReadingProgress progress(MqttSession connected, RetainedStates retained) throws IOException {
+        String text = kept(connected, retained);
+        if (text == null) {
+            return null;
+        }
         try {
             ReadingProgress progress = ReadingProgress.parse(text);
             if (known != null) {
@@ -141,18 +149,19 @@ final class MqttBridge {
     }
 
     /**
-     * The progress on the broker; if there is none, that of this process. If the broker let nobody read it, each bridge would
+     * The progress on the broker; if there is none, that of this process, or null. If the broker let nobody read it, each bridge would
      * send all readings again, so this tries that too.
      */
-    private String kept(MqttSession connected) throws IOException {
+    private String kept(MqttSession connected, RetainedStates retained) throws IOException {
         BlockingQueue<String> heard = new ArrayBlockingQueue<>(1);
         // Under another name: a broker may keep from a client what the same client has published.
         try (MqttSession listener = new MqttSession(broker, Standby.clientName(), null)) {
             listener.subscribe(topics.progress(), heard::offer);
-            String text = heard.poll(RETAINED_MS, TimeUnit.MILLISECONDS);
+            String text = heard.poll(timing.retainedMs(), TimeUnit.MILLISECONDS);
+            boolean first = text == null && known == null;
             if (text == null) {
                 connected.send(new Publication(topics.progress(), (known != null ? known : new ReadingProgress()).text(), false, Map.of()));
-                text = heard.poll(ANSWER_MS, TimeUnit.MILLISECONDS);
+                text = heard.poll(timing.answerMs(), TimeUnit.MILLISECONDS);
             }
             connected.check();
             listener.check();
@@ -160,7 +169,8 @@ final class MqttBridge {
                 throw new TargetFailure("the broker " + broker + " does not let this user read the topic " + topics.progress() + ", which says how"
                         + " far the readings were sent: allow it to read and write " + topics.prefix() + "/#", true, null);
             }
-            return text;
+            retained.load(listener, topics, timing.retainedMs());
+            return first ? null : text;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

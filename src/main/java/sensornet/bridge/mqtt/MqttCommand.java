@@ -14,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.TrustManagerFactory;
@@ -35,12 +36,25 @@ public final class MqttCommand implements Subcommand {
     private static final int TLS_PORT = 8883;
     private static final Pattern ADDRESS = Pattern.compile("([A-Za-z0-9._-]+|\\[[0-9a-fA-F:.%]+])(?::(\\d{1,5}))?");
 
+    private final MqttTiming timing;
+
+    public MqttCommand() {
+        this(MqttTiming.USUAL);
+    }
+
+    MqttCommand(MqttTiming timing) {
+        this.timing = timing;
+    }
+
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("mqtt");
         spec.addOption(option("--broker", "HOST[:PORT]", "The MQTT 5 broker. Default port: " + PORT + ", with --broker-tls " + TLS_PORT + "."));
         spec.addOption(option("--topic", "PREFIX", "All topics begin with it; each group needs its own. Default: sensornet/GROUP."));
         spec.addOption(option("--discovery", "homeassistant", "Also publish what Home Assistant needs to show the sensors by itself."));
+        spec.addOption(option("--rate", "N", "Publish at most N messages a second: a broker drops what a slow subscriber cannot take."
+                + " Default: no limit."));
+        spec.addOption(flag("--from-end", "At the first start, leave out the readings that are already recorded. States are still published."));
         spec.addOption(option("--user", "NAME", "The user on the broker. Default: none."));
         spec.addOption(option("--password-file", "FILE", "Its first line is the password of that user."));
         spec.addOption(flag("--broker-tls", "Use TLS, and check the broker's certificate."));
@@ -49,7 +63,7 @@ public final class MqttCommand implements Subcommand {
         spec.usageMessage().header("Publishes every reading on an MQTT 5 broker.", "",
                         "  java -jar peer-bridges.jar bridge mqtt --broker localhost --discovery homeassistant",
                         "      all readings, and from then on each new one; the sensors appear in Home Assistant", "")
-                .footer("", "PREFIX/readings/SENSOR has every reading, PREFIX/state/SENSOR the last one. The progress is kept on the broker.",
+                .footer("", "PREFIX/readings/SENSOR has every reading, PREFIX/state/SENSOR the newest values. The progress is kept on the broker.",
                         "Several bridges can run: one sends, and the others stand by.",
                         BridgeOptions.EXIT_CODES);
         return spec;
@@ -67,21 +81,30 @@ public final class MqttCommand implements Subcommand {
                     + " and a slash at its ends");
         }
         boolean once = line.hasMatchedOption("--once");
+        MqttSettings settings = new MqttSettings(topics, discovery != null, once, rate(line), line.hasMatchedOption("--from-end"));
         ProgressLine shown = new ProgressLine(err);
         GroupReader reader = new GroupReader(line, !once, shown);
         try (BridgeMetrics metrics = new BridgeMetrics(line, shown)) {
             if (line.hasMatchedOption("--dry-run")) {
-                ReadingProgress progress = new ReadingProgress();
-                MqttOutput output = new MqttOutput(new PrintedPublications(out), topics, discovery == null ? null : new HomeAssistant(topics),
-                        progress, shown);
-                reader.read(progress, true, output);
+                StateTopics states = new StateTopics(topics, discovery == null ? null : new HomeAssistant(topics), List.of(),
+                        System::currentTimeMillis);
+                MqttOutput output = new MqttOutput(new PrintedPublications(out), settings, states, null, shown);
+                reader.catchUpAndRead(new ReadingProgress(), output, output);
                 output.close();
             } else {
-                new MqttBridge(broker(line), topics, discovery != null, reader, once, shown, BridgeOptions.name()).run();
+                new MqttBridge(broker(line), settings, timing, reader, shown, BridgeOptions.name()).run();
             }
         }
         shown.clear();
         return 0;
+    }
+
+    private static int rate(ParseResult line) throws UsageException {
+        String text = line.matchedOptionValue("--rate", null);
+        if (text != null && !text.matches("[1-9]\\d{0,6}")) {
+            throw new UsageException("--rate " + text + " must be a whole number of messages a second, from 1 to 9999999");
+        }
+        return text == null ? 0 : Integer.parseInt(text);
     }
 
     private static MqttBroker broker(ParseResult line) throws UsageException, IOException {

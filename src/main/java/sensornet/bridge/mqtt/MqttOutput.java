@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import sensornet.bridge.GroupReader;
 import sensornet.bridge.ProgressLine;
 import sensornet.bridge.TargetFailure;
 import sensornet.client.ReadingFeed;
@@ -11,63 +12,99 @@ import sensornet.client.ReadingProgress;
 import sensornet.export.RowFormat;
 
 /**
- * Turns readings into publications. When no more are there at the moment, it also publishes the last reading of each sensor and,
- * once the broker has acknowledged all before, how far it has come. A bridge that continues from there may repeat a few readings
- * and leaves none out. The thread that ends the process may call {@link #close}.
+ * Turns readings into publications. When no more are there at the moment, and once the broker has acknowledged all before, it
+ * publishes how far it has come, and then the states. A bridge that continues from there may repeat a few readings and leaves none
+ * out. The feed may begin earlier than that: readings that were sent before only update the states. The thread that ends the
+ * process may call {@link #close}.
  */
-public final class MqttOutput implements ReadingFeed.Sink {
+public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
     private static final int MOST_UNSAVED = 1_000;
+    private static final long CHECKPOINT_NANOS = 10_000_000_000L;
 
     private final Publisher publisher;
     private final Topics topics;
-    private final HomeAssistant discovery;
+    private final StateTopics states;
+    private final RateLimit rate;
+    private final int mostUnsaved;
     private final ProgressLine line;
-    /** What was sent. The feed's own progress is one reading further while that is on its way here. */
     private final ReadingProgress sent;
-    /** The last reading of each sensor since the last save. */
-    private final Map<String, String[]> last = new LinkedHashMap<>();
+    /** Whether the readings up to the end of the record are left out. No progress is saved meanwhile, so a restart does the same. */
+    private boolean skipping;
     private int unsaved;
     private final AtomicLong readings = new AtomicLong();
     /** Published, and perhaps not yet acknowledged. */
     private String unsettled;
     private volatile String settled;
+    private StateCheckpoint checkpoint;
+    private long checkpointDue = System.nanoTime();
+    private volatile boolean closing;
     private boolean closed;
     private volatile long heardAt = System.nanoTime();
 
-    /**
-     * @param progress where the readings begin
-     * @param discovery null for none
-     */
-    public MqttOutput(Publisher publisher, Topics topics, HomeAssistant discovery, ReadingProgress progress, ProgressLine line) {
+    /** Without discovery and limits. */
+    public MqttOutput(Publisher publisher, Topics topics, ReadingProgress progress, ProgressLine line) {
+        this(publisher, new MqttSettings(topics, false, false, 0, false),
+                new StateTopics(topics, null, List.of(), System::currentTimeMillis), progress, line);
+    }
+
+    /** @param progress what was sent before; null if no bridge has saved any */
+    MqttOutput(Publisher publisher, MqttSettings settings, StateTopics states, ReadingProgress progress, ProgressLine line) {
         this.publisher = publisher;
-        this.topics = topics;
-        this.discovery = discovery;
-        this.unsettled = progress.text();
+        this.topics = settings.topics();
+        this.states = states;
+        this.rate = new RateLimit(settings.rate());
+        this.mostUnsaved = settings.rate() == 0 ? MOST_UNSAVED : Math.min(MOST_UNSAVED, settings.rate());
+        this.skipping = progress == null && settings.fromEnd();
+        this.sent = progress == null ? StateCheckpoint.NONE.start() : ReadingProgress.parse(progress.text());
+        this.unsettled = skipping ? null : sent.text();
         this.settled = unsettled;
-        this.sent = ReadingProgress.parse(settled);
         this.line = line;
     }
 
     @Override
-    public synchronized void row(String[] row, String origin, long n, String position) throws TargetFailure {
+    public void row(String[] row, String origin, long n, String position) throws TargetFailure {
+        if (!closing) { // outside the monitor, which a rate limit holds nearly all the time
+            take(row, origin, n, position);
+        }
+    }
+
+    private synchronized void take(String[] row, String origin, long n, String position) throws TargetFailure {
         if (closed) {
             return;
         }
         heardAt = System.nanoTime();
-        Map<String, String> identity = new LinkedHashMap<>();
-        identity.put("origin", origin);
-        identity.put("n", Long.toString(n));
-        publisher.send(new Publication(topics.readings(row[2]), RowFormat.JSON.line(row), false, identity));
-        sent.note(origin, n);
-        sent.reached(position);
-        last.put(row[2], row);
-        if (discovery != null) {
-            discovery.see(row);
+        boolean isNew = sent.isNew(origin, n);
+        if (isNew && !skipping) {
+            Map<String, String> identity = new LinkedHashMap<>();
+            identity.put("origin", origin);
+            identity.put("n", Long.toString(n));
+            send(new Publication(topics.readings(row[2]), RowFormat.JSON.line(row), false, identity));
+            readings.incrementAndGet();
+            line.sent(1, row);
+            unsaved++;
         }
-        readings.incrementAndGet();
-        line.sent(1, row);
-        if (++unsaved >= MOST_UNSAVED) {
-            save();
+        if (isNew) {
+            sent.note(origin, n);
+            sent.reached(position);
+        }
+        states.offer(row, this::send);
+        if (unsaved >= mostUnsaved) {
+            save(false);
+        }
+    }
+
+    private void send(Publication publication) throws TargetFailure {
+        if (!closing) {
+            rate.await();
+        }
+        heardAt = System.nanoTime(); // a peer cannot be heard while this sends
+        try {
+            publisher.send(publication);
+        } catch (MessageTooLarge e) {
+            closed = true; // the states must not claim this reading
+            saveProgress(); // so that a restart does not repeat the readings before it
+            settle();
+            throw e;
         }
     }
 
@@ -75,25 +112,51 @@ public final class MqttOutput implements ReadingFeed.Sink {
     @Override
     public synchronized void pause() throws TargetFailure {
         heardAt = System.nanoTime();
-        if (unsaved > 0) {
-            save();
-        } else if (!closed) {
-            settle(); // notices also without readings that the broker has gone
+        if (!closed) {
+            save(false);
         }
     }
 
-    private void save() throws TargetFailure {
-        for (String[] row : last.values()) {
-            for (Publication entity : discovery == null ? List.<Publication>of() : discovery.due(row[2])) {
-                publisher.send(entity);
-            }
-            publisher.send(Publication.retained(topics.state(row[2]), RowFormat.JSON.line(row)));
+    @Override
+    public synchronized void behind() {
+        states.caughtUp(false);
+    }
+
+    @Override
+    public synchronized void reachedEnd(boolean caughtUp) throws TargetFailure {
+        if (closing || closed) { // readings may have been passed over
+            return;
         }
-        settle();
-        unsettled = sent.text();
-        publisher.send(Publication.retained(topics.progress(), unsettled));
-        last.clear();
-        unsaved = 0;
+        if (skipping) {
+            skipping = false;
+            unsaved++;
+            line.begin(sent.sequence());
+        }
+        states.caughtUp(caughtUp);
+        save(true);
+    }
+
+    private void save(boolean allStates) throws TargetFailure {
+        saveProgress();
+        states.publish(allStates, this::send);
+        if (states.isPublished() && (closed || System.nanoTime() - checkpointDue >= 0)) {
+            StateCheckpoint now = new StateCheckpoint(sent.position(), states.size());
+            if (!now.equals(checkpoint)) {
+                settle();
+                publisher.send(Publication.retained(topics.stateProgress(), now.text()));
+                checkpoint = now;
+                checkpointDue = System.nanoTime() + CHECKPOINT_NANOS;
+            }
+        }
+    }
+
+    private void saveProgress() throws TargetFailure {
+        settle(); // notices also without readings that the broker has gone
+        if (unsaved > 0) {
+            unsettled = sent.text();
+            publisher.send(Publication.retained(topics.progress(), unsettled));
+            unsaved = 0;
+        }
     }
 
     private void settle() throws TargetFailure {
@@ -107,8 +170,10 @@ public final class MqttOutput implements ReadingFeed.Sink {
     }
 
     @Override
-    public void missed(long first) {
-        line.missed(first);
+    public synchronized void missed(long first) {
+        if (!skipping && first > sent.sequence() + 1) {
+            line.missed(first);
+        }
     }
 
     /** Whether a peer has given a sign of life since then. Any thread. */
@@ -121,19 +186,20 @@ public final class MqttOutput implements ReadingFeed.Sink {
         return readings.get();
     }
 
-    /** The last progress that the broker has for certain. */
+    /** The last progress that the broker has for certain; null while the start at the end is not reached. */
     String settled() {
         return settled;
     }
 
     /** Saves; nothing is sent after this. */
-    synchronized void close() throws TargetFailure {
-        if (!closed) {
-            closed = true;
-            if (unsaved > 0) {
-                save();
+    void close() throws TargetFailure {
+        closing = true;
+        synchronized (this) {
+            if (!closed) {
+                closed = true;
+                save(false);
+                settle();
             }
-            settle();
         }
     }
 }

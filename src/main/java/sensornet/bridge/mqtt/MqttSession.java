@@ -6,10 +6,13 @@ import com.hivemq.client.mqtt.mqtt5.Mqtt5AsyncClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5ClientBuilder;
 import com.hivemq.client.mqtt.mqtt5.datatypes.Mqtt5UserProperties;
 import com.hivemq.client.mqtt.mqtt5.datatypes.Mqtt5UserProperty;
+import com.hivemq.client.mqtt.mqtt5.message.connect.connack.Mqtt5ConnAck;
 import com.hivemq.client.mqtt.mqtt5.message.disconnect.Mqtt5DisconnectReasonCode;
 import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5Publish;
 import java.io.Closeable;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -31,6 +34,7 @@ public final class MqttSession implements Publisher, Closeable {
     private final MqttBroker broker;
     private final Mqtt5AsyncClient client;
     private final Semaphore room = new Semaphore(WINDOW);
+    private final int mostPacketBytes;
     private volatile boolean connected;
     private volatile long answeredAt = System.nanoTime();
     private volatile TargetFailure failure;
@@ -57,9 +61,10 @@ public final class MqttSession implements Publisher, Closeable {
             builder = builder.willPublish(message(will));
         }
         client = builder.buildAsync();
-        CompletableFuture<?> accepted = client.connectWith().cleanStart(true).sessionExpiryInterval(0).keepAlive(KEEP_ALIVE_SECONDS).send();
+        CompletableFuture<Mqtt5ConnAck> accepted = client.connectWith().cleanStart(true).sessionExpiryInterval(0)
+                .keepAlive(KEEP_ALIVE_SECONDS).send();
         try {
-            answer(accepted, null);
+            mostPacketBytes = answer(accepted, null).getRestrictions().getMaximumPacketSize();
         } catch (TargetFailure e) {
             accepted.thenRun(client::disconnect); // a broker that wakes up may still accept it
             throw e;
@@ -70,8 +75,9 @@ public final class MqttSession implements Publisher, Closeable {
     private static Mqtt5Publish message(Publication publication) {
         Mqtt5UserProperties properties = Mqtt5UserProperties.of(publication.properties().entrySet().stream()
                 .map(each -> Mqtt5UserProperty.of(each.getKey(), each.getValue())).toList());
-        return Mqtt5Publish.builder().topic(publication.topic()).payload(publication.payload().getBytes(StandardCharsets.UTF_8))
-                .qos(MqttQos.AT_LEAST_ONCE).retain(publication.retained()).userProperties(properties).build();
+        var message = Mqtt5Publish.builder().topic(publication.topic()).payload(publication.payload().getBytes(StandardCharsets.UTF_8))
+                .qos(MqttQos.AT_LEAST_ONCE).retain(publication.retained()).userProperties(properties);
+        return (publication.expirySeconds() > 0 ? message.messageExpiryInterval(publication.expirySeconds()) : message).build();
     }
 
     private <T> T answer(CompletableFuture<T> future, String topic) throws TargetFailure {
@@ -97,6 +103,10 @@ public final class MqttSession implements Publisher, Closeable {
 
     @Override
     public void send(Publication publication) throws TargetFailure {
+        if (publication.packetSize() > mostPacketBytes) { // the client would drop the user properties to make it fit
+            throw new MessageTooLarge("the broker " + broker + " takes packets of at most " + mostPacketBytes + " bytes, and a message for "
+                    + publication.topic() + " has " + publication.packetSize() + ": raise its limit (Mosquitto: max_packet_size)", null);
+        }
         acquire(1);
         client.publish(message(publication)).whenComplete((result, error) -> {
             Throwable cause = error != null ? error : result.getError().orElse(null);
@@ -141,6 +151,16 @@ public final class MqttSession implements Publisher, Closeable {
     public void subscribe(String topic, Consumer<String> sink) throws TargetFailure {
         answer(client.subscribeWith().topicFilter(topic).qos(MqttQos.AT_LEAST_ONCE)
                 .callback(message -> sink.accept(new String(message.getPayloadAsBytes(), StandardCharsets.UTF_8))).send(), topic);
+    }
+
+    /** The same with QoS 0, for more retained messages than a broker queues for a client that has to acknowledge them. */
+    void subscribeUnacknowledged(String filter, Consumer<Publication> sink) throws TargetFailure {
+        answer(client.subscribeWith().topicFilter(filter).qos(MqttQos.AT_MOST_ONCE).callback(message -> {
+            Map<String, String> properties = new LinkedHashMap<>();
+            message.getUserProperties().asList().forEach(each -> properties.put(each.getName().toString(), each.getValue().toString()));
+            sink.accept(new Publication(message.getTopic().toString(), new String(message.getPayloadAsBytes(), StandardCharsets.UTF_8),
+                    message.isRetain(), properties));
+        }).send(), filter);
     }
 
     /** Ends the connection, if it has not ended. The broker publishes the will, as after a failure. */

@@ -37,6 +37,10 @@ final class MqttTrouble {
      */
     static TargetFailure of(MqttBroker broker, Throwable cause, boolean connected, String topic) {
         for (Throwable e = cause; e != null; e = e.getCause()) {
+            if (connected && isTooLarge(e)) {
+                return new MessageTooLarge("the broker " + broker + " refuses a message, probably for its size: raise its limit (Mosquitto:"
+                        + " message_size_limit, max_packet_size)", cause);
+            }
             if (e instanceof Mqtt5ConnAckException refused) {
                 return refused(broker, refused);
             }
@@ -68,6 +72,13 @@ final class MqttTrouble {
         }
         return new TargetFailure("the connection to the broker " + broker + " ended"
                 + (cause instanceof ConnectionClosedException ? "" : " (" + cause.getMessage() + ")"), false, cause);
+    }
+
+    /** Mosquitto answers a payload above message_size_limit with a reason code that a PUBACK must not have. */
+    private static boolean isTooLarge(Throwable e) {
+        return e instanceof Mqtt5DisconnectException ended
+                && (ended.getMqttMessage().getReasonCode() == Mqtt5DisconnectReasonCode.PACKET_TOO_LARGE
+                || String.valueOf(e.getMessage()).contains("PUBACK: wrong reason code"));
     }
 
     /** What is wrong with the broker's certificate, if it is that. */

@@ -28,7 +28,17 @@ public record Topics(String prefix) {
         return prefix + "/readings/" + sensor;
     }
 
-    /** The last reading of a sensor, retained. */
+    /** Up to where the retained states include the record. */
+    String stateProgress() {
+        return prefix + "/state-progress";
+    }
+
+    /** One quantity of a sensor, retained until it expires. */
+    String current(String sensor, String quantity) {
+        return prefix + "/current/" + sensor + "/" + quantity;
+    }
+
+    /** The newest values of a sensor, retained. */
     String state(String sensor) {
         return prefix + "/state/" + sensor;
     }

@@ -11,36 +11,37 @@ import sensornet.json.JsonReader;
 class HomeAssistantTest {
     private final HomeAssistant discovery = new HomeAssistant(new Topics("home/log"));
 
-    private List<Publication> after(String time, String... further) {
-        String[] row = new String[6 + further.length];
-        System.arraycopy(new String[] {"1", time, "attic", "20.0", "", ""}, 0, row, 0, 6);
-        System.arraycopy(further, 0, row, 6, further.length);
-        discovery.see(row);
-        return discovery.due("attic");
-    }
-
-    private static Object expiry(Publication message) {
-        return ((Map<?, ?>) JsonReader.read(message.payload())).get("expire_after");
-    }
-
-    @Test
-    void aQuantityIsAnnouncedWhenItAppearsAndAgainOnlyForALongerInterval() {
-        assertNull(expiry(after("2026-01-01T00:00:00Z").get(0)));
-        assertEquals(List.of(), after("2026-01-01T00:01:00Z"));
-        assertEquals(300L, expiry(after("2026-01-01T00:02:00Z").get(0)));
-        assertEquals(List.of(), after("2026-01-01T00:03:00Z"));
-        assertEquals(1, after("2026-01-01T00:04:00Z", "co2_ppm=612").size());
-        assertEquals(List.of(), after("2026-01-02T00:04:00Z"), "a day without power");
-        after("2026-01-02T01:04:00Z");
-        List<Publication> slower = after("2026-01-02T02:04:00Z");
-        assertEquals(2, slower.size());
-        assertEquals(4 * 3_600L, expiry(slower.get(0)));
-    }
-
     @Test
     void aQuantityMayHaveTheNameOfAMethodOfPython() {
-        String template = (String) ((Map<?, ?>) JsonReader.read(after("2026-01-01T00:00:00Z", "items=3").get(0).payload())).get("value_template");
-        assertEquals("{{ value_json['items'] if value_json['items'] is number else '' }}", template);
+        SensorState state = new SensorState("attic");
+        state.offer(new String[] {"1", "2026-01-01T00:00:00Z", "attic", "", "", "", "items=3"}, 0, true);
+        Map<?, ?> config = (Map<?, ?>) JsonReader.read(discovery.messages(state, 0).get(0).payload());
+        assertEquals("{{ value_json['items'] if value_json['items'] is number else '' }}", config.get("value_template"));
+    }
+
+    @Test
+    void theLetterOfAPhaseIsNoUnit() {
+        for (String name : List.of("voltage_phase_c", "energy_a", "power_c", "current_c", "voltage_a", "power_factor_a", "phase_a",
+                "current_phase_a", "temperature_a", "voltage_w", "current_v", "active_power_c", "channel_f")) {
+            assertNull(EntityKind.of(name).unit(), name);
+            assertNull(EntityKind.of(name).deviceClass(), name);
+        }
+        assertEquals("Voltage phase c: null null", kind("voltage_phase_c"));
+        assertEquals("Voltage phase c: voltage V", kind("voltage_phase_c_v"));
+        assertEquals("Current: current A", kind("current_a"));
+        assertEquals("Current temperature: temperature \u00b0C", kind("current_temperature_c"));
+        assertEquals("Current power: power W", kind("current_power_w"));
+        assertEquals("Dew point: temperature \u00b0C", kind("dew_point_c"));
+    }
+
+    @Test
+    void onlyWhatCountsUpIsATotal() {
+        for (String name : List.of("rain_mm", "rain_in", "rain_total_mm", "energy_kwh")) {
+            assertEquals("total_increasing", EntityKind.of(name).stateClass(), name);
+        }
+        for (String name : List.of("rain_rate_mm_h", "rain_1h_mm", "battery_remaining_wh", "depth_mm")) {
+            assertEquals("measurement", EntityKind.of(name).stateClass(), name);
+        }
     }
 
     @Test

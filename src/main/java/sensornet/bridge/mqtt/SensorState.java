@@ -1,0 +1,137 @@
+package sensornet.bridge.mqtt;
+
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import sensornet.export.RowFormat;
+import sensornet.json.JsonReader;
+
+/**
+ * The newest value of each quantity of a sensor, as the state topic has it. The user properties of that message hold the times of
+ * the values, so the next bridge continues from it. One thread.
+ */
+final class SensorState {
+    private static final int FIRST_QUANTITY = 3;
+    private static final int MOST_QUANTITIES = 256;
+
+    private final String id;
+    private final Map<String, LatestValue> quantities = new LinkedHashMap<>();
+    /** Of the newest reading. */
+    private String sequence;
+    private String timestamp;
+    private long time = Long.MIN_VALUE;
+    private long changedAt;
+    private boolean late;
+
+    SensorState(String id) {
+        this.id = id;
+    }
+
+    /** Reads what {@link #message} wrote; null for any other message. */
+    static SensorState parse(Publication message) {
+        try {
+            if (JsonReader.read(message.payload(), digits -> digits) instanceof Map<?, ?> json && !message.properties().isEmpty()
+                    && json.get("sensor_id") instanceof String id && json.get("timestamp") instanceof String timestamp
+                    && json.get("sequence") instanceof String sequence && sequence.matches("\\d{1,18}")) {
+                SensorState state = new SensorState(id);
+                state.sequence = sequence;
+                state.timestamp = timestamp;
+                state.time = millis(timestamp);
+                message.properties().forEach((name, memo) ->
+                        state.quantities.put(name, new LatestValue(json.get(name) instanceof String value ? value : null, memo)));
+                return state;
+            }
+            return null;
+        } catch (IllegalArgumentException | DateTimeException e) {
+            return null;
+        }
+    }
+
+    private static long millis(String timestamp) {
+        return OffsetDateTime.parse(timestamp).toInstant().toEpochMilli();
+    }
+
+    /**
+     * Takes the values of a reading that are newer.
+     *
+     * @param live whether it has just been recorded, and is not part of a backlog
+     * @return whether the state has changed
+     */
+    boolean offer(String[] row, long now, boolean live) {
+        long at;
+        try {
+            at = millis(row[1]);
+        } catch (DateTimeException e) {
+            return false; // there is no such day, so nobody knows whether it is the newest
+        }
+        LatestValue taken = null;
+        for (int i = FIRST_QUANTITY; i < row.length; i++) {
+            String name = RowFormat.name(row, i);
+            String value = RowFormat.value(row, i);
+            if (!value.isEmpty() && (quantities.size() < MOST_QUANTITIES || quantities.containsKey(name))) {
+                LatestValue latest = quantities.computeIfAbsent(name, key -> new LatestValue(at));
+                taken = latest.offer(value, at, now, live) ? latest : taken;
+            }
+        }
+        if (taken == null) {
+            return false;
+        }
+        // The newest reading may be gone from all quantities: its clock was wrong.
+        if (at >= time || time > now + LatestValue.SKEW || quantities.values().stream().noneMatch(each -> each.time() == time)) {
+            sequence = row[0];
+            timestamp = row[1];
+            time = at;
+        }
+        changedAt = now;
+        late = taken.isLate(now);
+        return true;
+    }
+
+    String id() {
+        return id;
+    }
+
+    Map<String, LatestValue> quantities() {
+        return Collections.unmodifiableMap(quantities);
+    }
+
+    /** Whether old readings of this sensor were still coming in within that time, as in an import. */
+    boolean isReplayed(long now, long withinMillis) {
+        return late && Math.abs(now - changedAt) < withinMillis;
+    }
+
+    /** It has the form of a reading. A value that had expired by the time of the newest reading is left out. */
+    Publication message(Topics topics, long now) {
+        Map<String, String> values = new LinkedHashMap<>();
+        Map<String, String> memos = new LinkedHashMap<>();
+        quantities.forEach((name, latest) -> {
+            memos.put(name, latest.memo());
+            if (latest.value() != null && Math.min(time, now) - latest.time() <= latest.lifetime()) {
+                values.put(name, latest.value());
+            }
+        });
+        return new Publication(topics.state(id), json(values), true, memos);
+    }
+
+    /** The state with only that quantity. */
+    String json(String quantity) {
+        return json(Map.of(quantity, quantities.get(quantity).value()));
+    }
+
+    private String json(Map<String, String> values) {
+        List<String> row = new ArrayList<>(List.of(sequence, timestamp, id, "", "", ""));
+        values.forEach((name, value) -> {
+            int column = RowFormat.COLUMNS.indexOf(name);
+            if (column >= FIRST_QUANTITY) {
+                row.set(column, value);
+            } else {
+                row.add(name + "=" + value);
+            }
+        });
+        return RowFormat.JSON.line(row.toArray(String[]::new));
+    }
+}

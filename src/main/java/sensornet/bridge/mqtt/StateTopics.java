@@ -1,0 +1,95 @@
+package sensornet.bridge.mqtt;
+
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import sensornet.base.BoundedMap;
+import sensornet.bridge.TargetFailure;
+
+/**
+ * Keeps the state of all sensors and publishes what has changed. Receivers take a state for the present, so nothing is published
+ * while the bridge works through a backlog, or while old readings of a sensor keep coming. One thread at a time.
+ */
+final class StateTopics {
+    static final int MOST_SENSORS = 50_000;
+    /** An import has ended when no old reading of the sensor has come for so long. */
+    private static final long IMPORT_PAUSE_MS = 1_000;
+
+    private final Topics topics;
+    private final HomeAssistant discovery;
+    private final LongSupplier clock;
+    private final Map<String, SensorState> sensors = BoundedMap.of(MOST_SENSORS);
+    private final Map<String, SensorState> unpublished = BoundedMap.of(MOST_SENSORS);
+    private boolean caughtUp;
+
+    /** Takes messages. */
+    interface Outlet {
+        void send(Publication publication) throws TargetFailure;
+    }
+
+    /**
+     * @param discovery null for none
+     * @param retained the states that the broker has
+     * @param clock milliseconds since the epoch
+     */
+    StateTopics(Topics topics, HomeAssistant discovery, Collection<SensorState> retained, LongSupplier clock) {
+        this.topics = topics;
+        this.discovery = discovery;
+        this.clock = clock;
+        retained.forEach(state -> sensors.put(state.id(), state));
+    }
+
+    void caughtUp(boolean is) {
+        caughtUp = is;
+    }
+
+    void offer(String[] row, Outlet outlet) throws TargetFailure {
+        long now = clock.getAsLong();
+        SensorState state = sensors.get(row[2]);
+        if (state == null) {
+            state = new SensorState(row[2]);
+        } else if (caughtUp && state.isReplayed(now, Long.MAX_VALUE) && !state.isReplayed(now, IMPORT_PAUSE_MS)
+                && unpublished.remove(state.id()) != null) {
+            publish(state, outlet); // it was held back, and this reading would hold it back again
+        }
+        if (state.offer(row, now, caughtUp)) {
+            sensors.remove(state.id()); // the sensor that has been silent longest makes room
+            sensors.put(state.id(), state);
+            unpublished.put(state.id(), state);
+        }
+    }
+
+    /**
+     * Publishes the changes that are due.
+     *
+     * @param all also those of sensors whose import may not have ended
+     */
+    void publish(boolean all, Outlet outlet) throws TargetFailure {
+        for (Iterator<SensorState> each = unpublished.values().iterator(); caughtUp && each.hasNext(); ) {
+            SensorState state = each.next();
+            if (all || !state.isReplayed(clock.getAsLong(), IMPORT_PAUSE_MS)) {
+                publish(state, outlet);
+                each.remove();
+            }
+        }
+    }
+
+    private void publish(SensorState state, Outlet outlet) throws TargetFailure {
+        long now = clock.getAsLong();
+        for (Publication message : discovery == null ? List.<Publication>of() : discovery.messages(state, now)) {
+            outlet.send(message);
+        }
+        outlet.send(state.message(topics, now)); // last: the next bridge does not repeat what this message holds
+    }
+
+    /** Whether the broker was sent the state as of the last reading. */
+    boolean isPublished() {
+        return caughtUp && unpublished.isEmpty();
+    }
+
+    int size() {
+        return sensors.size();
+    }
+}

@@ -1,0 +1,85 @@
+package sensornet.bridge.mqtt;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Answers {@code /readings} like a peer, with frequent signs of life. */
+final class FakePeer {
+    private static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa,origin,n,position\n";
+    private static final Pattern AFTER = Pattern.compile("after=x-(\\d+)");
+
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<String> rows = new ArrayList<>();
+    private final AtomicInteger signs = new AtomicInteger();
+
+    FakePeer() throws IOException {
+        server.createContext("/", this::answer);
+        server.setExecutor(threads);
+        server.start();
+    }
+
+    /** @param values temperature, humidity and pressure, as in a CSV file */
+    synchronized FakePeer add(Instant time, String sensor, String values) {
+        int n = rows.size() + 1;
+        rows.add(n + "," + time + "," + sensor + "," + values + ",a/1," + n + ",x-" + n + "\n");
+        notifyAll();
+        return this;
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        String query = String.valueOf(exchange.getRequestURI().getQuery());
+        Matcher after = AFTER.matcher(query);
+        int next = after.find() ? Integer.parseInt(after.group(1)) : 0;
+        exchange.sendResponseHeaders(200, 0);
+        try (OutputStream out = exchange.getResponseBody()) {
+            out.write(HEADER.getBytes(StandardCharsets.US_ASCII));
+            while (exchange.getRequestURI().getPath().equals("/readings")) {
+                List<String> more = rowsFrom(next);
+                next += more.size();
+                out.write((String.join("", more) + "\n").getBytes(StandardCharsets.US_ASCII));
+                out.flush();
+                if (!query.contains("follow")) {
+                    break;
+                }
+                signs.incrementAndGet();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized List<String> rowsFrom(int next) throws InterruptedException {
+        if (next >= rows.size()) {
+            wait(100);
+        }
+        return List.copyOf(rows.subList(Math.min(next, rows.size()), rows.size()));
+    }
+
+    /** How often it has written to a client that follows. */
+    int signs() {
+        return signs.get();
+    }
+
+    String address() {
+        return "127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    void stop() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}
