@@ -13,6 +13,11 @@ import java.util.Set;
  * names what it replaces, a removed key needs no tombstone, and memory does not grow with the history. Not thread-safe.
  */
 public final class LogbookState {
+    /** Estimates of the heap that things take, in bytes. */
+    private static final int PUT_BYTES = 500;
+    private static final int FIELD_BYTES = 130;
+    private static final int ID_BYTES = 100;
+
     private record Slot(String kind, String key, EventId id) {
     }
 
@@ -22,6 +27,7 @@ public final class LogbookState {
     /** Puts that were replaced before they arrived. */
     private final Set<Slot> replacedEarly = new HashSet<>();
     private long clock;
+    private long valueBytes;
 
     /** Returns false if the event was there already. */
     public boolean add(LogbookEvent event) {
@@ -31,12 +37,22 @@ public final class LogbookState {
         ids.add(event.id());
         clock = Math.max(clock, event.clock());
         List<LogbookEvent> puts = new ArrayList<>(puts(event.kind(), event.key()));
+        valueBytes -= bytesOf(puts);
         puts.removeIf(put -> event.replaces().contains(put.id()));
-        event.replaces().stream().filter(id -> !ids.contains(id)).forEach(id -> replacedEarly.add(new Slot(event.kind(), event.key(), id)));
-        if (!replacedEarly.remove(new Slot(event.kind(), event.key(), event.id())) && event.action() == Edit.Action.PUT) {
+        for (EventId id : event.replaces()) {
+            Slot slot = new Slot(event.kind(), event.key(), id);
+            if (!ids.contains(id) && replacedEarly.add(slot)) {
+                valueBytes += bytesOf(slot);
+            }
+        }
+        Slot own = new Slot(event.kind(), event.key(), event.id());
+        if (replacedEarly.remove(own)) {
+            valueBytes -= bytesOf(own);
+        } else if (event.action() == Edit.Action.PUT) {
             puts.add(event);
             puts.sort(LogbookEvent.ORDER);
         }
+        valueBytes += bytesOf(puts);
         Map<String, List<LogbookEvent>> keys = values.computeIfAbsent(event.kind(), kind -> new HashMap<>());
         keys.compute(event.key(), (key, before) -> puts.isEmpty() ? null : List.copyOf(puts));
         if (keys.isEmpty()) {
@@ -49,7 +65,7 @@ public final class LogbookState {
     public LogbookEvent next(EventId id, long timeMs, String host, String author, Edit edit) {
         List<EventId> replaces = edit.action() == Edit.Action.LOG ? List.of()
                 : puts(edit.kind(), edit.key()).stream().limit(LogbookEvent.MAX_REPLACES).map(LogbookEvent::id).toList();
-        return new LogbookEvent(id, clock + 1, timeMs, host, author, replaces, edit);
+        return new LogbookEvent(id, Math.min(clock + 1, EventText.MAX_NUMBER), timeMs, host, author, replaces, edit);
     }
 
     public Optional<LogbookEvent> get(String kind, String key) {
@@ -60,6 +76,55 @@ public final class LogbookState {
     public List<LogbookEvent> all(String kind) {
         return values.getOrDefault(kind, Map.of()).values().stream().map(puts -> puts.get(puts.size() - 1))
                 .sorted(LogbookEvent.ORDER).toList();
+    }
+
+    IdSet ids() {
+        return ids;
+    }
+
+    /** How many puts of that key nothing has replaced. */
+    int concurrent(String kind, String key) {
+        return puts(kind, key).size();
+    }
+
+    /** About how much of the heap this takes. */
+    long bytes() {
+        return valueBytes + (long) ids.rangeCount() * ID_BYTES;
+    }
+
+    /** By how much {@link #bytes} changes if this peer makes that edit. */
+    long growth(Edit edit) {
+        long replaced = edit.action() == Edit.Action.LOG ? 0 : bytesOf(puts(edit.kind(), edit.key()));
+        return (edit.action() == Edit.Action.PUT ? bytesOf(edit) : 0) - replaced;
+    }
+
+    /** Whether this is below the limit, or would not grow by that event. */
+    boolean fits(LogbookEvent event, long limit) {
+        if (bytes() < limit || ids.contains(event.id())) {
+            return true;
+        }
+        long freed = bytesOf(puts(event.kind(), event.key()).stream().filter(put -> event.replaces().contains(put.id())).toList());
+        return event.replaces().stream().allMatch(ids::contains) && freed > (event.action() == Edit.Action.PUT ? bytesOf(event.edit()) : 0);
+    }
+
+    private static long bytesOf(List<LogbookEvent> puts) {
+        long bytes = 0;
+        for (LogbookEvent put : puts) {
+            bytes += bytesOf(put.edit());
+        }
+        return bytes;
+    }
+
+    private static long bytesOf(Edit put) {
+        long bytes = PUT_BYTES + 2L * put.key().length();
+        for (String text : put.fields().values()) {
+            bytes += FIELD_BYTES + 2L * text.length();
+        }
+        return bytes;
+    }
+
+    private static long bytesOf(Slot slot) {
+        return 2L * (ID_BYTES + slot.key().length());
     }
 
     private List<LogbookEvent> puts(String kind, String key) {

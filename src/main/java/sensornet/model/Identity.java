@@ -15,24 +15,36 @@ public record Identity(String id, long incarnation) implements Comparable<Identi
     private static final int RANDOM_BITS = 40;
     private static final int VERSION_BITS = 4;
     private static final long MARK = 0x5e450;
-    /** The newest version of the wire format that this release reads: the one with further quantities. */
-    private static final long VERSION = 2;
     /** Stands for no peer. It is the leader of {@link ViewId#NONE}. */
     public static final Identity NOBODY = new Identity("-", 0);
 
     /** A new start of that peer, in this release; {@code random} gives the random bits. */
     public static Identity drawn(String id, long random) {
-        long marked = MARK << VERSION_BITS | VERSION;
+        return drawn(id, random, WireVersion.NEWEST);
+    }
+
+    /** A new start of a peer that reads up to that {@link WireVersion}. */
+    public static Identity drawn(String id, long random, int version) {
+        if (version == WireVersion.FIRST) {
+            return new Identity(id, random);
+        }
+        long marked = MARK << VERSION_BITS | version;
         return new Identity(id, marked << RANDOM_BITS | random & (1L << RANDOM_BITS) - 1);
     }
 
-    /**
-     * Whether this process can read further quantities. For a peer of version 1 this is wrongly true in one of a million
-     * starts.
-     */
-    public boolean readsFurther() {
+    /** The newest {@link WireVersion} that this process reads. For a peer of version 1 it is too high in one of a million starts. */
+    public int version() {
         long marked = incarnation >>> RANDOM_BITS;
-        return marked >>> VERSION_BITS == MARK && (marked & (1 << VERSION_BITS) - 1) >= VERSION;
+        return marked >>> VERSION_BITS == MARK ? Math.max(WireVersion.FIRST, (int) marked & (1 << VERSION_BITS) - 1) : WireVersion.FIRST;
+    }
+
+    public boolean reads(int version) {
+        return version() >= version;
+    }
+
+    /** Whether this process can read further quantities. */
+    public boolean readsFurther() {
+        return reads(WireVersion.FURTHER);
     }
 
     /** Written out, as {@link #hashCode} is, because every message is compared: a record's own methods take several times as long. */

@@ -3,6 +3,7 @@ package sensornet.protocol;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,6 +15,7 @@ import sensornet.group.PeerEvents;
 import sensornet.group.Phase;
 import sensornet.group.Settings;
 import sensornet.journal.Recovered;
+import sensornet.logbook.Replication;
 import sensornet.model.Base;
 import sensornet.model.Identity;
 import sensornet.model.Member;
@@ -54,6 +56,8 @@ public final class PeerProtocol implements PeerEvents {
     private final Outbox outbox;
     private final Departure departure;
     private final Rest rest = new Rest();
+    /** Null unless a {@link GroupLogbook} was made for this peer. */
+    private Replication logbook;
     /** Until then messages are ignored: a peer that takes an offer too early would forget it again. */
     private boolean started;
 
@@ -78,6 +82,22 @@ public final class PeerProtocol implements PeerEvents {
         return group;
     }
 
+    /** Call with the monitor held, before {@link #start}. */
+    void attach(Replication replication) {
+        logbook = replication;
+    }
+
+    /** As an event, for a caller that gets a result or an exception. It also runs when the peer has left. */
+    <T> T call(Supplier<T> handler) {
+        T result;
+        synchronized (group) {
+            group.setNow(clock.getAsLong());
+            result = handler.get();
+        }
+        effects.flush(false);
+        return result;
+    }
+
     /** Call with the monitor held. */
     public Load load() {
         return new Load(outbox.waiting(), outbox.waitingBytes(), sequencer.windowBytes(), sequencer.waitingBytes(),
@@ -99,6 +119,9 @@ public final class PeerProtocol implements PeerEvents {
         event(false, () -> {
             if (started) {
                 membership.onTick();
+            }
+            if (logbook != null) {
+                logbook.onTick();
             }
             outbox.flush();
             if (departure.isDue(outbox.isEmpty())) {
@@ -207,7 +230,11 @@ public final class PeerProtocol implements PeerEvents {
     }
 
     private void handle(Member from, Message message) {
-        if (!(message instanceof Message.Ordering m)) {
+        if (message instanceof Message.OfLogbook m) {
+            if (logbook != null) {
+                logbook.onMessage(from, m);
+            }
+        } else if (!(message instanceof Message.Ordering m)) {
             rest.stir(group.now());
             membership.onMessage(from, message);
         } else if (fence(from, m.view(), m.isForLeader() ? group.leading() : isLeader(from)) && order(from, m)) {
@@ -271,6 +298,9 @@ public final class PeerProtocol implements PeerEvents {
     public void onLinkRestored(Identity peer) {
         event(() -> {
             membership.onLinkRestored(peer);
+            if (logbook != null) {
+                logbook.onLinkRestored(peer);
+            }
             if (group.active() && !group.leading() && group.view().leader().equals(peer)) {
                 replica.repeat(); // the leader's window may be waiting for just the acknowledgement that was lost
                 outbox.repeat();
@@ -368,7 +398,7 @@ public final class PeerProtocol implements PeerEvents {
     }
 
     /** @param patient whether the calling thread may wait for the disk afterwards, see {@link Effects#flush} */
-    private void event(boolean patient, Runnable handler) {
+    void event(boolean patient, Runnable handler) {
         synchronized (group) {
             if (group.phase() == Phase.LEFT) {
                 return;

@@ -131,7 +131,22 @@ public final class Codec {
                     r -> new Heartbeat(r.view(), r.number(), r.number(), r.numberOr(0))),
             form("HEARTBEAT_ACK", HeartbeatAck.class,
                     (w, m) -> w.view(m.view()).number(m.last()).number(m.echo()).numberUnless(0, m.tooOld()),
-                    r -> new HeartbeatAck(r.view(), r.number(), r.number(), r.numberOr(0))));
+                    r -> new HeartbeatAck(r.view(), r.number(), r.number(), r.numberOr(0))),
+            form("LOGBOOK_HAVE", LogbookHave.class,
+                    (w, m) -> w.view(m.view()).hex(m.digest()).hex(m.fromOrigin()).hex(m.toOrigin()).ranges(m.ranges()),
+                    r -> new LogbookHave(r.view(), r.hex(), r.hex(), r.hex(), r.ranges())),
+            form("LOGBOOK_START", LogbookStart.class,
+                    (w, m) -> w.view(m.view()).hex(m.fromOrigin()).hex(m.toOrigin()).number(m.position()),
+                    r -> new LogbookStart(r.view(), r.hex(), r.hex(), r.number())),
+            form("LOGBOOK_PULL", LogbookPull.class,
+                    (w, m) -> w.view(m.view()).number(m.next()).either(m.caughtUp(), "level", "behind"),
+                    r -> new LogbookPull(r.view(), r.number(), r.either("level", "behind"))),
+            form("LOGBOOK_EVENTS", LogbookEvents.class,
+                    (w, m) -> w.view(m.view()).number(m.from()).number(m.next()).either(m.complete(), "all", "more").tokens(m.events()),
+                    r -> new LogbookEvents(r.view(), r.number(), r.number(), r.either("all", "more"), r.tokens())),
+            form("LOGBOOK_STORED", LogbookStored.class,
+                    (w, m) -> w.view(m.view()).number(m.upTo()).either(m.asks(), "asks", "tells"),
+                    r -> new LogbookStored(r.view(), r.number(), r.either("asks", "tells"))));
 
     private static final Map<Class<?>, Form<?>> BY_TYPE = new HashMap<>();
     private static final Map<String, Form<?>> BY_WORD = new HashMap<>();

@@ -28,6 +28,11 @@ final class Grammar {
         return s.length() <= MAX_HOST && !s.isEmpty() && s.chars().allMatch(Grammar::inHost);
     }
 
+    /** Printable ASCII that does not end a field or an item of a list. */
+    static boolean inToken(int c) {
+        return c > ' ' && c < 0x7f && c != ',';
+    }
+
     static boolean isPort(long port) {
         return port >= 1 && port <= 65_535;
     }

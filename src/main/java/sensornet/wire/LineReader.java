@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import sensornet.model.Entries;
 import sensornet.model.GroupOptions;
+import sensornet.model.IdRange;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.Run;
@@ -175,6 +176,31 @@ public final class LineReader {
 
     public List<ViewSpan> spans() throws WireException {
         return list(this::rawSpan);
+    }
+
+    public List<IdRange> ranges() throws WireException {
+        return list(() -> {
+            long origin = rawHex();
+            expect(':');
+            long first = rawPositive();
+            expect('.');
+            expect('.');
+            long last = rawNumber();
+            check(last >= first, "range ends before it begins");
+            return new IdRange(origin, first, last);
+        });
+    }
+
+    /** Texts that another layer reads. */
+    public List<String> tokens() throws WireException {
+        return list(() -> {
+            int start = pos;
+            while (Grammar.inToken(peek())) {
+                pos++;
+            }
+            check(pos > start && buf[start] != '-', "not a token");
+            return ascii(start);
+        });
     }
 
     public Standing standing() throws WireException {

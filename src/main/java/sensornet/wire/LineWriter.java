@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import sensornet.model.Entries;
 import sensornet.model.GroupOptions;
+import sensornet.model.IdRange;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.Run;
@@ -129,6 +130,18 @@ public final class LineWriter {
             }
         }
         return list(spans.subList(first, spans.size()), this::putSpan);
+    }
+
+    public LineWriter ranges(List<IdRange> ranges) {
+        return list(ranges, r -> putHex(r.origin()).put(':').putNumber(r.first()).put("..").putNumber(r.last()));
+    }
+
+    /** Texts that another layer reads. */
+    public LineWriter tokens(List<String> tokens) {
+        return list(tokens, token -> {
+            check(!token.isEmpty() && token.charAt(0) != '-' && token.chars().allMatch(Grammar::inToken), "not a token", token);
+            put(token);
+        });
     }
 
     public LineWriter standing(Standing standing) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import sensornet.model.Entries;
 import sensornet.model.GroupOptions;
+import sensornet.model.IdRange;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.Offer;
@@ -287,5 +288,46 @@ public sealed interface Message {
      * @param tooOld by the member's clock the entries up to this one are older than {@code --keep-for}; 0 for none
      */
     record HeartbeatAck(ViewId view, long last, long echo, long tooOld) implements Message, Ordering {
+    }
+
+    // ---- the logbook; only between peers that read WireVersion.LOGBOOK
+
+    /** Between the hub of that view and another keeper. A position is a number of events in the log of one process. */
+    sealed interface OfLogbook {
+        ViewId view();
+    }
+
+    /** {@code LOGBOOK_HAVE}: the sender's events of the origins between the two (unsigned), and a digest of all its events. */
+    record LogbookHave(ViewId view, long digest, long fromOrigin, long toOrigin, List<IdRange> ranges) implements Message, OfLogbook {
+        public LogbookHave {
+            ranges = List.copyOf(ranges);
+        }
+    }
+
+    /** {@code LOGBOOK_START}: of these origins, the receiver lacks nothing before that position of the sender. */
+    record LogbookStart(ViewId view, long fromOrigin, long toOrigin, long position) implements Message, OfLogbook {
+    }
+
+    /** {@code LOGBOOK_PULL}: send the events from this position, as soon as there are any. */
+    record LogbookPull(ViewId view, long next, boolean caughtUp) implements Message, OfLogbook {
+    }
+
+    /**
+     * {@code LOGBOOK_EVENTS}: the sender's events between two positions; none if they came from the receiver.
+     *
+     * @param complete the sender has no more, and has caught up with its other partners
+     */
+    record LogbookEvents(ViewId view, long from, long next, boolean complete, List<String> events) implements Message, OfLogbook {
+        public LogbookEvents {
+            events = List.copyOf(events);
+        }
+    }
+
+    /**
+     * {@code LOGBOOK_STORED}: the sender and its other partners have the receiver's events before that position on disk.
+     *
+     * @param asks a message may be lost: the receiver is to repeat its request and its LOGBOOK_STORED
+     */
+    record LogbookStored(ViewId view, long upTo, boolean asks) implements Message, OfLogbook {
     }
 }

@@ -247,8 +247,7 @@ final class SimHost {
             silentPorts.add(port);
         }
         port = nextPort();
-        Member next = new Member(peer.identity().readsFurther() ? Identity.drawn(id, sim.faultRng.nextLong())
-                : new Identity(id, sim.faultRng.nextLong()), address(), port);
+        Member next = new Member(Identity.drawn(id, sim.faultRng.nextLong(), peer.identity().version()), address(), port);
         lossesAtStart.put(next.identity(), losses);
         sim.trace.add(sim.clock.now(), 7, index, () -> peer + " moves, and is " + next);
         peer.moveTo(next);

@@ -3,6 +3,7 @@ package sensornet.sim;
 import java.util.HashSet;
 import java.util.Set;
 import sensornet.model.Identity;
+import sensornet.model.WireVersion;
 import sensornet.wire.Message;
 
 /**
@@ -45,7 +46,7 @@ final class Upgrade {
         if (sim.calm() || host.everStarted() && sim.hooks.drawsAccidents() && rng.chance(0.3)) {
             waiting.remove(host);
         }
-        return waiting.contains(host) ? new Identity(id, random) : Identity.drawn(id, random);
+        return Identity.drawn(id, random, waiting.contains(host) ? WireVersion.FIRST : WireVersion.FURTHER);
     }
 
     /** Whether the two would refuse each other's HELLO. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import sensornet.model.Entries;
 import sensornet.model.GroupOptions;
 import sensornet.model.History;
+import sensornet.model.IdRange;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.Offer;
@@ -107,6 +108,13 @@ final class Samples {
         m.put("SEQUENCER_REQUEST:" + ONE + ";" + TWO + " " + V7_TEXT + " peer1/1a2b 41 2 1", new SequencerRequest(V7, RUN, true));
         m.put("HEARTBEAT:" + V7_TEXT + " 11 9 5", new Heartbeat(V7, 11, 9, 5));
         m.put("HEARTBEAT_ACK:" + V7_TEXT + " 11 10 5", new HeartbeatAck(V7, 11, 10, 5));
+        m.put("LOGBOOK_HAVE:" + V7_TEXT + " 9f 0 ffffffffffffffff a1:1..7,b2:3..3",
+                new LogbookHave(V7, 0x9f, 0, -1, List.of(new IdRange(0xa1, 1, 7), new IdRange(0xb2, 3, 3))));
+        m.put("LOGBOOK_START:" + V7_TEXT + " 0 ffffffffffffffff 8", new LogbookStart(V7, 0, -1, 8));
+        m.put("LOGBOOK_PULL:" + V7_TEXT + " 8 behind", new LogbookPull(V7, 8, false));
+        m.put("LOGBOOK_EVENTS:" + V7_TEXT + " 8 9 all a1-8|9|5|peer1|anna|remove|name|s1|a1-7",
+                new LogbookEvents(V7, 8, 9, true, List.of("a1-8|9|5|peer1|anna|remove|name|s1|a1-7")));
+        m.put("LOGBOOK_STORED:" + V7_TEXT + " 9 tells", new LogbookStored(V7, 9, false));
         return m;
     }
 
@@ -144,6 +152,8 @@ final class Samples {
                 new Refuse(top, max, RefuseReason.NOT_MEMBER), new Refuse(top, 0, RefuseReason.LEADER_ALIVE),
                 new Level(top, new Standing(top, max), List.of()),
                 new ViewChange(new View(top, List.of(low, high), false), 1, ViewId.NONE, List.of()),
+                new LogbookHave(top, -1, -1, -1, Collections.nCopies(Grammar.MAX_LIST, new IdRange(-1, max, max))),
+                new LogbookHave(top, 0, 0, 0, List.of()), new LogbookEvents(top, max, max, false, List.of()),
                 new Stale(ViewId.NONE, null, 0), new Heartbeat(top, 0, 0, 0), new HeartbeatAck(top, max, max, 0));
     }
 }

@@ -1,0 +1,57 @@
+package sensornet;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import sensornet.logbook.EventLog;
+import sensornet.logbook.Logbook;
+import sensornet.protocol.GroupLogbook;
+import sensornet.protocol.PeerProtocol;
+import sensornet.store.RealDisk;
+import sensornet.store.logbook.LogbookFile;
+import sensornet.store.logbook.LogbookScan;
+import sensornet.store.logbook.LogbookThread;
+
+/** Wires the logbook of a peer to its file, its thread and the wall clock. */
+final class PeerLogbook implements AutoCloseable {
+    private final Path directory;
+    private final EventLog log = new EventLog();
+    private final LogbookThread thread;
+
+    /** Reads the file. Call it after the store has opened the directory, which may clear it. */
+    PeerLogbook(Path directory) throws IOException {
+        this.directory = directory;
+        LogbookFile file = new LogbookFile(new RealDisk(directory));
+        try {
+            file.open(log::recover);
+        } catch (IOException e) {
+            file.close();
+            throw e;
+        }
+        thread = new LogbookThread(file);
+    }
+
+    /** Call it once, before the protocol starts. */
+    Logbook start(PeerProtocol protocol) {
+        GroupLogbook logbook = new GroupLogbook(protocol, log, thread, new SecureRandom().nextLong(), System::currentTimeMillis, reader -> {
+            try {
+                LogbookScan.of(directory, reader);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e.getMessage(), e);
+            }
+        });
+        thread.start(logbook::onStored, logbook::onRead);
+        return logbook;
+    }
+
+    /** A warning for the page and {@code status}, or null. */
+    String trouble() {
+        return thread.trouble();
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

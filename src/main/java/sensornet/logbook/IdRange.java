@@ -1,5 +1,0 @@
-package sensornet.logbook;
-
-/** The events of one origin with the counters {@code first} to {@code last}, both included. */
-public record IdRange(long origin, long first, long last) {
-}

@@ -1,0 +1,259 @@
+package sensornet.logbook;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.group.GroupView;
+import sensornet.group.ViewListener;
+import sensornet.model.Identity;
+import sensornet.model.Member;
+import sensornet.model.View;
+import sensornet.model.WireVersion;
+import sensornet.wire.Message;
+
+/**
+ * Keeps the logbooks of a view equal. The first keeper is the hub: it has an {@link Exchange} with each other keeper, and they have
+ * one with it. The hub is usually the leader, so the logbook needs no links of its own. Every method runs under the
+ * {@link GroupView} monitor.
+ *
+ * <p>See "The logbook" in docs/protocol.md.
+ */
+public final class Replication implements ViewListener {
+    private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
+    static final long CONFIRM_WITHIN_MS = 30_000;
+    /** While so much waits for the disk, nothing is pulled. Own appends may go on to twice that. */
+    private static final long MAX_UNWRITTEN_BYTES = 1 << 20;
+    private static final int MAX_WAITING = 10_000;
+    /** Of the heap, about. Events of others are taken up to twice that, since two full sides may merge. */
+    static final long MAX_STATE_BYTES = 8 << 20;
+
+    private record Waiting(long position, long deadline, Consumer<Logbook.Outcome> done) {
+    }
+
+    private final GroupView group;
+    private final EventLog log;
+    private final LogbookEffects effects;
+    private final long origin;
+    private final Map<Identity, Exchange> exchanges = new LinkedHashMap<>();
+    private final List<Logbook.Listener> listeners = new ArrayList<>();
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private long counter;
+    private Roster roster;
+    private boolean ended;
+    private boolean warnedOfFull;
+
+    /**
+     * @param log with the events of the file
+     * @param origin random, and drawn anew at each start
+     */
+    public Replication(GroupView group, EventLog log, LogbookEffects effects, long origin) {
+        this.group = group;
+        this.log = log;
+        this.effects = effects;
+        this.origin = origin;
+        roster = Roster.outside(group.self().id());
+        group.addListener(this);
+    }
+
+    public Roster roster() {
+        return roster;
+    }
+
+    public void addListener(Logbook.Listener listener) {
+        listeners.add(listener);
+    }
+
+    // ---- own events
+
+    /** As {@link Logbook#append}; {@code timeMs} is the wall clock. */
+    public List<LogbookEvent> append(long timeMs, String author, List<Edit> edits, Consumer<Logbook.Outcome> done) {
+        Edit.checkText("the author", author, LogbookEvent.MAX_AUTHOR);
+        checkRoom(edits);
+        List<LogbookEvent> events = new ArrayList<>();
+        for (Edit edit : edits) {
+            while (edit.action() != Edit.Action.LOG && log.state().concurrent(edit.kind(), edit.key()) > LogbookEvent.MAX_REPLACES) {
+                make(timeMs, author, Edit.remove(edit.kind(), edit.key())); // one event cannot name them all
+            }
+            events.add(make(timeMs, author, edit));
+        }
+        waiting.add(new Waiting(log.end(), group.now() + CONFIRM_WITHIN_MS, done));
+        advance();
+        return events;
+    }
+
+    private void checkRoom(List<Edit> edits) {
+        if (log.unwrittenBytes() > 2 * MAX_UNWRITTEN_BYTES || waiting.size() >= MAX_WAITING) {
+            throw new LogbookFullException("too many changes wait to be written to the logbook; see the log of each host, and try again");
+        }
+        long growth = edits.stream().mapToLong(log.state()::growth).sum();
+        if (growth > 0 && log.state().bytes() + growth > MAX_STATE_BYTES) {
+            throw new LogbookFullException("the logbook is full; remove rules, names or notes that are not needed any more");
+        }
+    }
+
+    private LogbookEvent make(long timeMs, String author, Edit edit) {
+        EventId id = new EventId(origin, ++counter);
+        while (log.state().ids().contains(id)) { // only a faulty peer can have sent it
+            id = new EventId(origin, ++counter);
+        }
+        long time = Math.max(0, Math.min(timeMs, EventText.MAX_NUMBER));
+        LogbookEvent event = log.state().next(id, time, group.self().id(), author, edit);
+        add(event, EventText.encode(event));
+        return event;
+    }
+
+    private void add(LogbookEvent event, String text) {
+        if (log.add(event, text)) {
+            listeners.forEach(listener -> effects.announce(() -> listener.onEvent(event)));
+            effects.write(text);
+        }
+    }
+
+    // ---- for the exchanges
+
+    boolean hasRoom() {
+        return log.unwrittenBytes() < MAX_UNWRITTEN_BYTES;
+    }
+
+    /** Takes an event of another peer. Returns whether this peer holds it now. */
+    boolean receive(String text) {
+        LogbookEvent event;
+        try {
+            event = EventText.decode(text);
+        } catch (IllegalArgumentException e) {
+            group.count("logbook_malformed");
+            return false;
+        }
+        if (!log.state().fits(event, 2 * MAX_STATE_BYTES)) {
+            group.count("logbook_full");
+            if (!warnedOfFull) {
+                LOG.warn("The logbook is full, and takes only removals from other peers: remove rules, names or notes");
+            }
+            warnedOfFull = true;
+            return false;
+        }
+        add(event, text);
+        return true;
+    }
+
+    void read(Exchange exchange, long position) {
+        effects.read(position, events -> {
+            if (exchanges.containsValue(exchange)) {
+                exchange.onRead(position, events, exchanges.values().stream().allMatch(e -> e == exchange || e.isCaughtUp()));
+                advance();
+            }
+        });
+    }
+
+    // ---- what happens
+
+    public void onMessage(Member from, Message.OfLogbook message) {
+        Exchange exchange = exchanges.get(from.identity());
+        if (exchange != null && group.view().id().equals(message.view())) { // else one of the two is about to get the next view
+            exchange.onMessage(message);
+            advance();
+        }
+    }
+
+    /** The events before that position are forced to disk. */
+    public void onStored(long position) {
+        log.onStored(position);
+        advance();
+    }
+
+    public void onLinkRestored(Identity peer) {
+        Exchange exchange = exchanges.get(peer);
+        if (exchange != null) {
+            exchange.repeat(true);
+        }
+    }
+
+    public void onTick() {
+        exchanges.forEach((partner, exchange) -> {
+            if (exchange.onTick()) {
+                group.count("logbook_not_caught_up");
+                LOG.warn("The logbook of {} has not come for {} s: this peer goes on with the rules and acknowledgements that it has",
+                        partner.id(), Exchange.PATIENCE_MS / 1_000);
+            }
+        });
+        advance();
+    }
+
+    @Override
+    public void onInstalled() {
+        View view = group.view();
+        Comparator<Member> rank = Comparator.comparing((Member m) -> m.identity().equals(view.leader()))
+                .thenComparing(Member::id, group.settings().priority()::compare).reversed();
+        List<Member> members = view.members().stream().sorted(rank).toList();
+        List<Member> keepers = members.stream().filter(m -> m.identity().reads(WireVersion.LOGBOOK)).toList();
+        boolean isHub = keepers.get(0).identity().equals(group.me());
+        exchanges.clear();
+        for (Member partner : isHub ? keepers.subList(1, keepers.size()) : keepers.subList(0, 1)) {
+            exchanges.put(partner.identity(), new Exchange(group, this, log, partner));
+        }
+        exchanges.values().forEach(Exchange::request);
+        setRoster(new Roster(roster.self(), ids(keepers), ids(members), view.quorate(), exchanges.isEmpty()));
+        advance();
+    }
+
+    private static List<String> ids(List<Member> members) {
+        return members.stream().map(Member::id).toList();
+    }
+
+    @Override
+    public void onDissolved() {
+        exchanges.clear();
+        setRoster(Roster.outside(roster.self()));
+    }
+
+    @Override
+    public void onEnd() {
+        ended = true;
+        onDissolved();
+        advance();
+    }
+
+    private void setRoster(Roster next) {
+        if (!next.equals(roster)) {
+            roster = next;
+            listeners.forEach(listener -> effects.announce(() -> listener.onRoster(next)));
+        }
+    }
+
+    /** Does whatever has become possible. */
+    private void advance() {
+        int behind = 0;
+        long lowest = log.stored();
+        long secondLowest = log.stored();
+        for (Exchange exchange : exchanges.values()) {
+            behind += exchange.isCaughtUp() ? 0 : 1;
+            secondLowest = Math.min(secondLowest, Math.max(lowest, exchange.acknowledged()));
+            lowest = Math.min(lowest, exchange.acknowledged());
+        }
+        for (Exchange exchange : exchanges.values()) {
+            // What a partner is told leaves out that partner itself, or the two would wait for each other.
+            exchange.serve(behind == (exchange.isCaughtUp() ? 0 : 1));
+            exchange.report(exchange.acknowledged() == lowest ? secondLowest : lowest);
+        }
+        boolean inView = !roster.keepers().isEmpty();
+        if (inView && behind == 0 && !roster.caughtUp()) {
+            setRoster(new Roster(roster.self(), roster.keepers(), roster.members(), roster.recording(), true));
+        }
+        confirm(inView ? lowest : -1);
+    }
+
+    private void confirm(long safe) {
+        while (!waiting.isEmpty() && (waiting.peek().position() <= safe || ended || group.now() >= waiting.peek().deadline())) {
+            Waiting first = waiting.remove();
+            Logbook.Outcome outcome = first.position() <= safe ? Logbook.Outcome.CONFIRMED : Logbook.Outcome.UNCONFIRMED;
+            effects.announce(() -> first.done().accept(outcome));
+        }
+    }
+}

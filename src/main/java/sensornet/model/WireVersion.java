@@ -1,0 +1,16 @@
+package sensornet.model;
+
+/** The versions of the wire format. Each contains the one before it. See "Versions" in docs/protocol.md. */
+public final class WireVersion {
+    /** Release 0.1.0: temperature, humidity and pressure. */
+    public static final int FIRST = 1;
+    /** Release 0.2.0: further quantities and retention. */
+    public static final int FURTHER = 2;
+    /** The messages of the logbook. */
+    public static final int LOGBOOK = 3;
+    /** What this release reads. */
+    public static final int NEWEST = LOGBOOK;
+
+    private WireVersion() {
+    }
+}

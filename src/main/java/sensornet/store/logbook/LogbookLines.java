@@ -1,0 +1,122 @@
+package sensornet.store.logbook;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.zip.CRC32C;
+import sensornet.logbook.EventText;
+import sensornet.logbook.LogbookEvent;
+import sensornet.store.DiskFile;
+
+/** A cursor over the lines of a logbook file. A line is the CRC-32C of its text in eight hex digits, a space, and the text. */
+final class LogbookLines {
+    /** The text of the first line. */
+    static final String HEADER = "logbook 1";
+    private static final int PREFIX = 9;
+
+    enum Type {
+        HEADER,
+        /** Any other line with the right checksum. */
+        EVENT,
+        DAMAGED,
+        /** The end of the file, without a line feed: a write that was not finished, and so never confirmed. */
+        TORN
+    }
+
+    private final DiskFile file;
+    private final long end;
+    private final byte[] buffer = new byte[2 * EventText.MAX_LENGTH];
+    /** Where {@code buffer[0]} is in the file. */
+    private long base;
+    private int from;
+    private int to;
+    private int filled;
+    private Type type;
+    private String text;
+
+    /** Reads the bytes from {@code start} to {@code end}; the file may grow meanwhile. */
+    LogbookLines(DiskFile file, long start, long end) {
+        this.file = file;
+        this.base = start;
+        this.end = end;
+    }
+
+    static byte[] line(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        return (checksum(bytes, 0, bytes.length) + " " + text + "\n").getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private static String checksum(byte[] bytes, int from, int to) {
+        CRC32C sum = new CRC32C();
+        sum.update(bytes, from, to - from);
+        return HexFormat.of().toHexDigits((int) sum.getValue());
+    }
+
+    /** Moves to the next line; false at the end. An overlong line comes in damaged pieces. */
+    boolean next() throws IOException {
+        from = to;
+        do {
+            while (to < filled) {
+                if (buffer[to++] == '\n') {
+                    check();
+                    return true;
+                }
+            }
+        } while (fill());
+        type = to - from == buffer.length ? Type.DAMAGED : Type.TORN;
+        return to > from;
+    }
+
+    private boolean fill() throws IOException {
+        System.arraycopy(buffer, from, buffer, 0, filled - from);
+        base += from;
+        filled -= from;
+        to -= from;
+        from = 0;
+        int wanted = (int) Math.min(buffer.length - filled, end - base - filled);
+        int got = wanted <= 0 ? -1 : file.read(base + filled, buffer, filled, wanted);
+        filled += Math.max(0, got);
+        return got > 0;
+    }
+
+    private void check() {
+        int start = from + PREFIX;
+        if (start >= to || buffer[start - 1] != ' '
+                || !checksum(buffer, start, to - 1).equals(new String(buffer, from, PREFIX - 1, StandardCharsets.ISO_8859_1))) {
+            type = Type.DAMAGED;
+            return;
+        }
+        text = new String(buffer, start, to - 1 - start, StandardCharsets.ISO_8859_1);
+        type = text.equals(HEADER) ? Type.HEADER : Type.EVENT;
+    }
+
+    Type type() {
+        return type;
+    }
+
+    /** Of a line with the right checksum. */
+    String text() {
+        return text;
+    }
+
+    /** @throws IOException the checksum is right and the text is no event: that is no damage, so it must not be repaired */
+    LogbookEvent event() throws IOException {
+        try {
+            return EventText.decode(text);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("the logbook was written by a later version of this program (byte " + offset()
+                    + "): use that version; the file was not changed", e);
+        }
+    }
+
+    /** The line as it is, with its line feed. */
+    byte[] bytes() {
+        return Arrays.copyOfRange(buffer, from, to);
+    }
+
+    /** Where the line begins in the file. */
+    long offset() {
+        return base + from;
+    }
+}

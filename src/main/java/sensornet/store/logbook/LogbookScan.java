@@ -1,0 +1,49 @@
+package sensornet.store.logbook;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.function.Predicate;
+import sensornet.logbook.LogbookEvent;
+import sensornet.store.DiskFile;
+import sensornet.store.file.FileView;
+
+/**
+ * The result of reading a logbook file without changing it, whether a peer writes it or not. An unfinished last line is no damage.
+ *
+ * @param firstDamage the offset of the first damaged line; -1 if there is none
+ */
+public record LogbookScan(long events, long damagedLines, long firstDamage) {
+
+    /**
+     * Reads the logbook in a peer's directory, until the reader returns false. Without a file there are no events.
+     *
+     * @throws IOException it cannot be read, or a later version wrote it
+     */
+    public static LogbookScan of(Path directory, Predicate<LogbookEvent> reader) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory.resolve(LogbookFile.NAME), StandardOpenOption.READ)) {
+            return of(new FileView(channel), reader);
+        } catch (NoSuchFileException e) {
+            return new LogbookScan(0, 0, -1);
+        }
+    }
+
+    public static LogbookScan of(DiskFile file, Predicate<LogbookEvent> reader) throws IOException {
+        LogbookLines lines = new LogbookLines(file, 0, file.size());
+        long events = 0;
+        long damaged = 0;
+        long first = -1;
+        boolean wanted = true;
+        while (wanted && lines.next()) {
+            if (lines.type() == LogbookLines.Type.EVENT) {
+                events++;
+                wanted = reader.test(lines.event());
+            } else if (lines.type() == LogbookLines.Type.DAMAGED && damaged++ == 0) {
+                first = lines.offset();
+            }
+        }
+        return new LogbookScan(events, damaged, first);
+    }
+}
