@@ -35,6 +35,13 @@
     <kafka.version>4.4.0</kafka.version>
     <junit.version>6.1.3</junit.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <!-- Few test JVMs run long enough for the optimising compiler to pay; .mvn/jvm.config does the same for Maven. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <quick.processTests>${project.basedir}/config/quick-process-tests.txt</quick.processTests>
+    <test.forks>3</test.forks>
+    <sim.from>1</sim.from>
+    <sim.seeds>300</sim.seeds>
+    <full.longTests>none</full.longTests>
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <git.commit.time>unknown</git.commit.time>
   </properties>
@@ -123,13 +130,6 @@
         <exclusion><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></exclusion>
         <exclusion><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId></exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <!-- A real broker, which tests run in processes of its own. -->
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
-      <version>${kafka.version}</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -264,10 +264,23 @@
         <version>3.5.0</version>
       </plugin>
       <plugin>
+        <!-- Deprecated adapters that keep the public classes of earlier releases working. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <goals><goal>add-source</goal></goals>
+            <configuration><sources><source>src/compat/java</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
+          <proc>none</proc>
           <compilerArgs>
             <arg>-Xlint:all,-serial,-processing,-try</arg>
             <!-- Comments are checked wherever they are; none is demanded where a name says it all. -->
@@ -307,9 +320,9 @@
         <version>3.6.1</version>
         <configuration>
           <!-- Tests of links and of sensor programs mostly wait. -->
-          <forkCount>2</forkCount>
+          <forkCount>${test.forks}</forkCount>
           <excludes>
-            <!-- Those that take long; the profile long-tests runs them in mvn verify. -->
+            <!-- These take long. mvn verify runs the sweep, and -Pfull all of them. -->
             <exclude>**/DefectsTest.java</exclude>
             <exclude>**/FuzzTest.java</exclude>
             <exclude>**/SimulationSweepTest.java</exclude>
@@ -374,6 +387,7 @@
                 <exclude>META-INF/*.DSA</exclude>
                 <exclude>META-INF/*.RSA</exclude>
                 <exclude>META-INF/sbom/**</exclude>
+                <exclude>META-INF/native-image/**</exclude>
                 <exclude>META-INF/versions/*/module-info.class</exclude>
                 <exclude>module-info.class</exclude>
               </excludes>
@@ -548,16 +562,16 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Looks at the classes for bugs: after the package phase, since who wants only the jar need not wait. -->
-        <groupId>com.github.spotbugs</groupId>
-        <artifactId>spotbugs-maven-plugin</artifactId>
-        <version>4.10.2.0</version>
+        <!-- After the package phase, so that a build of the jars alone does not wait for it. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-checkstyle-plugin</artifactId>
+        <version>3.6.0</version>
         <dependencies>
-          <!-- The newest plugin needs Maven 3.8.9; what it runs does not. -->
           <dependency>
-            <groupId>com.github.spotbugs</groupId>
-            <artifactId>spotbugs</artifactId>
-            <version>4.10.4</version>
+            <!-- The last release that runs on Java 17. -->
+            <groupId>com.puppycrawl.tools</groupId>
+            <artifactId>checkstyle</artifactId>
+            <version>12.3.1</version>
           </dependency>
         </dependencies>
         <executions>
@@ -567,9 +581,11 @@
           </execution>
         </executions>
         <configuration>
-          <excludeFilterFile>${project.basedir}/spotbugs-exclude.xml</excludeFilterFile>
-          <!-- It ends before the optimising compiler pays. -->
-          <jvmArgs>-XX:TieredStopAtLevel=1</jvmArgs>
+          <configLocation>config/checkstyle.xml</configLocation>
+          <propertiesLocation>config/checkstyle-exempt.properties</propertiesLocation>
+          <sourceDirectories><sourceDirectory>${project.basedir}/src</sourceDirectory></sourceDirectories>
+          <includeResources>false</includeResources>
+          <includeTestResources>false</includeTestResources>
         </configuration>
       </plugin>
       <plugin>
@@ -584,9 +600,10 @@
         </executions>
         <configuration>
           <!-- Process tests mostly wait. Each has a broadcast port and directories of its own. -->
-          <forkCount>2</forkCount>
+          <forkCount>${test.forks}</forkCount>
           <!-- The same on every machine. The slow tests of the bridges come first, so that none of them runs alone at the end. -->
           <runOrder>alphabetical</runOrder>
+          <includesFile>${quick.processTests}</includesFile>
           <!-- The jar, which is the default, has no bridges. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
         </configuration>
@@ -595,8 +612,16 @@
   </build>
   <profiles>
     <profile>
-      <!-- Always active, but for runs that name their tests with -Dtest. -->
-      <id>long-tests</id>
+      <!-- Each new JDK brings new warnings, which must not keep a user from building. -->
+      <id>warnings-fail</id>
+      <activation><jdk>[17,18)</jdk></activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The seeds of mvn verify, unless -Dtest names the tests. -->
+      <id>sweep</id>
       <activation><property><name>!test</name></property></activation>
       <build>
         <plugins>
@@ -609,17 +634,104 @@
                 <phase>integration-test</phase>
                 <goals><goal>test</goal></goals>
                 <configuration>
-                  <!-- The fuzzer works for a fixed time, so it would try less beside another test. -->
+                  <!-- The sweep uses all cores, and the fuzzer works for a fixed time: neither gains from a test beside it. -->
                   <forkCount>1</forkCount>
+                  <!-- These do run long enough for the optimising compiler. -->
+                  <argLine>-XX:+UseParallelGC</argLine>
                   <excludes combine.self="override"/>
                   <includes>
-                    <include>**/DefectsTest.java</include>
-                    <include>**/FuzzTest.java</include>
                     <include>**/SimulationSweepTest.java</include>
+                    <include>${full.longTests}</include>
                   </includes>
+                  <systemPropertyVariables>
+                    <sim.from>${sim.from}</sim.from>
+                    <sim.seeds>${sim.seeds}</sim.seeds>
+                  </systemPropertyVariables>
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn verify -Pfull: also all other process tests, more seeds, fuzzing, the planted defects and SpotBugs. -->
+      <id>full</id>
+      <properties>
+        <sim.seeds>800</sim.seeds>
+        <full.longTests>**/DefectsTest.java, **/FuzzTest.java</full.longTests>
+      </properties>
+      <dependencies>
+        <dependency>
+          <!-- A real broker, which tests run in processes of its own. -->
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka_2.13</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.github.spotbugs</groupId>
+            <artifactId>spotbugs-maven-plugin</artifactId>
+            <version>4.10.2.0</version>
+            <dependencies>
+              <!-- The newest plugin needs Maven 3.8.9; what it runs does not. -->
+              <dependency>
+                <groupId>com.github.spotbugs</groupId>
+                <artifactId>spotbugs</artifactId>
+                <version>4.10.4</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>pre-integration-test</phase>
+                <goals><goal>check</goal></goals>
+              </execution>
+            </executions>
+            <configuration>
+              <excludeFilterFile>${project.basedir}/spotbugs-exclude.xml</excludeFilterFile>
+              <!-- It ends before the optimising compiler pays. -->
+              <jvmArgs>-XX:TieredStopAtLevel=1</jvmArgs>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includesFile combine.self="override"/>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn verify -Pfull,after-quick: only what full adds, for .ci/run, which has just run mvn verify. -->
+      <id>after-quick</id>
+      <properties>
+        <sim.from>301</sim.from>
+        <sim.seeds>500</sim.seeds>
+        <checkstyle.skip>true</checkstyle.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <excludesFile>${quick.processTests}</excludesFile>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -3,6 +3,10 @@
 <!-- For new files, tests included. -->
 <module name="Checker">
   <property name="charset" value="UTF-8"/>
+  <module name="BeforeExecutionExclusionFileFilter">
+    <!-- From checkstyle-exempt.properties. -->
+    <property name="fileNamePattern" value="${exempt}" default="^$"/>
+  </module>
   <module name="FileTabCharacter"/>
   <module name="NewlineAtEndOfFile"/>
   <module name="FileLength"><property name="max" value="400"/></module>

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 mkdir -p target
-mvn -B verify -Dtest=CodecTest -Dit.test=UpgradeIT -Dspotbugs.skip "$@" >target/upgrade.log 2>&1 || {
+mvn -B verify -Dtest=CodecTest -Dit.test=UpgradeIT "$@" >target/upgrade.log 2>&1 || {
     cat target/upgrade.log >&2
     exit 1
 }

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Assumptions;
 
 /** A real Kafka cluster, each node in a process of its own, on this machine only. */
 final class KafkaCluster implements Closeable {
@@ -30,6 +31,8 @@ final class KafkaCluster implements Closeable {
     private final List<Process> nodes = new ArrayList<>();
 
     KafkaCluster(Path dir, int size) throws IOException {
+        Assumptions.assumeTrue(ClassLoader.getSystemResource(KafkaNode.BROKER.replace('.', '/') + ".class") != null,
+                "Kafka's broker is on the class path only with -Pfull");
         this.dir = dir;
         List<Integer> controllers = new ArrayList<>();
         for (int i = 0; i < size; i++) {

@@ -32,7 +32,8 @@ final class PeerProcess {
      * @param program what Java runs
      */
     record Launch(List<String> command, List<String> jvm, List<String> program) {
-        static final Launch PLAIN = new Launch(List.of(), List.of("-Xmx64m"));
+        /** A peer of a test lives for seconds, too short for the optimising compiler to pay. */
+        static final Launch PLAIN = new Launch(List.of(), List.of("-Xmx64m", "-XX:TieredStopAtLevel=1"));
         /** Less work until it runs, for tests that start very many. */
         static final Launch CHEAP = new Launch(List.of(), List.of("-Xmx48m", "-Xshare:auto",
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
@@ -130,8 +131,7 @@ final class PeerProcess {
 
     /** As a power cut of the whole room: none of them sees another one die first. */
     static void kill9(List<PeerProcess> peers) {
-        Commands.run(Stream.concat(Stream.of("kill", "-KILL"),
-                peers.stream().map(p -> Long.toString(p.process.pid()))).toArray(String[]::new));
+        signal("KILL", peers);
         peers.forEach(PeerProcess::exitCode);
     }
 
@@ -156,7 +156,12 @@ final class PeerProcess {
     }
 
     private void signal(String name) {
-        Commands.run("kill", "-" + name, Long.toString(process.pid()));
+        signal(name, List.of(this));
+    }
+
+    /** With the shell's own kill: a minimal system has no program of that name. */
+    private static void signal(String name, List<PeerProcess> peers) {
+        Commands.run("sh", "-c", "kill -s " + name + " " + String.join(" ", peers.stream().map(p -> Long.toString(p.pid())).toList()));
     }
 
     /** Waits for the end. */
