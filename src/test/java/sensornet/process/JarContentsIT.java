@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -43,12 +44,22 @@ class JarContentsIT {
 
     /** Where the classes of the program and of its libraries are. Anything else came by accident. */
     private static final List<String> PACKAGES = List.of("sensornet/", "picocli/", "org/slf4j/", "ch/qos/logback/",
-            "com/opencsv/", "org/apache/commons/lang3/", "io/prometheus/");
+            "com/opencsv/", "org/apache/commons/lang3/", "io/prometheus/", "jakarta/mail/", "jakarta/activation/", "org/eclipse/angus/",
+            "org/dhatim/fastexcel/", "com/github/rzymek/opczip/", "com/fasterxml/aalto/", "org/codehaus/stax2/",
+            "org/apache/commons/compress/", "org/apache/commons/codec/", "org/apache/commons/io/");
     private static final List<String> BRIDGES_PACKAGES = List.of("com/hivemq/", "dagger/", "io/netty/", "io/reactivex/", "javax/inject/",
             "org/apache/kafka/", "org/intellij/lang/annotations/", "org/jctools/", "org/jetbrains/annotations/", "org/reactivestreams/");
 
     /** What opencsv would take a column of an SQL result with. Its library is left out; nothing here calls it. */
     private static final String FOR_SQL_RESULTS = "com.opencsv.ResultSetHelperService";
+
+    /** Checked also where the program loads them by name. */
+    private static final Set<String> ENTRY_POINTS = Set.of("jakarta.mail.Session", "org.eclipse.angus.mail.smtp.SMTPSSLTransport",
+            "org.dhatim.fastexcel.Workbook", "org.dhatim.fastexcel.reader.ReadableWorkbook");
+
+    /** commons-compress needs other libraries for ZIP entries packed with Zstandard or XZ. XLSX allows neither. */
+    private static final List<String> FOR_OTHER_ZIP_METHODS = List.of("org.apache.commons.compress.compressors.zstandard.",
+            "org.apache.commons.compress.compressors.xz.");
 
     /** The virtual machine does not look for an annotation that nobody asks for. */
     private static final String ANNOTATION = "javax.annotation.Nullable";
@@ -150,8 +161,26 @@ class JarContentsIT {
             assertTrue(text(jar, "META-INF/licenses/Apache-2.0.txt").contains("Apache License"));
             assertTrue(text(jar, "META-INF/licenses/EPL-2.0.md").contains("Eclipse Public License"));
             assertTrue(text(jar, "META-INF/licenses/MIT-slf4j.txt").contains("QOS.ch"));
+            assertTrue(text(jar, "META-INF/licenses/EDL-1.0.txt").contains("Eclipse Foundation"));
+            assertTrue(text(jar, "META-INF/licenses/BSD-2-Clause-stax2.txt").contains("FasterXML"));
+            assertTrue(text(jar, "META-INF/NOTICE").contains("Jakarta Mail"));
             assertTrue(text(jar, "META-INF/NOTICE").contains("Apache Commons Lang"));
             assertTrue(text(jar, "page/uPlot.LICENSE").contains("MIT"));
+        }
+    }
+
+    @Test
+    void theJarIsSmallerThanTenMegabytes() throws IOException {
+        assertTrue(Files.size(JAR) < 10_000_000, Files.size(JAR) + " bytes: large clients belong in peer-bridges.jar");
+    }
+
+    /** These libraries find their parts through files in META-INF, which shading can lose or overwrite. */
+    @Test
+    void mailAndSpreadsheetsWorkFromEachJar() {
+        for (Path jar : List.of(JAR, BRIDGES_JAR)) {
+            assertEquals("SMTPTransport SMTPSSLTransport text/csv -18.5", Commands.output(PeerProcess.javaCommand(),
+                    "-XX:TieredStopAtLevel=1", "-cp", jar + File.pathSeparator + Path.of("target", "test-classes"),
+                    LibraryProbe.class.getName()).lines().reduce((first, second) -> second).orElse(""));
         }
     }
 
@@ -167,12 +196,12 @@ class JarContentsIT {
             }
         }
         Deque<String> toVisit = new ArrayDeque<>(uses.keySet().stream()
-                .filter(user -> user.startsWith("sensornet.")).toList());
+                .filter(user -> user.startsWith("sensornet.") || ENTRY_POINTS.contains(user)).toList());
         Set<String> reached = new HashSet<>(toVisit);
         List<String> broken = new ArrayList<>();
         while (!toVisit.isEmpty()) {
             String user = toVisit.poll();
-            if (user.equals(FOR_SQL_RESULTS)) {
+            if (user.equals(FOR_SQL_RESULTS) || FOR_OTHER_ZIP_METHODS.stream().anyMatch(user::startsWith)) {
                 continue;
             }
             for (String used : uses.getOrDefault(user, Set.of())) {
