@@ -9,6 +9,7 @@
   </appender>
   <!-- Its tests make peers fail on purpose. -->
   <logger name="sensornet.cli" level="OFF"/>
+  <logger name="sensornet.failure" level="OFF"/>
   <root level="ERROR">
     <appender-ref ref="CONSOLE"/>
   </root>

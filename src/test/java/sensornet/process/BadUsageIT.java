@@ -2,13 +2,8 @@ package sensornet.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,42 +16,6 @@ class BadUsageIT {
     @Test
     void anUnknownOption() {
         endsWith(2, "--frobnicate", peers.startQuick("p1", List.of("--frobnicate")));
-    }
-
-    @Test
-    void valuesThatMakeNoSense() {
-        endsWith(2, "70000", peers.startPlain("p1", List.of("--port", "70000")));
-        endsWith(2, "soon", peers.startPlain("p2", List.of("--heartbeat-interval", "soon")));
-        endsWith(2, "a/b", peers.startPlain("p3", List.of("--sensor", "a/b=mock")));
-    }
-
-    @Test
-    void aTimeoutBelowItsIntervalNamesBoth() {
-        String line = endsWith(2, "9s", peers.startPlain("p1",
-                List.of("--heartbeat-interval", "9s", "--heartbeat-timeout", "3s")));
-        assertTrue(line.contains("3s") && line.contains("--heartbeat-timeout"), line);
-    }
-
-    @Test
-    void aPortInUse() throws IOException {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            String port = "" + taken.getLocalPort();
-            endsWith(1, port, peers.start("p1", "--port", port));
-        }
-    }
-
-    @Test
-    void aDataDirectoryThatIsAFile() throws IOException {
-        Path file = Files.createFile(peers.dir().resolve("file"));
-        endsWith(1, file.toString(), peers.startAt(file, "p1", List.of("--broadcast-port", "" + peers.broadcastPort())));
-    }
-
-    @Test
-    void aDataDirectoryThatMayNotBeWritten() throws IOException {
-        Path dir = Files.createDirectory(peers.dir().resolve("read-only"));
-        assertTrue(dir.toFile().setWritable(false));
-        assumeFalse(Files.isWritable(dir), "root may write everywhere, so there is nothing to see here");
-        endsWith(1, dir.toString(), peers.startAt(dir, "p1", List.of("--broadcast-port", "" + peers.broadcastPort())));
     }
 
     @Test

@@ -1,0 +1,70 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.InProcessPeer;
+
+/** A peer that cannot start says so in one line, with the value. {@link BadUsageIT} has the cases that need a process. */
+class BadUsageTest {
+    @TempDir
+    Path dir;
+
+    @Test
+    void valuesThatMakeNoSense() throws IOException {
+        endsWith(2, "70000", "--port", "70000");
+        endsWith(2, "soon", "--heartbeat-interval", "soon");
+        endsWith(2, "a/b", "--sensor", "a/b=mock");
+    }
+
+    @Test
+    void aTimeoutBelowItsIntervalNamesBoth() throws IOException {
+        String line = endsWith(2, "9s", "--heartbeat-interval", "9s", "--heartbeat-timeout", "3s");
+        assertTrue(line.contains("3s") && line.contains("--heartbeat-timeout"), line);
+    }
+
+    @Test
+    void aPortInUse() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            String port = "" + taken.getLocalPort();
+            endsWith(1, port, "--port", port);
+        }
+    }
+
+    @Test
+    void aDataDirectoryThatIsAFile() throws IOException {
+        String file = Files.createFile(dir.resolve("file")).toString();
+        endsWith(1, file, "--data-dir", file);
+    }
+
+    @Test
+    void aDataDirectoryThatMayNotBeWritten() throws IOException {
+        Path readOnly = Files.createDirectory(dir.resolve("read-only"));
+        assertTrue(readOnly.toFile().setWritable(false));
+        assumeFalse(Files.isWritable(readOnly), "root may write everywhere");
+        endsWith(1, readOnly.toString(), "--data-dir", readOnly.toString());
+    }
+
+    /** Returns the line. */
+    private String endsWith(int code, String value, String... options) throws IOException {
+        try (InProcessPeer peer = new InProcessPeer(dir, options)) {
+            assertEquals(code, peer.exitCode(), () -> "exit code; stderr: " + peer.stderr());
+            List<String> stderr = peer.stderr();
+            assertEquals(1, stderr.size(), () -> "one line, not " + stderr);
+            String line = stderr.get(0);
+            assertTrue(line.contains(value), () -> "does not name " + value + ": " + line);
+            assertFalse(line.contains("Exception"), line);
+            return line;
+        }
+    }
+}
