@@ -325,8 +325,16 @@
             <!-- These take long. mvn verify runs the sweep, and -Pfull all of them. -->
             <exclude>**/DefectsTest.java</exclude>
             <exclude>**/FuzzTest.java</exclude>
+            <exclude>**/MakeCertsTest.java</exclude>
             <exclude>**/SimulationSweepTest.java</exclude>
+            <exclude>**/TlsLinksTest.java</exclude>
           </excludes>
+          <systemPropertyVariables>
+            <!-- The tests write hundreds of keystores, whose passwords need not resist guessing. -->
+            <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
+            <keystore.pkcs12.certPbeIterationCount>1</keystore.pkcs12.certPbeIterationCount>
+            <keystore.pkcs12.macIterationCount>1</keystore.pkcs12.macIterationCount>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -634,8 +642,8 @@
                 <phase>integration-test</phase>
                 <goals><goal>test</goal></goals>
                 <configuration>
-                  <!-- The sweep uses all cores, and the fuzzer works for a fixed time: neither gains from a test beside it. -->
-                  <forkCount>1</forkCount>
+                  <!-- A core for each: the fuzzer works for a fixed time, and would try less with less. -->
+                  <forkCount>2</forkCount>
                   <!-- These do run long enough for the optimising compiler. -->
                   <argLine>-XX:+UseParallelGC</argLine>
                   <excludes combine.self="override"/>
@@ -659,7 +667,7 @@
       <id>full</id>
       <properties>
         <sim.seeds>800</sim.seeds>
-        <full.longTests>**/DefectsTest.java, **/FuzzTest.java</full.longTests>
+        <full.longTests>**/DefectsTest.java, **/FuzzTest.java, **/MakeCertsTest.java, **/TlsLinksTest.java</full.longTests>
       </properties>
       <dependencies>
         <dependency>
