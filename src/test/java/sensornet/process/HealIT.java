@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -17,13 +16,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * way then stand still for as long again as the cut was, which is TCP's way; the group must not wait for that.
  */
 class HealIT {
-    /** After a cut of 30 seconds TCP sends again after up to 26 more. The aim is 5; a busy machine gets twice that. */
+    /** The aim is 5 seconds; a busy machine gets twice that. */
     private static final Duration SOON = Duration.ofSeconds(10);
 
     private static final int READINGS_A_SECOND = 200;
     /** Right behind the cut: the sockets are full before a sign of life is asked for. */
     private static final int BURST = 20_000;
-    private static final Duration CUT = Duration.ofSeconds(30);
+    /** The cut lasts until a group that waited for TCP would miss {@link #SOON}. */
+    private static final Duration TOO_LATE = SOON.plusSeconds(2);
 
     @RegisterExtension
     final Peers peers = new Peers();
@@ -61,7 +61,9 @@ class HealIT {
         for (PeerProcess peer : all) {
             peer.feed(Readings.lines("burst-" + peer.id(), 1, BURST));
         }
-        LockSupport.parkNanos(CUT.toNanos()); // its length is what is tested
+        all.forEach(p -> Peers.awaitOneGroup(List.of(p)));
+        Await.until("no connection would send again in time", Duration.ofMinutes(2), () -> Stream.of(1, 2)
+                .flatMap(host -> lan.retransmissions(host).stream()).allMatch(wait -> wait.compareTo(TOO_LATE) > 0));
         List<Integer> before = all.stream().map(p -> p.views().size()).toList();
         long healed = System.nanoTime();
         lan.heal(1);

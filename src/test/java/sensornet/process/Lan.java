@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -79,6 +80,14 @@ final class Lan implements AutoCloseable {
                 System.getProperty("java.class.path"), program.getName()));
         all.addAll(List.of(args));
         Commands.run(all.toArray(String[]::new));
+    }
+
+    /** For each established connection of that host that has unacknowledged data: how long until TCP sends it again. */
+    List<Duration> retransmissions(int host) {
+        // Columns: number, local, remote, state (01: established), queues, timer (01: retransmission) and its hundredths of a second.
+        return Commands.output("ip", "netns", "exec", prefix + "h" + host, "sh", "-c", "cat /proc/net/tcp*").lines()
+                .map(line -> line.strip().split("\\s+")).filter(columns -> columns[3].equals("01") && columns[5].startsWith("01:"))
+                .map(columns -> Duration.ofMillis(10 * Long.parseLong(columns[5].substring(3), 16))).toList();
     }
 
     /** For a process on that host. */
