@@ -25,12 +25,16 @@ final class Jar {
 
     /** @param jar one of those in {@code target} */
     static Process startOf(String jar, String... args) {
+        return startProgram(List.of("-jar", Path.of("target", jar).toString()), args);
+    }
+
+    private static Process startProgram(List<String> program, String... args) {
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx64m", "-XX:TieredStopAtLevel=1"));
-        if (jar.equals("peer.jar")) {
+        if (program.contains(PeerProcess.JAR.toString())) {
             command.addAll(ClassArchive.options());
         }
-        command.addAll(List.of("-jar", Path.of("target", jar).toString()));
+        command.addAll(program);
         command.addAll(Arrays.asList(args));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(k -> k.startsWith("PEER_") || k.startsWith("JAVA_")
@@ -49,7 +53,12 @@ final class Jar {
 
     /** @param jar one of those in {@code target} */
     static Ended runOf(String jar, String... args) {
-        Process process = startOf(jar, args);
+        return runProgram(List.of("-jar", Path.of("target", jar).toString()), args);
+    }
+
+    /** @param program what Java runs, such as an earlier release */
+    static Ended runProgram(List<String> program, String... args) {
+        Process process = startProgram(program, args);
         try {
             process.getOutputStream().close();
             CompletableFuture<String> err = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));

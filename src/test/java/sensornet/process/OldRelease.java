@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -11,42 +12,70 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
- * Release 0.1.0, from the history of this repository; CHANGELOG.md names the commit. Its classes are compiled once into
- * {@code target/old-release} and run with the libraries of the present jar, which must not find the present set-up of the log.
+ * The releases that CONTRIBUTING.md names, from the history of this repository. Each is compiled once into {@code target/old-release} and
+ * runs with the libraries of the present jar.
  */
-final class OldRelease {
-    private static final String COMMIT = "47c3624";
+enum OldRelease {
+    V0_1_0("47c3624"),
+    V0_2_0("d4aa0f2");
+
     private static final String LIBRARIES = "libraries.jar";
 
-    private OldRelease() {
+    final String commit;
+
+    OldRelease(String commit) {
+        this.commit = commit;
+    }
+
+    PeerProcess.Launch launch() throws IOException {
+        return PeerProcess.Launch.of("-cp", classes() + File.pathSeparator + libraries(), "sensornet.cli.PeerCommand");
     }
 
     /** Skips the test where the history does not reach so far: in a source archive or a shallow clone. */
-    static PeerProcess.Launch launch() throws IOException {
-        Commands.assumeWorks("git", "cat-file", "-e", COMMIT + "^{commit}");
-        Path classes = Path.of("target", "old-release", COMMIT).toAbsolutePath();
+    Path classes() throws IOException {
+        Commands.assumeWorks("git", "cat-file", "-e", commit + "^{commit}");
+        Path classes = Path.of("target", "old-release", commit).toAbsolutePath();
         if (!Files.exists(classes)) {
             build(classes);
         }
-        return PeerProcess.Launch.of("-cp", classes + java.io.File.pathSeparator + classes.resolve(LIBRARIES), "sensornet.cli.PeerCommand");
+        return classes;
     }
 
-    private static void build(Path classes) throws IOException {
-        Path work = Files.createDirectories(classes.resolveSibling(COMMIT + ".building"));
-        Commands.run("sh", "-c", "git archive " + COMMIT + " src/main | tar -x -C '" + work + "'");
+    Path libraries() throws IOException {
+        return classes().resolve(LIBRARIES);
+    }
+
+    private void build(Path classes) throws IOException {
+        Path work = Files.createTempDirectory(Files.createDirectories(classes.getParent()), commit + ".building");
+        Commands.run("sh", "-c", "git archive " + commit + " src/main | tar -x -C \"$0\"", work.toString());
         Path out = work.resolve("src/main/resources");
-        List<String> args = new ArrayList<>(List.of("-proc:none", "-nowarn", "-d", out.toString(), "-cp",
-                PeerProcess.JAR.toString()));
+        Path libraries = Files.copy(Path.of("target", "peer-bridges.jar"), out.resolve(LIBRARIES));
+        removeTheProgram(libraries);
+        List<String> args = new ArrayList<>(List.of("-proc:none", "-nowarn", "-encoding", "UTF-8", "-d", out.toString(), "-cp",
+                libraries.toString()));
         try (Stream<Path> sources = Files.walk(work.resolve("src/main/java"))) {
             sources.filter(p -> p.toString().endsWith(".java")).forEach(p -> args.add(p.toString()));
         }
         if (ToolProvider.getSystemJavaCompiler().run(null, null, null, args.toArray(String[]::new)) != 0) {
-            throw new AssertionError("the sources of " + COMMIT + " cannot be compiled any more");
+            throw new AssertionError("the sources of " + commit + " cannot be compiled any more");
         }
-        Path libraries = Files.copy(PeerProcess.JAR, out.resolve(LIBRARIES));
-        try (FileSystem jar = FileSystems.newFileSystem(libraries)) {
-            Files.delete(jar.getPath("META-INF/services/ch.qos.logback.classic.spi.Configurator"));
+        try {
+            Files.move(out, classes);
+        } catch (IOException e) {
+            if (!Files.exists(classes)) { // else a test in another JVM was faster
+                throw e;
+            }
         }
-        Files.move(out, classes);
+    }
+
+    /** The old release must find nothing of the present one, such as its commands or its set-up of the log. */
+    private static void removeTheProgram(Path libraries) throws IOException {
+        try (FileSystem jar = FileSystems.newFileSystem(libraries); Stream<Path> entries = Files.walk(jar.getPath("/"))) {
+            for (Path entry : entries.filter(Files::isRegularFile).toList()) {
+                if (entry.toString().matches("/(sensornet|page)/.*|/META-INF/services/(sensornet\\..*|ch\\.qos\\..*Configurator)")) {
+                    Files.delete(entry);
+                }
+            }
+        }
     }
 }

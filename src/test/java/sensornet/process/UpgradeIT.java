@@ -24,7 +24,7 @@ class UpgradeIT {
 
     @Test
     void aGroupIsUpgradedHostByHostUnderLoad() throws IOException {
-        PeerProcess.Launch old = OldRelease.launch();
+        PeerProcess.Launch old = OldRelease.V0_1_0.launch();
         List<PeerProcess> group = new ArrayList<>(Stream.of("p1", "p2", "p3").map(id -> start(id, old)).toList());
         Peers.awaitOneGroup(group);
         Map<String, Feeder> before = feed(group);
@@ -55,7 +55,7 @@ class UpgradeIT {
      */
     @Test
     void aGroupGoesBackHostByHostUnderLoad() throws IOException {
-        PeerProcess.Launch old = OldRelease.launch();
+        PeerProcess.Launch old = OldRelease.V0_1_0.launch();
         List<PeerProcess> group = new ArrayList<>(List.of(start("p1", old), start("p2", PeerProcess.Launch.PLAIN),
                 start("p3", PeerProcess.Launch.PLAIN)));
         Peers.awaitOneGroup(group);
