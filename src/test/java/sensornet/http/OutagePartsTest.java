@@ -1,0 +1,28 @@
+package sensornet.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+class OutagePartsTest {
+    /** An x is a part with values, and a dot an empty one. */
+    private static String passed(String parts) {
+        OutageParts outages = new OutageParts();
+        for (int i = 0; i < parts.length(); i++) {
+            outages.part(i, parts.charAt(i) == 'x' ? 1 : 0, 1, 1, 1);
+        }
+        StringBuilder passed = new StringBuilder();
+        outages.passTo((time, count, mean, min, max) -> passed.append(parts.charAt((int) time)));
+        return passed.toString();
+    }
+
+    @Test
+    void onlyAnOutageBreaksTheLine() {
+        assertEquals("xxxx", passed("..x....x.....x....x..."));
+        assertEquals("xxx.xx", passed("x..x..x.............x..x"));
+        assertEquals("xxxx.xxx", passed("xxxx.....xxx"));
+        assertEquals("xxxxxx", passed("xx......xx......xx"));
+        assertEquals("x", passed("..x.."));
+        assertEquals("", passed("..."));
+    }
+}
