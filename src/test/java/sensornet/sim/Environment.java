@@ -2,12 +2,22 @@ package sensornet.sim;
 
 import java.util.function.Supplier;
 
-/** What is simulated: which protocol, over which codec and which disks. */
-record Environment(ProtocolUnderTest.Factory protocol, WireFormat wire, Supplier<SimDisk> disks) {
+/**
+ * What is simulated: which protocol, over which codec and which disks.
+ *
+ * @param logbook whether peers keep a logbook. Its messages make a seed take another course, and the deliberate defects name seeds
+ */
+record Environment(ProtocolUnderTest.Factory protocol, WireFormat wire, Supplier<SimDisk> disks, boolean logbook) {
     /** The product. */
     static final Environment REAL = new Environment(RealProtocol::new, new CodecFormat(), StoreOnDisk::new);
 
+    static final Environment WITH_LOGBOOK = new Environment(REAL.protocol, REAL.wire, REAL.disks, true);
+
+    Environment(ProtocolUnderTest.Factory protocol, WireFormat wire, Supplier<SimDisk> disks) {
+        this(protocol, wire, disks, false);
+    }
+
     Environment with(ProtocolUnderTest.Factory other) {
-        return new Environment(other, wire, disks);
+        return new Environment(other, wire, disks, logbook);
     }
 }

@@ -43,7 +43,7 @@ record Outcome(long seed, Plan plan, Violation violation, long hash, long events
             s.append("NOT DETERMINISTIC: the second run took another way\n");
         }
         told.tail.forEach(line -> s.append(line).append('\n'));
-        s.append("again: scripts/simulate.sh --seed ").append(seed).append('\n');
+        s.append("again: scripts/simulate.sh --seed ").append(seed).append(environment.logbook() ? " --logbook\n" : "\n");
         return s.toString();
     }
 }

@@ -30,9 +30,13 @@ final class ScenarioGroup {
     private final Map<Identity, Integer> lives = new LinkedHashMap<>();
 
     private ScenarioGroup(Plan plan, List<String> names, PrintStream live) {
+        this(plan, names, live, Environment.REAL);
+    }
+
+    private ScenarioGroup(Plan plan, List<String> names, PrintStream live, Environment environment) {
         this.names = names;
         SimulationMain.quiet();
-        sim = new Simulation(Long.getLong("scenario.seed", 1), plan, Environment.REAL, new Trace(true, live));
+        sim = new Simulation(Long.getLong("scenario.seed", 1), plan, environment, new Trace(true, live));
         messages = new ScenarioMessages(sim, this::name);
         sim.hooks = messages;
         sim.stopFeeding();
@@ -46,6 +50,11 @@ final class ScenarioGroup {
     /** With {@code --quorum}: no row that was shown may ever change. */
     static ScenarioGroup withQuorum(int quorum, String... names) {
         return new ScenarioGroup(Plan.calm(names.length, quorum, true), List.of(names), null);
+    }
+
+    /** As {@link #withQuorum}, and the peers keep a logbook. */
+    static ScenarioGroup withLogbook(int quorum, String... names) {
+        return new ScenarioGroup(Plan.calm(names.length, quorum, true), List.of(names), null, Environment.WITH_LOGBOOK);
     }
 
     /** As {@link #inDefaultMode}, and readings leave the record after that time. */

@@ -196,6 +196,7 @@ final class SimHost {
             this.promised = new StoreOp.Promised(promised, found.history(), found.quorum());
             lossesAtStart.put(self.identity(), losses);
             peer = new SimPeer(sim, this, self, recovered, store);
+            sim.logbooks.started(peer);
         } catch (IOException e) {
             sim.trace.add(sim.clock.now(), 2, index, () -> id + " does not start: " + e.getMessage());
             return;
@@ -250,6 +251,7 @@ final class SimHost {
         Member next = new Member(Identity.drawn(id, sim.faultRng.nextLong(), peer.identity().version()), address(), port);
         lossesAtStart.put(next.identity(), losses);
         sim.trace.add(sim.clock.now(), 7, index, () -> peer + " moves, and is " + next);
+        sim.logbooks.moved(peer.identity(), next.identity());
         peer.moveTo(next);
     }
 
@@ -268,6 +270,7 @@ final class SimHost {
             return;
         }
         sim.trace.add(sim.clock.now(), 3, index * 31L + kind.ordinal(), () -> id + " " + kind);
+        sim.logbooks.crashed(this, kind == Fault.CRASH_UNFORCED_LOST);
         SimPeer died = peer;
         peer = null;
         deferred.clear();
@@ -324,6 +327,7 @@ final class SimHost {
         if (peer != ended) {
             return;
         }
+        sim.logbooks.crashed(this, false);
         peer = null;
         deferred.clear();
         shown = ended.store().deliveredUpTo();
@@ -348,6 +352,7 @@ final class SimHost {
     }
 
     private void forgetEverything() {
+        sim.logbooks.lost(this);
         shown = 0;
         journal.clear();
         everHeld.clear();

@@ -28,6 +28,8 @@ final class Simulation {
     /** Null unless this seed is about such a network and nothing else. */
     private final PartialNetwork partial;
     final Upgrade upgrade;
+    final Logbooks logbooks;
+    final boolean withLogbook;
     /** Of journal or kept file read at a time, if that is less than was asked for: long histories in small. */
     final int pieceBytes;
     /** Whether journals are sealed within the run. */
@@ -68,6 +70,8 @@ final class Simulation {
         this.carousel = new Carousel(this, root.fork("carousel"));
         this.readers = new Readers(this, root.fork("readers"));
         this.partial = PartialNetwork.draw(this, root.fork("partial"));
+        this.withLogbook = environment.logbook();
+        this.logbooks = new Logbooks(this, root.fork("logbook"));
         this.upgrade = new Upgrade(this, root.fork("upgrade"), plan.keepData() && partial == null && !plan.trims());
         Rng pieces = root.fork("pieces");
         this.pieceBytes = pieces.chance(0.5) ? Integer.MAX_VALUE : (int) pieces.spread(50, 10_000);
@@ -89,6 +93,9 @@ final class Simulation {
             clock.after(delay, host::start);
         }
         readers.begin();
+        if (withLogbook) {
+            logbooks.begin();
+        }
         if (partial == null) {
             faults.begin();
             carousel.begin();
@@ -104,6 +111,9 @@ final class Simulation {
         // Who catches up in small pieces over a disk that is as slow as the timeouts needs a while, and others wait for it.
         new Convergence(this).await(clock.now() + plan.healTime() + 1_000 * plan.diskBase());
         readers.finish();
+        if (withLogbook) {
+            logbooks.finish();
+        }
     }
 
     SimHost hostOf(String peerId) {

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** The command line of {@code scripts/simulate.sh}. */
 final class SimulationMain {
     private static final Set<String> OPTIONS = Set.of("--seeds", "--from", "--threads", "--max-failures", "--seed",
-            "--trace", "--log");
+            "--trace", "--log", "--logbook");
 
     private SimulationMain() {
     }
@@ -18,10 +18,10 @@ final class SimulationMain {
     public static void main(String[] args) throws InterruptedException {
         Map<String, String> options = new HashMap<>();
         for (int i = 0; i < args.length; i++) {
-            boolean flag = args[i].equals("--trace") || args[i].equals("--log");
+            boolean flag = args[i].equals("--trace") || args[i].equals("--log") || args[i].equals("--logbook");
             if (!OPTIONS.contains(args[i]) || !flag && i + 1 == args.length) {
                 System.err.println("usage: simulate.sh --seeds N [--from S] [--threads T] [--max-failures F]"
-                        + " | --seed S [--trace] [--log]");
+                        + " | --seed S [--trace] [--log]; both with [--logbook]");
                 System.exit(2);
             }
             options.put(args[i].substring(2), flag ? "true" : args[++i]);
@@ -38,12 +38,16 @@ final class SimulationMain {
                 ch.qos.logback.classic.Level.OFF);
     }
 
+    private static Environment environment(Map<String, String> options) {
+        return options.containsKey("logbook") ? Environment.WITH_LOGBOOK : Environment.REAL;
+    }
+
     private static int one(Map<String, String> options) {
         long seed = Long.parseLong(options.get("seed"));
         Plan plan = Plan.draw(seed);
         System.out.println("plan: " + plan.describe());
         boolean live = options.containsKey("trace");
-        Outcome outcome = Outcome.of(seed, plan, Environment.REAL, true, live ? System.out : null);
+        Outcome outcome = Outcome.of(seed, plan, environment(options), true, live ? System.out : null);
         if (!live) {
             outcome.tail().forEach(System.out::println);
         }
@@ -62,7 +66,7 @@ final class SimulationMain {
         int threads = Integer.parseInt(options.getOrDefault("threads",
                 String.valueOf(Runtime.getRuntime().availableProcessors())));
         int maxFailures = Integer.parseInt(options.getOrDefault("max-failures", "20"));
-        Sweep sweep = new Sweep(Environment.REAL, threads);
+        Sweep sweep = new Sweep(environment(options), threads);
         long start = System.nanoTime();
         long[] said = {start};
         Set<Long> told = new HashSet<>();
@@ -82,7 +86,7 @@ final class SimulationMain {
             kinds.merge(failure.violation().invariant(), 1, Integer::sum);
         }
         if (!sweep.found().isEmpty()) {
-            System.out.println("\n" + sweep.found().get(0).report(Environment.REAL));
+            System.out.println("\n" + sweep.found().get(0).report(environment(options)));
             System.out.println("by invariant: " + kinds);
         }
         System.out.println(sweep.summary());

@@ -18,13 +18,21 @@ class SimulationSweepTest {
     /** {@code -Dsim.seeds=N -Dsim.from=S} for more or others. */
     @Test
     void noSeedBreaksAGuarantee() throws InterruptedException {
-        long seeds = Long.getLong("sim.seeds", 800);
-        Sweep sweep = new Sweep(Environment.REAL, Runtime.getRuntime().availableProcessors());
+        sweep(Environment.REAL, Long.getLong("sim.seeds", 800));
+    }
+
+    @Test
+    void noSeedBreaksAGuaranteeOfTheLogbook() throws InterruptedException {
+        sweep(Environment.WITH_LOGBOOK, Long.getLong("sim.seeds", 800) / 8);
+    }
+
+    private static void sweep(Environment environment, long seeds) throws InterruptedException {
+        Sweep sweep = new Sweep(environment, Runtime.getRuntime().availableProcessors());
         sweep.run(Long.getLong("sim.from", 1), seeds, 1, s -> { });
         List<Outcome> found = sweep.found();
         System.out.println(sweep.summary());
         if (!found.isEmpty()) {
-            fail(found.get(0).report(Environment.REAL));
+            fail(found.get(0).report(environment));
         }
         assertEquals(seeds, sweep.seeds());
     }

@@ -14,6 +14,8 @@ final class Upgrade {
     private final Simulation sim;
     private final Rng rng;
     private final Set<SimHost> waiting = new HashSet<>();
+    /** In a run with logbooks, the hosts that stay with release 0.2.0. */
+    private final Set<SimHost> withoutLogbook = new HashSet<>();
     private boolean scripted;
 
     /** Of some seeds that keep their data. */
@@ -23,6 +25,15 @@ final class Upgrade {
         if (possible && rng.chance(0.15)) {
             sim.hosts.stream().filter(h -> rng.chance(0.6)).forEach(waiting::add);
         }
+        Rng mixed = rng.fork("without logbook");
+        if (sim.withLogbook && sim.plan.faultTime() > 0 && mixed.chance(0.3)) {
+            sim.hosts.stream().filter(h -> mixed.chance(0.4)).forEach(withoutLogbook::add);
+        }
+    }
+
+    /** Its next starts are in release 0.2.0. */
+    void runWithoutLogbook(SimHost host) {
+        withoutLogbook.add(host);
     }
 
     /** Its next starts are in the old release, or in the new one. */
@@ -46,7 +57,8 @@ final class Upgrade {
         if (sim.calm() || host.everStarted() && sim.hooks.drawsAccidents() && rng.chance(0.3)) {
             waiting.remove(host);
         }
-        return Identity.drawn(id, random, waiting.contains(host) ? WireVersion.FIRST : WireVersion.FURTHER);
+        int upgraded = sim.withLogbook && !withoutLogbook.contains(host) ? WireVersion.LOGBOOK : WireVersion.FURTHER;
+        return Identity.drawn(id, random, waiting.contains(host) ? WireVersion.FIRST : upgraded);
     }
 
     /** Whether the two would refuse each other's HELLO. */

@@ -1,0 +1,257 @@
+package sensornet.sim;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import sensornet.logbook.Edit;
+import sensornet.logbook.EventId;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.logbook.Roster;
+import sensornet.model.Identity;
+import sensornet.model.Member;
+import sensornet.model.View;
+import sensornet.model.ViewId;
+import sensornet.model.WireVersion;
+import sensornet.store.MemoryDisk;
+import sensornet.wire.Message;
+
+/**
+ * The logbooks of a run: people who edit a few keys on any host at any time, faults of the logbook's disk, and its invariants. In a
+ * run without logbooks every peer has the identity of release 0.2.0, and nothing here happens.
+ */
+final class Logbooks {
+    private static final String KIND = "rule";
+    private static final int KEYS = 5;
+    private static final int MAX_EDITS = 150;
+    private static final long CONVERGE_WITHIN = 60 * SimClock.SECOND;
+
+    private record Install(ViewId view, Identity member) {
+    }
+
+    private final Simulation sim;
+    private final Rng rng;
+    private final Map<SimHost, MemoryDisk> disks = new HashMap<>();
+    private final Map<SimHost, Map<String, byte[]>> backups = new HashMap<>();
+    /** The latest process of each host, unless its disk was lost since. */
+    private final Map<SimHost, SimLogbook> latest = new HashMap<>();
+    private final Map<Identity, SimLogbook> byIdentity = new HashMap<>();
+    private final List<LogbookEvent> events = new ArrayList<>();
+    private final Map<EventId, Integer> numbers = new HashMap<>();
+    /** For each event, what its host held when it was made. */
+    private final List<BitSet> seen = new ArrayList<>();
+    private final Map<Install, BitSet> heldAtInstall = new HashMap<>();
+    private long messages;
+
+    Logbooks(Simulation sim, Rng rng) {
+        this.sim = sim;
+        this.rng = rng;
+    }
+
+    // ---- what happens to hosts
+
+    void started(SimPeer peer) throws IOException {
+        if (!peer.identity().reads(WireVersion.LOGBOOK)) {
+            return;
+        }
+        SimHost host = peer.host();
+        MemoryDisk disk = disks.computeIfAbsent(host, h -> new MemoryDisk());
+        disk.fillUp(Long.MAX_VALUE);
+        if (sim.hooks.drawsAccidents() && !sim.calm() && rng.chance(0.1)) {
+            Map<String, byte[]> older = backups.put(host, disk.backup());
+            if (older != null) {
+                disk.restore(older);
+                latest.remove(host);
+                sim.happened("logbook restored from a backup", 1);
+            }
+        }
+        SimLogbook book = new SimLogbook(sim, this, peer, disk, rng);
+        SimLogbook before = latest.put(host, book);
+        check(before == null || contains(book.held, before.forced), "logbook-durable", peer + " starts without events that it had forced");
+        byIdentity.put(peer.identity(), book);
+        watch(book);
+    }
+
+    /** Before the process is told of its new identity. */
+    void moved(Identity former, Identity next) {
+        byIdentity.put(next, byIdentity.get(former));
+    }
+
+    void crashed(SimHost host, boolean powerCut) {
+        MemoryDisk disk = disks.get(host);
+        if (disk != null) {
+            SimLogbook book = latest.get(host);
+            if (book != null && book.peer == host.peer()) {
+                book.dieWriting(disk);
+            }
+            disk.crash(rng.generator(), powerCut ? MemoryDisk.Loss.UNFORCED : MemoryDisk.Loss.NONE);
+        }
+    }
+
+    void lost(SimHost host) {
+        disks.remove(host);
+        latest.remove(host);
+    }
+
+    /** The logbook of the process that runs there, or null. */
+    SimLogbook of(SimHost host) {
+        return host.running() ? byIdentity.get(host.peer().identity()) : null;
+    }
+
+    MemoryDisk disk(SimHost host) {
+        return disks.get(host);
+    }
+
+    // ---- people
+
+    void begin() {
+        long gap = rng.spread(20, 3_000) * SimClock.MS;
+        sim.clock.after(rng.between(0, gap), () -> editAndGoOn(gap));
+    }
+
+    private void editAndGoOn(long gap) {
+        if (sim.calm() || events.size() >= MAX_EDITS) {
+            return;
+        }
+        SimHost host = rng.pick(sim.hosts);
+        if (of(host) != null && !host.paused()) {
+            if (rng.chance(0.03)) {
+                MemoryDisk disk = disks.get(host);
+                disk.fillUp(rng.below(200));
+                sim.clock.after(rng.spread(100, 40_000) * SimClock.MS, () -> disk.fillUp(Long.MAX_VALUE));
+            }
+            String key = "k" + rng.below(KEYS);
+            append(host, rng.chance(0.3) ? Edit.remove(KIND, key) : rng.chance(0.1) ? Edit.log(KIND, key, Map.of())
+                    : Edit.put(KIND, key, Map.of("text", "é, |%+ " + events.size())));
+        }
+        sim.clock.after(rng.chance(0.3) ? 0 : rng.between(0, 2 * gap), () -> editAndGoOn(gap));
+    }
+
+    /** The list gets the outcome when there is one. */
+    List<Logbook.Outcome> append(SimHost host, Edit... edits) {
+        SimLogbook book = of(host);
+        List<Logbook.Outcome> outcome = new ArrayList<>();
+        int first = events.size();
+        book.peer.call(() -> book.logbook.append("anna", List.of(edits), result -> {
+            check(outcome.isEmpty(), "logbook-confirmed", "two outcomes of one append");
+            outcome.add(result);
+            sim.happened("logbook " + result, 1);
+            if (result == Logbook.Outcome.CONFIRMED) {
+                for (Member keeper : keepers(book.protocol.group().view())) {
+                    SimLogbook other = byIdentity.get(keeper.identity());
+                    check(other.forced.nextClearBit(first) >= first + edits.length, "logbook-confirmed",
+                            book.peer + " confirms " + events.get(first).id() + ", which " + keeper.id() + " has not forced");
+                }
+            }
+        }));
+        return outcome;
+    }
+
+    // ---- invariants
+
+    int numberOf(LogbookEvent event) {
+        Integer number = numbers.get(event.id());
+        check(number != null && events.get(number).equals(event), "logbook-unchanged", "nobody wrote " + event);
+        return number;
+    }
+
+    int onAdded(SimLogbook book, LogbookEvent event) {
+        if (numbers.putIfAbsent(event.id(), events.size()) == null) {
+            events.add(event);
+            seen.add((BitSet) book.held.clone());
+        }
+        int number = numberOf(event);
+        check(!book.held.get(number), "logbook-once", book.peer + " writes " + event.id() + " twice");
+        check(contains(book.held, seen.get(number)), "logbook-causal", book.peer + " gets " + event.id() + " before its causes");
+        return number;
+    }
+
+    void onSend(Member to, Message message) {
+        if (message instanceof Message.OfLogbook) {
+            messages++;
+            check(to.identity().reads(WireVersion.LOGBOOK), "logbook-unseen", to + " of an earlier release is sent " + message);
+        }
+    }
+
+    private void watch(SimLogbook book) {
+        book.protocol.group().addListener(() ->
+                heldAtInstall.put(new Install(book.protocol.group().view().id(), book.peer.identity()), (BitSet) book.held.clone()));
+        book.logbook.addListener(new Logbook.Listener() {
+            @Override
+            public void onRoster(Roster roster) {
+                if (roster.caughtUp()) {
+                    checkCaughtUp(book);
+                }
+            }
+        });
+    }
+
+    private void checkCaughtUp(SimLogbook book) {
+        View view = book.protocol.group().view();
+        List<Member> keepers = keepers(view);
+        if (keepers.stream().anyMatch(m -> byIdentity.get(m.identity()).peer.counters().containsKey("logbook_not_caught_up"))) {
+            return;
+        }
+        for (Member keeper : keepers) {
+            BitSet theirs = keeper.identity().equals(book.peer.identity()) ? book.held
+                    : heldAtInstall.get(new Install(view.id(), keeper.identity()));
+            check(theirs != null && contains(book.held, theirs), "logbook-caught-up", book.peer + " lacks events of " + keeper.id());
+        }
+        sim.happened("logbook caught up", 1);
+    }
+
+    private static List<Member> keepers(View view) {
+        return view.members().stream().filter(m -> m.identity().reads(WireVersion.LOGBOOK)).toList();
+    }
+
+    /** Once the group is one: all have every event that any has, on disk; the state is the expected one; and nothing more is sent. */
+    void finish() {
+        disks.values().forEach(disk -> disk.fillUp(Long.MAX_VALUE));
+        List<SimLogbook> books = sim.hosts.stream().map(this::of).filter(book -> book != null).toList();
+        BitSet union = new BitSet();
+        books.forEach(book -> union.or(book.held));
+        long deadline = sim.clock.now() + CONVERGE_WITHIN;
+        while (!books.stream().allMatch(book -> book.forced.equals(union) && book.logbook.roster().caughtUp())) {
+            check(sim.clock.now() < deadline, "logbook-converges", "of " + union.cardinality() + " events they have forced "
+                    + books.stream().map(book -> book.peer + ": " + book.forced.cardinality()).toList());
+            sim.clock.runUntil(sim.clock.now() + 200 * SimClock.MS);
+        }
+        Map<String, Optional<LogbookEvent>> expected = expectedState(union);
+        for (SimLogbook book : books) {
+            expected.forEach((key, value) -> check(book.logbook.get(KIND, key).equals(value), "logbook-state",
+                    book.peer + " has " + book.logbook.get(KIND, key) + " in place of " + value));
+        }
+        sim.clock.runUntil(sim.clock.now() + 10 * SimClock.SECOND);
+        long before = messages;
+        sim.clock.runUntil(sim.clock.now() + 10 * SimClock.SECOND);
+        check(messages == before, "logbook-quiet", (messages - before) + " messages between peers that are level");
+    }
+
+    /** From what each host had seen, not from what the events say that they replace. */
+    private Map<String, Optional<LogbookEvent>> expectedState(BitSet union) {
+        Map<String, List<Integer>> byKey = union.stream().boxed().filter(n -> events.get(n).action() != Edit.Action.LOG)
+                .collect(Collectors.groupingBy(n -> events.get(n).key()));
+        Map<String, Optional<LogbookEvent>> expected = new HashMap<>();
+        byKey.forEach((key, edits) -> expected.put(key, edits.stream()
+                .filter(n -> edits.stream().noneMatch(later -> seen.get(later).get(n)))
+                .map(events::get).filter(event -> event.action() == Edit.Action.PUT).max(LogbookEvent.ORDER)));
+        return expected;
+    }
+
+    private static boolean contains(BitSet all, BitSet some) {
+        BitSet missing = (BitSet) some.clone();
+        missing.andNot(all);
+        return missing.isEmpty();
+    }
+
+    private static void check(boolean holds, String invariant, String detail) {
+        if (!holds) {
+            throw new Violation(invariant, detail);
+        }
+    }
+}
