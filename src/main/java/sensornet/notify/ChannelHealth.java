@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * One channel of the group, for the page and {@code status}. Holds no secret.
  *
- * @param name what a rule says after {@code to}; a name with several destinations appears once for each
+ * @param name as given; {@code anna#2} for the second destination of a name, and such as {@code ntfy-1a2b3c} without one
  * @param kind ntfy, telegram, pushover, mail, webhook, run or ping
  * @param afterMs above 0 for an escalation
  * @param hosts the members of the present view that have it
@@ -26,7 +26,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
             return "no running host has " + what + ": give its --" + option() + " to more hosts";
         }
         if (!problem.isEmpty()) {
-            return what + (broken ? " is broken: " : " fails and is tried again: ") + problem;
+            return what + (broken ? " is broken: " : waiting > 0 ? " fails and is tried again: " : " failed at its last try: ") + problem;
         }
         return hosts.size() > 1 ? "" : "only " + hosts.get(0) + " has " + what + ": give its --" + option() + " to a second host";
     }

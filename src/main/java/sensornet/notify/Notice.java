@@ -90,6 +90,11 @@ public record Notice(String alarm, State state, long number, String rule, String
         return line.substring(0, Character.isLowSurrogate(line.charAt(limit - 3)) ? limit - 4 : limit - 3) + "...";
     }
 
+    /** What it is about. Of two messages with the same subject, the later one tells the present state. */
+    public String subject() {
+        return (rule + sensor + host).isEmpty() ? alarm : rule + "\n" + sensor + "\n" + host;
+    }
+
     /** Sixteen hexadecimal digits that follow from the alarm, the state and the number. */
     public String key() {
         return digest(alarm + "\n" + state + "\n" + number);

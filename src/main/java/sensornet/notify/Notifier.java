@@ -1,0 +1,183 @@
+package sensornet.notify;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.base.RateLimitedLog;
+import sensornet.base.Threads;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.logbook.Roster;
+import sensornet.notify.channel.Sender;
+import sensornet.notify.delivery.Delivery;
+import sensornet.notify.delivery.Delivery.Send;
+import sensornet.notify.delivery.DeliveryState;
+import sensornet.notify.delivery.SendResult;
+
+/**
+ * Runs {@link Delivery} on the thread {@code notify}, and each request on a thread {@code notify-<channel>} of its own, so that a
+ * channel that hangs delays no other. Any thread may call it. Every peer runs one, also without channels: it may have to sweep.
+ */
+public final class Notifier implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
+    /** How long a stop waits for requests under way. One that is not recorded is sent again by the next host. */
+    private static final long STOP_MS = 2_000;
+    private static final long AFTER_FAULT_MS = 5_000;
+
+    private final RateLimitedLog limited = new RateLimitedLog(LOG);
+    private final Logbook logbook;
+    private final Delivery delivery;
+    private final Predicate<String> hushed;
+    private final Supplier<String> link;
+    private final Map<String, Sender> senders = new HashMap<>();
+    private final Map<String, Thread> requests = new ConcurrentHashMap<>();
+    /** At most one for each channel. */
+    private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
+    private final Semaphore work = new Semaphore(0);
+    private final long origin = System.nanoTime();
+    private volatile DeliveryState state = DeliveryState.empty();
+    private volatile Thread thread;
+    private volatile boolean stopping;
+
+    private record Ended(Send send, SendResult result) {
+    }
+
+    /**
+     * The three functions are called with no lock held.
+     *
+     * @param hushed whether the alarm with that id is acknowledged or snoozed now
+     * @param link the address of this peer's page, or empty if other machines cannot reach it
+     * @param recording false while the group has its quorum and still records nothing; then there is no ping
+     */
+    public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> hushed, Supplier<String> link, BooleanSupplier recording) {
+        this.logbook = logbook;
+        this.hushed = hushed;
+        this.link = link;
+        settings.destinations().forEach(destination -> senders.put(destination.spec().id(), destination.sender()));
+        delivery = new Delivery(logbook, settings.specs(), hushed, recording);
+    }
+
+    public void start() {
+        logbook.addListener(new Logbook.Listener() {
+            // Also for events of other kinds: the end of a snooze makes an escalation due.
+            @Override
+            public void onEvent(LogbookEvent event) {
+                wake();
+            }
+
+            @Override
+            public void onRoster(Roster roster) {
+                wake();
+            }
+        });
+        if (!senders.isEmpty()) {
+            LOG.info("Channels of this host: {}", String.join(", ", senders.keySet().stream().sorted().toList()));
+        }
+        thread = Threads.start("notify", this::run);
+    }
+
+    /** Looks again at what is due. For a change of {@code hushed} that comes without an event, such as a snooze that runs out. */
+    public void wake() {
+        if (work.availablePermits() == 0) {
+            work.release();
+        }
+    }
+
+    /** What a rule may say after {@code to}, in the whole group; empty if no host has a channel. */
+    public Set<String> channelNames() {
+        return state.channelNames();
+    }
+
+    /** The channels and pings of the whole group. */
+    public List<ChannelHealth> channels() {
+        return state.health(hushed, now());
+    }
+
+    /** What has become of the message with that key, on each channel. Empty for a moment after it was handed over. */
+    public List<Receipt> receipts(String key) {
+        return state.receipts(key);
+    }
+
+    private long now() {
+        return (System.nanoTime() - origin) / 1_000_000;
+    }
+
+    private void run() {
+        try {
+            while (!stopping) {
+                long wakeAt = step();
+                if (work.tryAcquire(Math.max(0, wakeAt - now()), TimeUnit.MILLISECONDS)) {
+                    work.drainPermits();
+                }
+            }
+            Threads.join(STOP_MS, requests.values().toArray(Thread[]::new));
+            record();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private long step() {
+        try {
+            record();
+            Delivery.Step step = delivery.step(now(), System.currentTimeMillis());
+            state = step.state();
+            for (Send send : step.sends()) {
+                requests.put(send.channel().id(), Threads.start("notify-" + send.channel().id(), () -> request(send)));
+            }
+            return step.wakeAt();
+        } catch (RuntimeException e) {
+            // If this thread ended, the host would keep its turn and send nothing.
+            limited.warn("fault", "Messages are delayed by an internal error: " + e);
+            return now() + AFTER_FAULT_MS;
+        }
+    }
+
+    private void record() {
+        for (Ended next = ended.poll(); next != null; next = ended.poll()) {
+            delivery.finished(next.send(), next.result(), now());
+        }
+    }
+
+    private void request(Send send) {
+        String id = send.channel().id();
+        SendResult result = SendResult.failed("internal error");
+        try {
+            result = senders.get(id).send(send.notices(), link.get());
+        } catch (RuntimeException e) {
+            result = SendResult.failed("internal error, " + e.getClass().getSimpleName()); // its message may quote the URL
+        } finally {
+            ended.add(new Ended(send, result));
+            work.release();
+        }
+        if (!result.isSent()) {
+            limited.warn(id, "Could not send to " + id + ": " + result.problem());
+        } else if (!send.notices().isEmpty()) {
+            int n = send.notices().size();
+            LOG.info("Sent to {}: {}", id, n == 1 ? send.notices().get(0).text() : n + " messages in one");
+        }
+    }
+
+    /** Begins nothing new, and records what ends within two seconds. Call it while the logbook still works. */
+    @Override
+    public void close() {
+        stopping = true;
+        work.release();
+        Thread running = thread;
+        if (running != null) {
+            Threads.join(STOP_MS + 500, running);
+            requests.values().forEach(Thread::interrupt);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package sensornet.notify;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import sensornet.notify.channel.ChannelOption;
+import sensornet.notify.channel.Sender;
+import sensornet.notify.channel.WebhookSender;
+import sensornet.notify.delivery.ChannelSpec;
+
+/** The channels of this host: {@code --notify} and {@code --ping}. They never leave it; the group learns only their specs. */
+public record NotifySettings(List<Destination> destinations) {
+    public static final NotifySettings NONE = new NotifySettings(List.of());
+    /** With the ping, they fit into one event of the logbook. */
+    public static final int MAX_DESTINATIONS = 24;
+
+    /** What the group knows of a channel, and what only this host knows. */
+    public record Destination(ChannelSpec spec, Sender sender) {
+    }
+
+    public NotifySettings {
+        destinations = List.copyOf(destinations);
+    }
+
+    /**
+     * Reads the options.
+     *
+     * @param ping null if there is none
+     * @param durations reads the value of {@code after=}
+     * @throws IllegalArgumentException with one line, which quotes no secret
+     */
+    public static NotifySettings parse(List<String> notify, String ping, Duration pingInterval, Function<String, Duration> durations) {
+        // Sorted, so that hosts agree on the ids of a name's destinations, in whatever order their options stand.
+        Map<String, Destination> sorted = new TreeMap<>();
+        for (String text : notify) {
+            ChannelOption option = ChannelOption.parse(text);
+            long afterMs = option.afterMs(durations);
+            for (Sender sender : option.senders()) {
+                String identity = sender.kind() + " " + sender.destination() + " " + afterMs;
+                ChannelSpec spec = option.name().isEmpty() ? unnamed(sender, identity, afterMs)
+                        : ChannelSpec.of(option.name(), sender.kind(), afterMs);
+                sorted.put(spec.id() + " " + identity, new Destination(spec, sender));
+            }
+        }
+        if (sorted.size() > MAX_DESTINATIONS) {
+            throw new IllegalArgumentException("these are " + sorted.size() + " destinations, and a host can have " + MAX_DESTINATIONS
+                    + ": use a mailing list, a shared topic or a group chat");
+        }
+        List<Destination> all = new ArrayList<>();
+        Map<String, Integer> seen = new HashMap<>();
+        for (Destination destination : sorted.values()) {
+            ChannelSpec spec = destination.spec();
+            int n = seen.merge(spec.id(), 1, Integer::sum);
+            String id = n == 1 ? spec.id() : spec.id() + "#" + n;
+            all.add(new Destination(new ChannelSpec(id, spec.name(), spec.kind(), spec.delayMs()), destination.sender()));
+        }
+        if (ping != null) {
+            Sender sender = WebhookSender.ping(ping);
+            all.add(new Destination(unnamed(sender, sender.destination(), pingInterval.toMillis()), sender));
+        }
+        return new NotifySettings(all);
+    }
+
+    /** Hosts with the same destination get the same id, and six digits are too few to tell what the destination is. */
+    private static ChannelSpec unnamed(Sender sender, String identity, long delayMs) {
+        String word = sender.kind().word();
+        return new ChannelSpec(word + "-" + Notice.digest(identity).substring(0, 6), word, sender.kind(), delayMs);
+    }
+
+    public List<ChannelSpec> specs() {
+        return destinations.stream().map(Destination::spec).toList();
+    }
+
+    /** A value of {@code --notify} or {@code --ping}, valid or not, without its secrets. */
+    public static String redact(String value) {
+        return ChannelOption.redact(value);
+    }
+}

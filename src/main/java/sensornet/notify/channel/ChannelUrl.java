@@ -1,0 +1,160 @@
+package sensornet.notify.channel;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The parts of {@code scheme://user:password@host:port/a/b?key=value}, decoded. More lenient than {@link URI}, as Apprise is: the
+ * user may hold an {@code @}, and a host may be a token. Errors quote nothing of the URL, because any part may be a misplaced secret.
+ */
+final class ChannelUrl {
+    private static final String ESCAPES = "in a password, write / as %2F, ? as %3F, & as %26 and % as %25";
+    private static final Pattern SERVER = Pattern.compile("(\\[[0-9A-Fa-f:.]{2,45}]|[A-Za-z0-9._-]{1,253})(?::(\\d{1,5}))?");
+    /** Parameters of Apprise that change only the look or the timing: a URL that is copied from there keeps working. */
+    private static final Set<String> IGNORED = Set.of("format", "overflow", "image", "emojis", "rto", "cto", "store", "avatar_url",
+            "preview", "detect", "mdv", "content");
+
+    final String scheme;
+    final String user;
+    final String password;
+    /** As written, with the port. */
+    final String authority;
+    private final List<String> path;
+    private final Map<String, String> query = new HashMap<>();
+    private final Set<String> known = new TreeSet<>();
+
+    ChannelUrl(String url) {
+        int colon = url.indexOf("://");
+        scheme = url.substring(0, colon).toLowerCase(Locale.ROOT);
+        String[] halves = url.substring(colon + 3).split("\\?", 2);
+        String[] segments = halves[0].split("/", -1);
+        int at = segments[0].lastIndexOf('@');
+        String[] login = segments[0].substring(0, Math.max(0, at)).split(":", 2);
+        user = decode(login[0]);
+        password = login.length > 1 ? decode(login[1]) : "";
+        authority = decode(segments[0].substring(at + 1));
+        path = Arrays.stream(segments).skip(1).map(ChannelUrl::decode).toList();
+        for (String pair : halves.length > 1 ? halves[1].split("&") : new String[0]) {
+            String[] parts = pair.split("=", 2);
+            String key = parts[0].toLowerCase(Locale.ROOT);
+            if (!pair.isEmpty() && query.put(key, parts.length > 1 ? decode(parts[1]) : "") != null) {
+                throw new IllegalArgumentException("a parameter is given twice: give it once, and separate several targets with commas");
+            }
+        }
+    }
+
+    /** A host with an optional port; the port is -1 if there is none. */
+    record Server(String host, int port) {
+        static Server of(String text) {
+            Matcher server = SERVER.matcher(text);
+            boolean valid = server.matches();
+            int port = valid && server.group(2) != null ? Integer.parseInt(server.group(2)) : -1;
+            if (!valid || port == 0 || port > 65_535) {
+                throw new IllegalArgumentException("the server must be HOST or HOST:PORT, with a port from 1 to 65535; " + ESCAPES);
+            }
+            return new Server(server.group(1).toLowerCase(Locale.ROOT), port);
+        }
+
+        @Override
+        public String toString() {
+            return port < 0 ? host : host + ":" + port;
+        }
+    }
+
+    boolean hasPath() {
+        return path.stream().anyMatch(segment -> !segment.isEmpty());
+    }
+
+    /** The segments of the path, and the values of {@code to}. */
+    List<String> targets() {
+        List<String> targets = new ArrayList<>();
+        path.forEach(segment -> targets.addAll(list(segment)));
+        targets.addAll(list(parameter("to")));
+        return targets;
+    }
+
+    static List<String> list(String text) {
+        return Arrays.stream(text.split(",")).map(String::strip).filter(part -> !part.isEmpty()).toList();
+    }
+
+    /** The value of the first of these that is given, or empty. */
+    String parameter(String... names) {
+        known.addAll(List.of(names));
+        return Arrays.stream(names).map(name -> query.getOrDefault(name, "")).filter(value -> !value.isEmpty()).findFirst().orElse("");
+    }
+
+    /** The value in lower case, which must be one of the choices; or empty. */
+    String choice(String name, String... choices) {
+        String value = parameter(name).toLowerCase(Locale.ROOT);
+        require(value.isEmpty() || List.of(choices).contains(value), name + "= must be one of " + String.join(", ", choices));
+        return value;
+    }
+
+    boolean isOn(String name) {
+        return Set.of("yes", "true", "1").contains(choice(name, "yes", "no", "true", "false", "1", "0"));
+    }
+
+    /** Where the requests to a hosted service go: {@code server=} names a relay, or a server of one's own. */
+    String api(String hosted) {
+        String given = parameter("server").replaceFirst("/$", "");
+        require(given.isEmpty() || given.matches("https?://[^/@?#]+(/[A-Za-z0-9._/-]*)?"), "server= must be like https://HOST:PORT");
+        return given.isEmpty() ? hosted : web(given).toString();
+    }
+
+    /** Call it last. A misspelt {@code after} must not wake the wrong person at once. */
+    void refuseUnknownParameters() {
+        require(query.getOrDefault("verify", "yes").matches("(?i)yes|true|1"),
+                "certificates are always checked: leave verify= out, and add the server's CA to Java's trust store");
+        known.add("after");
+        require(query.keySet().stream().allMatch(key -> known.contains(key) || IGNORED.contains(key) || key.equals("verify")),
+                "a parameter is unknown: " + scheme + ":// has " + String.join(", ", known) + "; " + ESCAPES);
+    }
+
+    /** An http or https address without a login. */
+    static URI web(String url) {
+        try {
+            URI uri = new URI(new URI(url).toASCIIString());
+            Server.of(uri.getRawAuthority() == null ? "" : uri.getRawAuthority());
+            return uri;
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException("is no valid URL: write a blank as %20; " + ESCAPES);
+        }
+    }
+
+    static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    /** A plus stays a plus, as mail addresses need it, and a percent sign that begins no escape stays too. */
+    static String decode(String text) {
+        byte[] bytes = text.getBytes(UTF_8);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (int i = 0; i < bytes.length; i++) {
+            if (bytes[i] == '%' && i + 2 < bytes.length && HexFormat.isHexDigit(bytes[i + 1]) && HexFormat.isHexDigit(bytes[i + 2])) {
+                out.write(HexFormat.fromHexDigit(bytes[i + 1]) * 16 + HexFormat.fromHexDigit(bytes[i + 2]));
+                i += 2;
+            } else {
+                out.write(bytes[i]);
+            }
+        }
+        String decoded = out.toString(UTF_8);
+        require(decoded.chars().noneMatch(Character::isISOControl), "holds an escaped control character; " + ESCAPES);
+        return decoded;
+    }
+}

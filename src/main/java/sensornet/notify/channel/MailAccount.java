@@ -1,0 +1,93 @@
+package sensornet.notify.channel;
+
+import static sensornet.notify.channel.ChannelUrl.require;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The server and the login that a {@code mailto://} URL means. Well-known providers need only the user and the password. */
+final class MailAccount {
+    private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9!#$%&'*+=^_`{|}~.-]{1,64}@[A-Za-z0-9._-]{1,253}");
+    /** {@code Anna <a@b>}, or {@code Anna:a@b}. */
+    private static final Pattern NAMED = Pattern.compile("([^<:]*)[<:]([^<>]*)>?");
+    private static final int SSL_PORT = 465;
+    private static final int SUBMISSION_PORT = 587;
+    private static final List<Provider> PROVIDERS = List.of(
+            new Provider("gmail\\.com", "smtp.gmail.com", SUBMISSION_PORT, true),
+            new Provider("(hotmail|live)\\.com(\\.au)?", "smtp-mail.outlook.com", SUBMISSION_PORT, true),
+            new Provider("outlook\\.com(\\.au)?", "smtp.outlook.com", SUBMISSION_PORT, true),
+            new Provider("(smtp\\.)?office365\\.com", "smtp.office365.com", SUBMISSION_PORT, false),
+            new Provider("yahoo\\.(com|ca)", "smtp.mail.yahoo.com", SSL_PORT, true),
+            new Provider("gmx\\.(com|net|de|at|ch|fr)", "mail.gmx.com", SUBMISSION_PORT, true),
+            new Provider("fastmail\\.(com|fm|net|org|de|fr|nl|co\\.uk|com\\.au)", "smtp.fastmail.com", SSL_PORT, true),
+            new Provider("zoho(mail)?\\.com", "smtp.zoho.com", SUBMISSION_PORT, true),
+            new Provider("yandex\\.(com|ru|ua|by|kz|uz|tr|fr)", "smtp.yandex.ru", SSL_PORT, false),
+            new Provider("sendgrid\\.(com|net)", "smtp.sendgrid.net", SSL_PORT, false),
+            new Provider("163\\.com", "smtp.163.com", SSL_PORT, true),
+            new Provider("(qq|foxmail)\\.com", "smtp.qq.com", SUBMISSION_PORT, true),
+            new Provider("comcast\\.net", "smtp.comcast.net", SSL_PORT, true));
+
+    final String host;
+    final int port;
+    final Security security;
+    final String login;
+    final String password;
+    final String from;
+    final String fromName;
+    /** Whether {@link #from} is made up, and so reaches nobody. */
+    final boolean anonymous;
+
+    /** Named as Apprise's {@code mode=} names them. */
+    enum Security {
+        INSECURE, STARTTLS, SSL
+    }
+
+    private record Provider(String domains, String host, int port, boolean loginIsAddress) {
+    }
+
+    MailAccount(ChannelUrl url) {
+        ChannelUrl.Server domain = ChannelUrl.Server.of(url.authority);
+        String smtp = url.parameter("smtp");
+        Provider provider = PROVIDERS.stream().filter(p -> smtp.isEmpty() && domain.host().matches(p.domains())).findFirst().orElse(null);
+        ChannelUrl.Server server = smtp.isEmpty() ? domain : ChannelUrl.Server.of(smtp);
+        host = provider != null ? provider.host() : server.host();
+        int given = server.port() > 0 ? server.port() : domain.port();
+        String mode = url.choice("mode", "insecure", "starttls", "ssl");
+        int usual = given > 0 || provider == null ? given : provider.port();
+        security = switch (mode) {
+            case "insecure" -> Security.INSECURE;
+            case "starttls" -> Security.STARTTLS;
+            case "ssl" -> Security.SSL;
+            default -> usual == SSL_PORT ? Security.SSL
+                    : provider != null || url.scheme.equals("mailtos") ? Security.STARTTLS : Security.INSECURE;
+        };
+        port = given > 0 ? given : security == Security.SSL ? SSL_PORT : security == Security.STARTTLS ? SUBMISSION_PORT : 25;
+
+        String user = url.parameter("user").isEmpty() ? url.user : url.parameter("user");
+        String secret = url.parameter("pass", "password");
+        password = secret.isEmpty() ? url.password : secret;
+        require(password.isEmpty() || !user.isEmpty(), "has a password but no user: write mailtos://USER:PASSWORD@DOMAIN");
+        String mailDomain = domain.host().startsWith("[") ? "localhost" : domain.host();
+        String own = user.contains("@") ? user : (user.isEmpty() ? "sensornet" : user) + "@" + mailDomain;
+        login = provider != null && provider.loginIsAddress() ? own : user;
+
+        String sender = url.parameter("from");
+        Matcher named = NAMED.matcher(sender);
+        String name = url.parameter("name");
+        boolean isAddress = sender.contains("@");
+        from = address(isAddress ? sender : own);
+        fromName = !name.isEmpty() ? name : isAddress && named.matches() ? named.group(1).strip()
+                : isAddress || sender.isEmpty() ? "Sensornet" : sender;
+        anonymous = user.isEmpty() && !isAddress;
+    }
+
+    /** The bare address. */
+    static String address(String text) {
+        Matcher named = NAMED.matcher(text);
+        String address = (named.matches() ? named.group(2) : text).strip();
+        require(ADDRESS.matcher(address).matches(), "a mail address is not like anna@example.org: check the user, from= and the receivers;"
+                + " in a password, write / as %2F and ? as %3F");
+        return address;
+    }
+}

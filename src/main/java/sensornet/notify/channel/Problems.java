@@ -1,0 +1,49 @@
+package sensornet.notify.channel;
+
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import javax.net.ssl.SSLException;
+import sensornet.notify.Notice;
+
+/** Words for what went wrong. They go into the logbook, so they hold no message of an exception: those quote URLs. */
+final class Problems {
+    static final String TIMEOUT = "the server did not answer in time";
+    private static final int MAX_QUOTE = 160;
+
+    private Problems() {
+    }
+
+    static String of(Throwable failure) {
+        String words = "the connection broke, or the server speaks another protocol";
+        Throwable cause = failure;
+        for (int depth = 0; cause != null && depth < 10; depth++, cause = cause.getCause()) {
+            if (cause instanceof UnknownHostException) {
+                return "the name of the server cannot be resolved";
+            } else if (cause instanceof ConnectException || cause instanceof NoRouteToHostException) {
+                return "the server cannot be reached";
+            } else if (cause instanceof SocketTimeoutException) {
+                return TIMEOUT;
+            } else if (cause instanceof CertificateException) {
+                return "the server's certificate is not trusted: check its name, its CA and this host's clock";
+            } else if (cause instanceof SSLException) {
+                words = "TLS with the server failed: check the scheme and the port";
+            }
+        }
+        return words;
+    }
+
+    /** What a service said, as one short line without the secrets that it may repeat; empty if it is no text. */
+    static String quote(Object said, String... secrets) {
+        if (!(said instanceof String text)) {
+            return "";
+        }
+        String rest = text;
+        for (String secret : secrets) {
+            rest = secret.isEmpty() ? rest : rest.replace(secret, "****");
+        }
+        return Notice.line(rest, MAX_QUOTE).strip();
+    }
+}

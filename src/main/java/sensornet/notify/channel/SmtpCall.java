@@ -1,0 +1,168 @@
+package sensornet.notify.channel;
+
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeUtility;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.Properties;
+import javax.net.SocketFactory;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
+import sensornet.base.Fuse;
+import sensornet.notify.channel.MailAccount.Security;
+import sensornet.notify.delivery.SendResult;
+
+/** One mail over one connection, with a deadline for the whole and a bound on what the server may say. */
+final class SmtpCall {
+    private static final int LIMIT_MS = 30_000;
+    private static final int CONNECT_MS = 10_000;
+    private static final int MAX_ANSWERS = 256 * 1024;
+
+    private final MailAccount account;
+
+    SmtpCall(MailAccount account) {
+        this.account = account;
+    }
+
+    SendResult send(String to, String id, String subject, String text) {
+        try (Socket socket = new BoundedSocket(); Fuse fuse = Fuse.lit(socket, System.nanoTime() + LIMIT_MS * 1_000_000L)) {
+            Session session = Session.getInstance(properties(socket));
+            SMTPTransport transport = new SMTPTransport(session, null);
+            try {
+                MimeMessage mail = mail(session, to, id, subject, text);
+                boolean login = !account.password.isEmpty();
+                transport.connect(account.host, account.port, login ? account.login : null, login ? account.password : null);
+                transport.sendMessage(mail, mail.getAllRecipients());
+            } catch (MessagingException e) {
+                return fuse.isBurnt() ? SendResult.failed(Problems.TIMEOUT) : judge(e, transport.getLastReturnCode(), to);
+            }
+            quit(transport);
+            return SendResult.SENT;
+        } catch (IOException e) {
+            return SendResult.failed(Problems.of(e));
+        }
+    }
+
+    private static void quit(SMTPTransport transport) {
+        try {
+            transport.close();
+        } catch (MessagingException e) {
+            // The server has accepted the mail, and must not get it again.
+        }
+    }
+
+    private Properties properties(Socket socket) {
+        Properties properties = new Properties();
+        properties.put("mail.smtp.socketFactory", new OneSocket(socket));
+        properties.setProperty("mail.smtp.socketFactory.fallback", "false");
+        properties.setProperty("mail.smtp.connectiontimeout", Integer.toString(CONNECT_MS));
+        properties.setProperty("mail.smtp.quitwait", "false");
+        properties.setProperty("mail.smtp.ssl.enable", Boolean.toString(account.security == Security.SSL));
+        properties.setProperty("mail.smtp.ssl.checkserveridentity", "true");
+        properties.setProperty("mail.smtp.starttls.enable", Boolean.toString(account.security == Security.STARTTLS));
+        properties.setProperty("mail.smtp.starttls.required", Boolean.toString(account.security == Security.STARTTLS));
+        // With these the library does not look up this host's name, which takes long where there is no DNS.
+        properties.setProperty("mail.smtp.localhost", "sensornet.localdomain");
+        properties.setProperty("mail.from", account.from);
+        return properties;
+    }
+
+    private MimeMessage mail(Session session, String to, String id, String subject, String text) throws MessagingException, IOException {
+        MimeMessage mail = new MimeMessage(session) {
+            @Override
+            protected void updateMessageID() throws MessagingException {
+                setHeader("Message-ID", "<" + id + "@sensornet.invalid>");
+            }
+        };
+        mail.setFrom(new InternetAddress(account.from, account.fromName, "UTF-8"));
+        mail.setRecipient(Message.RecipientType.TO, new InternetAddress(to, null, "UTF-8"));
+        // The library leaves ASCII as it is, and a reader would decode a name that looks like an encoded word.
+        mail.setHeader("Subject", MimeUtility.fold(9, MimeUtility.encodeText(subject.replace("=?", "= ?"), "UTF-8", null)));
+        mail.setHeader("Auto-Submitted", "auto-generated");
+        mail.setText(text, "UTF-8");
+        mail.saveChanges();
+        return mail;
+    }
+
+    /** In SMTP 4xx is a passing fault, and 5xx a lasting one. */
+    private SendResult judge(MessagingException failure, int lastCode, String to) {
+        Exception cause = failure.getNextException() instanceof SMTPAddressFailedException address ? address : failure;
+        int code = cause instanceof SMTPAddressFailedException address ? address.getReturnCode()
+                : cause instanceof SMTPSendFailedException send ? send.getReturnCode() : lastCode;
+        if (failure instanceof AuthenticationFailedException && code / 100 != 4 && code > 0) {
+            return SendResult.refused("SMTP " + code + ", the server refuses the user or the password");
+        }
+        if (code >= 400) {
+            boolean quotable = cause instanceof SMTPAddressFailedException || cause instanceof SMTPSendFailedException;
+            String problem = "SMTP " + (quotable ? Problems.quote(cause.getMessage(), account.password, to, account.from) : code);
+            return code >= 500 ? SendResult.refused(problem) : SendResult.failed(problem);
+        }
+        if (String.valueOf(failure.getMessage()).startsWith("STARTTLS is required")) {
+            return SendResult.refused("the server offers no STARTTLS: check the port and mode=");
+        }
+        return SendResult.failed(Problems.of(failure));
+    }
+
+    /** The library reads lines of any length. */
+    private static final class BoundedSocket extends Socket {
+        private int received;
+
+        @Override
+        public InputStream getInputStream() throws IOException {
+            return new FilterInputStream(super.getInputStream()) {
+                @Override
+                public int read(byte[] bytes, int offset, int length) throws IOException {
+                    int n = in.read(bytes, offset, length);
+                    received += Math.max(0, n);
+                    if (received > MAX_ANSWERS) {
+                        throw new IOException("the server says too much");
+                    }
+                    return n;
+                }
+            };
+        }
+    }
+
+    /** Gives the library the socket that the fuse can close. The library connects it, and puts TLS on top. */
+    private static final class OneSocket extends SocketFactory {
+        private final Socket socket;
+
+        OneSocket(Socket socket) {
+            this.socket = socket;
+        }
+
+        @Override
+        public Socket createSocket() {
+            return socket;
+        }
+
+        @Override
+        public Socket createSocket(String host, int port) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(String host, int port, InetAddress local, int localPort) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
+            throw new UnsupportedOperationException();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package sensornet.notify.channel;
+
+import static sensornet.notify.channel.ChannelUrl.require;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import sensornet.json.JsonWriter;
+import sensornet.notify.Notice;
+import sensornet.notify.delivery.ChannelSpec.Kind;
+import sensornet.notify.delivery.SendResult;
+
+/** One chat of a Telegram bot. */
+final class TelegramSender implements Sender {
+    private static final Pattern TOKEN = Pattern.compile("(?:bot)?(\\d{1,20}):([A-Za-z0-9_-]{1,100})");
+    private static final Pattern CHAT = Pattern.compile("(?:(-?\\d{1,20})|@?([A-Za-z_][A-Za-z0-9_-]{0,63}))(?::(\\d{1,9}))?");
+    /** Of 4,096 characters; the rest is for the title and the link. */
+    private static final int MAX_BYTES = 3_600;
+
+    private final URI uri;
+    private final String bot;
+    private final String secret;
+    private final String chat;
+    private final String thread;
+    private final boolean silent;
+
+    private TelegramSender(ChannelUrl url, String target) {
+        Matcher token = TOKEN.matcher(url.authority);
+        require(token.matches(), "must be tgram://BOT_TOKEN/CHAT_ID, with a token such as 123456789:AbC-dEf");
+        Matcher to = CHAT.matcher(target);
+        require(to.matches(), "a chat is a number or @name, and may end with :TOPIC");
+        bot = token.group(1);
+        secret = token.group(2);
+        uri = ChannelUrl.web(url.api("https://api.telegram.org") + "/bot" + bot + ":" + secret + "/sendMessage");
+        chat = to.group(1) != null ? to.group(1) : "@" + to.group(2);
+        String topic = url.parameter("topic", "thread");
+        require(topic.matches("\\d{0,9}"), "topic= must be a number");
+        thread = to.group(3) != null ? to.group(3) : topic;
+        silent = url.isOn("silent");
+    }
+
+    static List<Sender> of(ChannelUrl url) {
+        // Apprise would take whoever has written to the bot, and anybody can do that.
+        require(!url.targets().isEmpty(), "names no chat: write tgram://BOT_TOKEN/CHAT_ID");
+        return url.targets().stream().<Sender>map(target -> new TelegramSender(url, target)).toList();
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.TELEGRAM;
+    }
+
+    @Override
+    public String destination() {
+        return bot + " " + chat + " " + thread;
+    }
+
+    /** Without {@code parse_mode}, so a name with {@code *} or {@code <} stays text. */
+    WebCall request(List<Notice> notices, String link) {
+        Bulletin bulletin = new Bulletin(notices);
+        JsonWriter json = new JsonWriter().beginObject().member("chat_id", chat)
+                .member("text", bulletin.title() + "\n" + bulletin.text(MAX_BYTES) + (link.isEmpty() ? "" : "\n" + link))
+                .member("disable_notification", silent);
+        json.name("link_preview_options").beginObject().member("is_disabled", true).endObject();
+        if (!thread.isEmpty()) {
+            json.member("message_thread_id", Long.parseLong(thread));
+        }
+        return new WebCall(uri, "application/json", json.endObject().toString());
+    }
+
+    @Override
+    public SendResult send(List<Notice> notices, String link) {
+        return request(notices, link).send(reply -> {
+            Map<?, ?> json = reply.json();
+            if (reply.status() == 200 && Boolean.TRUE.equals(json.get("ok"))) {
+                return SendResult.SENT;
+            }
+            String said = Problems.quote(json.get("description"), secret);
+            if (json.get("parameters") instanceof Map<?, ?> parameters && parameters.get("retry_after") instanceof Double seconds) {
+                return SendResult.failed(reply.problem(said), (long) (seconds * 1_000));
+            }
+            return reply.status() / 100 == 2 ? SendResult.failed(reply.problem(said.isEmpty() ? "but not from Telegram" : said))
+                    : reply.result(said);
+        });
+    }
+}

@@ -1,0 +1,31 @@
+package sensornet.notify.delivery;
+
+import java.util.Locale;
+
+/**
+ * What the group may know of a channel: no address and no secret.
+ *
+ * @param id one destination; hosts that have the same id stand in for each other. Without blanks
+ * @param name what a rule says after {@code to}; several destinations may share it
+ * @param delayMs how long an escalation waits for an acknowledgement, 0 for other channels; for a ping, its interval
+ */
+public record ChannelSpec(String id, String name, Kind kind, long delayMs) {
+
+    /** The service behind a channel. */
+    public enum Kind {
+        NTFY, TELEGRAM, PUSHOVER, MAIL, WEBHOOK, RUN, PING;
+
+        /** People get a burst as one message, and programs get each message at once. */
+        boolean isReadByPeople() {
+            return this != WEBHOOK && this != RUN && this != PING;
+        }
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public static ChannelSpec of(String name, Kind kind, long delayMs) {
+        return new ChannelSpec(name, name, kind, delayMs);
+    }
+}

@@ -1,0 +1,249 @@
+package sensornet.notify.delivery;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookFullException;
+import sensornet.logbook.Roster;
+import sensornet.notify.Notice;
+import sensornet.notify.delivery.ChannelState.Due;
+import sensornet.notify.delivery.SendResult.Verdict;
+
+/**
+ * One member's part in sending messages. On each channel one host has the {@link Turn}. It sends what the logbook does not show
+ * as sent, and records that; if it fails, it passes the turn on. All that matters is in the logbook, so any host may die.
+ *
+ * <p>One thread at a time. Call {@link #step} at the start, after each event or roster of the logbook, after {@link #finished},
+ * and when {@link Step#wakeAt} has come.
+ */
+public final class Delivery {
+    /** Before another try to write to a full logbook. */
+    private static final long FULL_MS = 1_000;
+    private static final long RECORDING_CHECK_MS = 5_000;
+
+    private final Logbook logbook;
+    private final Predicate<String> hushed;
+    private final BooleanSupplier recording;
+    private final Map<String, Lane> lanes = new LinkedHashMap<>();
+    private final KindReader<Notice> messages = new KindReader<>(Notice.KIND,
+            event -> Notice.of(event).filter(notice -> notice.key().equals(event.key())));
+    private final KindReader<ChannelOffer> offers = new KindReader<>(ChannelOffer.KIND, ChannelOffer::of);
+    private final KindReader<Turn> turns = new KindReader<>(Turn.KIND, Turn::of);
+    private final KindReader<SendRecord> records = new KindReader<>(SendRecord.KIND, SendRecord::of);
+    private final Sweeper sweeper = new Sweeper();
+    /** What a full logbook did not take, by key. It counts here, or the same message would go out again and again. */
+    private final Map<String, Seen<SendRecord>> unrecorded = new LinkedHashMap<>();
+    private DeliveryState state = DeliveryState.empty();
+    /** The clock of the offer of this start; 0 before it is made. */
+    private long offer;
+    private long nextOfferAt = Long.MIN_VALUE;
+
+    /**
+     * One request to begin now. Answer it with {@link #finished}.
+     *
+     * @param notices oldest first; none for a ping
+     */
+    public record Send(ChannelSpec channel, List<Notice> notices) {
+    }
+
+    /** @param wakeAt when to step again if nothing happens; {@link Long#MAX_VALUE} for never */
+    public record Step(List<Send> sends, long wakeAt, DeliveryState state) {
+    }
+
+    /**
+     * Makes the logic for one start of a peer.
+     *
+     * @param hushed whether the alarm with that id is acknowledged or snoozed now
+     * @param recording whether the group records, as far as that depends on more than its quorum
+     */
+    public Delivery(Logbook logbook, List<ChannelSpec> own, Predicate<String> hushed, BooleanSupplier recording) {
+        this.logbook = logbook;
+        this.hushed = hushed;
+        this.recording = recording;
+        own.forEach(spec -> lanes.put(spec.id(), new Lane(spec)));
+    }
+
+    /**
+     * Decides what to send, and writes to the logbook.
+     *
+     * @param now milliseconds of a monotonic clock
+     * @param wallMs only to estimate the age of events that this peer had missed
+     */
+    public Step step(long now, long wallMs) {
+        Wake wake = new Wake(now);
+        flush(wake);
+        read(now, wallMs);
+        List<Send> sends = new ArrayList<>();
+        // A peer that is behind would send what the others have long sent.
+        if (state.roster.caughtUp()) {
+            if (offer(wake)) {
+                read(now, wallMs);
+            }
+            lanes.values().forEach(lane -> next(lane, wake).ifPresent(sends::add));
+        }
+        if (state.roster.isWatcher() || state.roster.caughtUp() && !unrecorded.isEmpty()) {
+            append(sweeper.sweep(state, hushed, wake), wake);
+        } else if (state.roster.caughtUp()) {
+            sweeper.pause();
+        }
+        return new Step(sends, wake.next(), state);
+    }
+
+    private void read(long now, long wallMs) {
+        Roster roster = logbook.roster();
+        boolean catchingUp = !roster.caughtUp() || !state.roster.caughtUp();
+        // Events may arrive between these reads. A turn is written after its record, and a record is removed after its message:
+        // in this order no message is seen without the record that it was sent.
+        List<Seen<ChannelOffer>> hosts = offers.read(logbook, now, wallMs, catchingUp);
+        List<Seen<Turn>> senders = turns.read(logbook, now, wallMs, catchingUp);
+        List<Seen<SendRecord>> sent = records.read(logbook, now, wallMs, catchingUp);
+        sent.addAll(unrecorded.values());
+        state = new DeliveryState(roster, hosts, senders, messages.read(logbook, now, wallMs, catchingUp), sent);
+    }
+
+    /** Tells the group of this host's channels, unless it knows them. Returns whether it wrote. */
+    private boolean offer(Wake wake) {
+        String self = state.roster.self();
+        Optional<Seen<ChannelOffer>> known = state.offers.stream().filter(o -> o.key().equals(self)).findFirst();
+        boolean current = lanes.isEmpty() ? known.isEmpty() : known.isPresent() && known.get().clock() == offer;
+        if (current || !wake.hasCome(nextOfferAt)) {
+            return false;
+        }
+        nextOfferAt = wake.now + FULL_MS;
+        Map<String, ChannelOffer.Entry> entries = new LinkedHashMap<>();
+        lanes.forEach((id, lane) -> entries.put(id,
+                new ChannelOffer.Entry(lane.spec, state.channels.containsKey(id) ? state.channels.get(id).firstClock : 0)));
+        try {
+            Edit edit = lanes.isEmpty() ? Edit.remove(ChannelOffer.KIND, self) : new ChannelOffer(entries).edit(self);
+            offer = logbook.append("", edit).clock();
+            return true;
+        } catch (LogbookFullException e) {
+            wake.hasCome(nextOfferAt);
+            return false;
+        }
+    }
+
+    private Optional<Send> next(Lane lane, Wake wake) {
+        ChannelState channel = state.channels.get(lane.spec.id());
+        Seen<ChannelOffer> sender = channel == null ? null : channel.sender();
+        if (lane.sending != null || sender == null || !sender.host().equals(state.roster.self()) || sender.clock() != offer) {
+            return Optional.empty();
+        }
+        if (lane.spec.kind() == ChannelSpec.Kind.PING) {
+            return ping(lane, channel, wake);
+        }
+        List<Due> due = channel.unsent(state.alarms, hushed, wake.now).stream().filter(message -> wake.hasCome(message.at())).toList();
+        List<Due> eligible = Lane.eligible(due, channel, sender, wake);
+        if (!eligible.isEmpty()) {
+            return lane.begin(channel, due, eligible, wake);
+        }
+        // The service refuses this host. Another may have a better token.
+        for (Seen<ChannelOffer> other : channel.after(sender.host())) {
+            if (due.stream().anyMatch(message -> channel.refusal(message.notice(), other) == null)) {
+                if (lane.isRested(channel, true, wake)) {
+                    Turn last = channel.isFailing() ? channel.turn.value() : Turn.working("", 0);
+                    Turn turn = new Turn(other.host(), other.clock(), last.failures(), 0, 0, last.problem(), last.broken());
+                    pass(lane, turn, wake);
+                }
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Send> ping(Lane lane, ChannelState channel, Wake wake) {
+        if (!state.roster.recording() || !lane.isRested(channel, false, wake)) {
+            return Optional.empty();
+        }
+        if (!recording.getAsBoolean()) {
+            wake.hasCome(wake.now + Math.min(lane.spec.delayMs(), RECORDING_CHECK_MS));
+            return Optional.empty();
+        }
+        lane.sending = new Send(lane.spec, List.of());
+        return Optional.of(lane.sending);
+    }
+
+    /** Records how a request ended. */
+    public void finished(Send send, SendResult result, long now) {
+        Lane lane = lanes.get(send.channel().id());
+        lane.sending = null;
+        Wake wake = new Wake(now);
+        String self = state.roster.self();
+        boolean test = send.notices().stream().anyMatch(notice -> notice.state() == Notice.State.TEST);
+        // Each host tries a test once, so that the person who waits for it gets an answer.
+        Verdict verdict = test && !result.isSent() ? Verdict.FORBIDDEN : result.verdict();
+        if (verdict != Verdict.FAILED && !send.notices().isEmpty()) {
+            List<String> keys = result.isSent() ? lane.covered : send.notices().stream().map(Notice::key).toList();
+            for (int i = 0; i < keys.size(); i += SendRecord.MAX_KEYS) {
+                SendRecord record = new SendRecord(lane.spec.id(), keys.subList(i, Math.min(keys.size(), i + SendRecord.MAX_KEYS)), verdict,
+                        Notice.line(result.problem(), Turn.MAX_PROBLEM), offer);
+                String key = record.edit(self).key();
+                unrecorded.put(key, new Seen<>(key, self, 0, record, now, now));
+            }
+            flush(wake);
+        }
+        ChannelState channel = state.channels.get(lane.spec.id());
+        if (!result.isSent()) {
+            failed(lane, channel, result, wake);
+            return;
+        }
+        lane.succeeded(now);
+        if (channel != null && channel.turn != null && !channel.turn.value().equals(Turn.working(self, offer))) {
+            pass(lane, Turn.working(self, offer), wake);
+        }
+    }
+
+    private void failed(Lane lane, ChannelState channel, SendResult result, Wake wake) {
+        String self = state.roster.self();
+        Turn last = channel != null && channel.isFailing() ? channel.turn.value() : Turn.working(self, offer);
+        List<Seen<ChannelOffer>> others = channel == null ? List.of() : channel.after(self);
+        lane.failures = Math.max(others.isEmpty() ? lane.failures : 0, last.failures()) + 1;
+        long backoff = Turn.backoffMs(lane.failures, others.size() + 1);
+        long hold = Math.max(0, Math.min(Turn.MAX_WAIT_MS, result.retryAfterMs()));
+        long wait = Math.max(hold, lane.spec.kind() == ChannelSpec.Kind.PING ? Math.min(backoff, lane.spec.delayMs()) : backoff);
+        lane.notBefore = wake.now + wait;
+        lane.heldUntil = wake.now + hold;
+        String problem = Notice.line("on " + self + ", " + result.problem(), Turn.MAX_PROBLEM);
+        boolean broken = result.verdict() != Verdict.FAILED;
+        if (!others.isEmpty()) {
+            pass(lane, new Turn(others.get(0).host(), others.get(0).clock(), lane.failures, wait, hold, problem, broken), wake);
+        } else if (!problem.equals(last.problem()) || hold > 0) {
+            pass(lane, new Turn(self, offer, lane.failures, wait, hold, problem, broken), wake);
+        }
+    }
+
+    /** The next host would repeat what is not recorded, so the turn stays here until it is. */
+    private void pass(Lane lane, Turn turn, Wake wake) {
+        if (unrecorded.isEmpty()) {
+            append(List.of(turn.edit(lane.spec.id())), wake);
+        }
+    }
+
+    private void flush(Wake wake) {
+        for (Seen<SendRecord> record : List.copyOf(unrecorded.values())) {
+            boolean swept = record.at() < wake.now && record.value().keys().stream().allMatch(k -> logbook.get(Notice.KIND, k).isEmpty());
+            if (!swept && !append(List.of(record.value().edit(record.host())), wake)) {
+                return;
+            }
+            unrecorded.remove(record.key());
+        }
+    }
+
+    private boolean append(List<Edit> edits, Wake wake) {
+        try {
+            if (!edits.isEmpty()) {
+                logbook.append("", edits, outcome -> { });
+            }
+            return true;
+        } catch (LogbookFullException e) {
+            wake.hasCome(wake.now + FULL_MS);
+            return false;
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package sensornet.notify.delivery;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+
+/** Reads the values of one kind, and remembers when it first saw each. Values that it cannot parse are left to later releases. */
+final class KindReader<T> {
+    private static final long MAX_AGE_MS = 400L * 24 * 3_600_000;
+
+    private final String kind;
+    private final Function<LogbookEvent, Optional<T>> parser;
+    private Map<String, Seen<T>> seen = Map.of();
+
+    KindReader(String kind, Function<LogbookEvent, Optional<T>> parser) {
+        this.kind = kind;
+        this.parser = parser;
+    }
+
+    /**
+     * The values in force, in the logbook's order.
+     *
+     * @param catchingUp whether new values may be old ones that this peer had missed
+     */
+    List<Seen<T>> read(Logbook logbook, long now, long wallMs, boolean catchingUp) {
+        List<Seen<T>> values = new ArrayList<>();
+        Map<String, Seen<T>> next = new HashMap<>();
+        for (LogbookEvent event : logbook.all(kind)) {
+            Seen<T> value = seen.get(event.key());
+            if (value == null || value.clock() != event.clock() || !value.host().equals(event.host())) {
+                long since = now - (catchingUp ? Math.max(0, Math.min(MAX_AGE_MS, wallMs - event.timeMs())) : 0);
+                value = parse(event).map(v -> new Seen<>(event.key(), event.host(), event.clock(), v, now, since)).orElse(null);
+            }
+            if (value != null) {
+                values.add(value);
+                next.put(event.key(), value);
+            }
+        }
+        seen = next;
+        return values;
+    }
+
+    private Optional<T> parse(LogbookEvent event) {
+        try {
+            return parser.apply(event);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

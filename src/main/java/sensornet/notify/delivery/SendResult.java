@@ -1,0 +1,42 @@
+package sensornet.notify.delivery;
+
+/**
+ * How one try ended.
+ *
+ * @param problem one line without secrets, since it goes into the logbook; empty if it was sent
+ * @param retryAfterMs how long the service asks everybody to wait
+ */
+public record SendResult(Verdict verdict, String problem, long retryAfterMs) {
+    public static final SendResult SENT = new SendResult(Verdict.SENT, "", 0);
+
+    /** What to do next. */
+    public enum Verdict {
+        SENT,
+        /** The network or the service has a passing fault: try again soon. */
+        FAILED,
+        /** The service said no. Somebody may repair it, so the message is repeated rarely, and later ones may pass it. */
+        REFUSED,
+        /** As {@code REFUSED}, but the service forbids repeating the request. */
+        FORBIDDEN
+    }
+
+    public static SendResult failed(String problem) {
+        return failed(problem, 0);
+    }
+
+    public static SendResult failed(String problem, long retryAfterMs) {
+        return new SendResult(Verdict.FAILED, problem, retryAfterMs);
+    }
+
+    public static SendResult refused(String problem) {
+        return new SendResult(Verdict.REFUSED, problem, 0);
+    }
+
+    public static SendResult forbidden(String problem) {
+        return new SendResult(Verdict.FORBIDDEN, problem, 0);
+    }
+
+    public boolean isSent() {
+        return verdict == Verdict.SENT;
+    }
+}

@@ -1,0 +1,80 @@
+package sensornet.notify.delivery;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import sensornet.logbook.Edit;
+import sensornet.notify.Notice;
+
+/** Removes what delivery no longer needs from the logbook's state, which is limited. The history keeps it. */
+final class Sweeper {
+    private static final long MINUTE_MS = 60_000;
+    /** A finished alarm stays this long, so that a late copy of one of its messages is known as sent. */
+    private static final long KEEP_MS = 10 * MINUTE_MS;
+    /** After this time a cleared alarm is given up, and so is a channel whose hosts are gone. */
+    private static final long GIVE_UP_MS = 7 * 24 * 60 * MINUTE_MS;
+    /** With more values than this, both times are shorter: new alarms need the room. */
+    private static final int CROWDED = 3_000;
+    private static final int MAX_EDITS = 500;
+
+    private Map<String, Long> absentSince = Map.of();
+
+    /** The first removals that are due; they cause another step. */
+    List<Edit> sweep(DeliveryState state, Predicate<String> hushed, Wake wake) {
+        List<Edit> edits = new ArrayList<>();
+        Set<String> keys = new HashSet<>();
+        state.alarms.forEach(alarm -> alarm.messages().forEach(message -> keys.add(message.key())));
+        Set<String> unsent = new HashSet<>();
+        state.channels.values().forEach(c -> c.unsent(state.alarms, hushed, wake.now).forEach(due -> unsent.add(due.notice().alarm())));
+        boolean crowded = keys.size() + state.records.size() > CROWDED;
+        for (AlarmMessages alarm : state.alarms) {
+            boolean lost = unsent.contains(alarm.first().value().alarm()) && !alarm.isTest();
+            long keepMs = lost ? crowded ? 6 * KEEP_MS : GIVE_UP_MS : crowded ? MINUTE_MS : KEEP_MS;
+            boolean expired = alarm.isOver() && wake.hasCome(alarm.last().at() + keepMs);
+            // The all-clear goes last: after a crash between two removals the alarm must not look open.
+            for (Seen<Notice> message : alarm.messages()) {
+                if (expired && lost) {
+                    edits.add(Edit.remove(Notice.KIND, message.key(),
+                            Map.of(Edit.SUMMARY, "given up, not every channel got it: " + message.value().text())));
+                } else if (expired || alarm.isStale(message)) {
+                    edits.add(Edit.remove(Notice.KIND, message.key()));
+                }
+            }
+        }
+        for (Seen<SendRecord> record : state.records) {
+            // A record can arrive before its message.
+            if (record.value().keys().stream().noneMatch(keys::contains) && wake.hasCome(record.at() + MINUTE_MS)) {
+                edits.add(Edit.remove(SendRecord.KIND, record.key()));
+            }
+        }
+        state.turns.stream().filter(turn -> !state.channels.containsKey(turn.key()) && wake.hasCome(turn.at() + MINUTE_MS))
+                .forEach(turn -> edits.add(Edit.remove(Turn.KIND, turn.key())));
+        sweepOffers(state, wake, edits);
+        return edits.subList(0, Math.min(MAX_EDITS, edits.size()));
+    }
+
+    /** A host that comes back writes its offer again. */
+    private void sweepOffers(DeliveryState state, Wake wake, List<Edit> edits) {
+        Map<String, Long> absent = new HashMap<>();
+        for (Seen<ChannelOffer> offer : state.offers) {
+            if (!state.isRunning(offer.host())) {
+                long since = absentSince.getOrDefault(offer.host(), wake.now);
+                absent.put(offer.host(), since);
+                boolean missed = offer.value().channels().keySet().stream().anyMatch(id -> state.channels.get(id).hosts.isEmpty());
+                if (wake.hasCome(since + (missed ? GIVE_UP_MS : KEEP_MS))) {
+                    edits.add(Edit.remove(ChannelOffer.KIND, offer.key()));
+                }
+            }
+        }
+        absentSince = absent;
+    }
+
+    /** Another member sweeps, so this one does not see who comes and goes. */
+    void pause() {
+        absentSince = Map.of();
+    }
+}

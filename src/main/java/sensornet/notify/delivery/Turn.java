@@ -1,0 +1,50 @@
+package sensornet.notify.delivery;
+
+import java.util.Map;
+import java.util.Optional;
+import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookEvent;
+import sensornet.notify.Notice;
+
+/**
+ * Which host sends on a channel. Only the host that has the turn passes it on, and never while it sends.
+ *
+ * @param offer the clock of that host's {@link ChannelOffer}: a host that restarts has lost its turn
+ * @param failures tries in a row that failed, on any host
+ * @param waitMs the back-off before the next try
+ * @param holdMs the part of it that the service asked for, which also holds for a test
+ * @param problem of the last try, or empty
+ */
+record Turn(String host, long offer, int failures, long waitMs, long holdMs, String problem, boolean broken) {
+    static final String KIND = "sender";
+    static final int MAX_PROBLEM = 400;
+    /** A service that asks for a longer pause is asked again after this time. */
+    static final long MAX_WAIT_MS = 24 * 3_600_000L;
+    private static final long MAX_BACKOFF_MS = 120_000;
+
+    static Turn working(String host, long offer) {
+        return new Turn(host, offer, 0, 0, 0, "", false);
+    }
+
+    /**
+     * Every host tries once at once. Then the pause grows by a fifth each time, so a message is late by about a fifth of the outage.
+     *
+     * @param hosts how many running hosts have the channel
+     */
+    static long backoffMs(int failures, int hosts) {
+        return failures < hosts ? 0 : (long) Math.min(MAX_BACKOFF_MS, 1_000 * StrictMath.pow(1.2, failures - hosts));
+    }
+
+    Edit edit(String channel) {
+        String summary = problem.isEmpty() ? host + " sends to " + channel : channel + " failed " + problem + "; " + host + " tries next";
+        return Edit.put(KIND, channel, Map.of("host", host, "offer", Long.toString(offer), "failures", Integer.toString(failures),
+                "wait", Long.toString(waitMs), "hold", Long.toString(holdMs), "problem", problem, "broken", Boolean.toString(broken),
+                Edit.SUMMARY, summary));
+    }
+
+    static Optional<Turn> of(LogbookEvent event) {
+        return Optional.of(new Turn(event.field("host"), Long.parseLong(event.field("offer")), Integer.parseInt(event.field("failures")),
+                Math.min(MAX_WAIT_MS, Long.parseLong(event.field("wait"))), Math.min(MAX_WAIT_MS, Long.parseLong(event.field("hold"))),
+                Notice.line(event.field("problem"), MAX_PROBLEM), Boolean.parseBoolean(event.field("broken"))));
+    }
+}
