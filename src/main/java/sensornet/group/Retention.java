@@ -23,10 +23,15 @@ public final class Retention implements ViewListener {
     private static final long DAY_MS = 86_400_000;
     /** Clocks differ by seconds, and a member that has just started looks through its journal for minutes. */
     private static final long BEHIND_MS = 3_600_000;
-    /** Of a record up to this size, whatever is too old is dropped at once: making the files anew costs nothing. */
+    /** Expiry rewrites the CSV files. So it waits until a tenth of the record can go: then it writes nine rows for each one that goes. */
+    private static final int BATCH = 10;
+    /** A record up to this size need not wait for that if it has grown by as much: old rows that were imported go at once. */
     private static final long SMALL = 10_000;
     /** So much may be dropped in a day, however large a part of the record it is. */
     private static final long SMALL_A_DAY = 100_000;
+    /** After so many heartbeats of a view, all members have answered one. */
+    private static final int SETTLED = 3;
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final GroupView group;
     private final long keepForMs;
@@ -38,6 +43,11 @@ public final class Retention implements ViewListener {
     /** The journal is being trimmed; of which journal that was, since a cut ends it. */
     private boolean trimming;
     private long resets;
+    /** Since when the group agrees on less than has expired here. */
+    private long aheadSince = NEVER;
+    private boolean othersHoldMore;
+    /** The last committed entry when readings last expired, as far as this process knows. */
+    private long expiredAt;
 
     /** Leader: what the members have said in this view. */
     private final Map<Identity, Long> said = new HashMap<>();
@@ -45,6 +55,8 @@ public final class Retention implements ViewListener {
     private long dayEnds = Long.MIN_VALUE;
     private long leftToday;
     private boolean newDay;
+    /** Leader: since when readings are too old for all, and wait for their batch. */
+    private long overdueSince = NEVER;
     /** Leader: half of the members called so much too old at that time, and not all do yet. */
     private long expected;
     private long expectedAt;
@@ -53,6 +65,7 @@ public final class Retention implements ViewListener {
     Retention(GroupView group) {
         this.group = group;
         this.keepForMs = group.settings().options().keepForMs();
+        this.expiredAt = group.journal().trimmed() == 0 ? 0 : group.journal().committed();
         group.addListener(this);
     }
 
@@ -60,13 +73,15 @@ public final class Retention implements ViewListener {
     public void onInstalled() {
         said.clear();
         expected = 0;
+        aheadSince = NEVER;
+        setOthersHoldMore(false);
         agreed = 0; // but the day goes on: a group whose members come and go has many views in one
     }
 
     void onTick() {
         if (keepForMs > 0 && !asked && group.now() >= askAt && !group.journal().cutting()) {
             asked = true;
-            group.journal().store(new StoreOp.Age(keepForMs));
+            group.journal().store(new StoreOp.Age(keepForMs, othersHoldMore));
         }
     }
 
@@ -79,11 +94,12 @@ public final class Retention implements ViewListener {
 
     void onCut() {
         tooOld = Math.min(tooOld, group.journal().last());
+        expiredAt = Math.min(expiredAt, group.journal().last());
     }
 
     /** What this peer says to the leader. */
     public long tooOld() {
-        return tooOld;
+        return Math.max(tooOld, group.journal().trimmed());
     }
 
     /** A member's answer to the leader. */
@@ -104,7 +120,7 @@ public final class Retention implements ViewListener {
     }
 
     private long tooOldFor(Member m) {
-        return m.identity().equals(group.me()) ? tooOld : said.getOrDefault(m.identity(), 0L);
+        return m.identity().equals(group.me()) ? tooOld() : said.getOrDefault(m.identity(), 0L);
     }
 
     /** One member is enough to keep the readings of all. Nobody else would say so, and the disks would fill up. */
@@ -121,7 +137,8 @@ public final class Retention implements ViewListener {
 
     /**
      * At most a tenth of the record goes in a day, unless so much comes in a day: if the clocks of all hosts are wrong together, there is
-     * time to notice it. Files are made anew once a day, or for a tenth of their rows.
+     * time to notice it. Readings go in batches, and wait for theirs at most a ninth of {@code --keep-for}, in which as many come
+     * as a batch has.
      */
     private void move(long all) {
         long trimmed = group.journal().trimmed();
@@ -136,16 +153,32 @@ public final class Retention implements ViewListener {
             newDay = true;
         }
         long to = Math.min(all, left + leftToday);
-        if (to > agreed && (newDay || held <= SMALL || to - agreed >= held / 10)) {
+        overdueSince = all > left ? Math.min(overdueSince, group.now()) : NEVER;
+        boolean due = to - left >= held / BATCH || (to < all ? newDay : group.now() - overdueSince >= keepForMs / (BATCH - 1))
+                || held <= SMALL && group.journal().committed() - expiredAt >= held / BATCH;
+        if (to > left && due) {
             agreed = to;
-            leftToday -= Math.max(0, to - left);
+            leftToday -= to - left;
             newDay = false;
+            overdueSince = NEVER;
+            expiredAt = group.journal().committed();
+        } else if (all < trimmed && all > agreed && all - agreed >= (group.journal().committed() - agreed) / BATCH) {
+            agreed = all; // for the members, who hold more than this leader
+        }
+    }
+
+    private void setOthersHoldMore(boolean more) {
+        if (more != othersHoldMore) {
+            othersHoldMore = more;
+            askAt = group.now();
         }
     }
 
     /** Drops the entries up to {@code upTo}, which all members have called too old. */
     public void follow(long upTo) {
         OwnJournal journal = group.journal();
+        aheadSince = upTo < journal.trimmed() ? Math.min(aheadSince, group.now()) : NEVER;
+        setOthersHoldMore(aheadSince != NEVER && group.now() - aheadSince >= SETTLED * group.settings().options().heartbeatIntervalMs());
         boolean busy = trimming && resets == journal.resets();
         if (upTo > journal.trimmed() && upTo <= tooOld && upTo <= journal.committed() && !busy && !journal.cutting()) {
             trimming = true;
@@ -157,6 +190,7 @@ public final class Retention implements ViewListener {
     /** The disk no longer has the entries up to {@code upTo}. */
     public void onTrimmed(long upTo) {
         trimming = false;
+        expiredAt = group.journal().committed();
         group.journal().onTrimmed(upTo);
     }
 }

@@ -47,9 +47,15 @@ public sealed interface StoreOp {
     /**
      * Find out how much of the journal is older than {@code keepForMs} by this host's clock. Answered by {@link StoreEvents#onAged}, some
      * time later. The answer is the last entry that is older, of those in front of the first one that is not. A reading
-     * whose time lies in the future says nothing about its age, and does not count.
+     * whose time lies in the future says nothing about its age, and does not count. An entry that has been here for longer is old,
+     * whatever its time.
+     *
+     * @param othersHoldMore members hold entries that have expired here; the store warns if these were young
      */
-    record Age(long keepForMs) implements StoreOp {
+    record Age(long keepForMs, boolean othersHoldMore) implements StoreOp {
+        public Age(long keepForMs) {
+            this(keepForMs, false);
+        }
     }
 
     /**

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -30,6 +29,8 @@ public final class DiskSpace implements AutoCloseable {
     /** Below this, few percent are little on any disk; above, only if the record will need them within a year. */
     private static final long LITTLE = 1L << 30;
     private static final int YEAR = 365;
+    /** Readings expire in batches, so up to a ninth more is held than {@code --keep-for} says. */
+    private static final double LINGER = 10.0 / 9;
 
     /**
      * What the peer holds.
@@ -136,7 +137,8 @@ public final class DiskSpace implements AutoCloseable {
         if (perDay <= 0) {
             return Room.of(free, size, perDay, perDay < 0 ? Double.NaN : Double.POSITIVE_INFINITY);
         }
-        boolean fits = keepFor != null && (double) perDay * keepFor.toMillis() / Duration.ofDays(1).toMillis() < free + bytes;
+        boolean fits = keepFor != null
+                && (double) perDay * keepFor.toMillis() / Duration.ofDays(1).toMillis() * LINGER < free + bytes;
         return Room.of(free, size, perDay, fits ? Double.POSITIVE_INFINITY : (double) free / perDay);
     }
 
@@ -157,12 +159,7 @@ public final class DiskSpace implements AutoCloseable {
 
     private static long bytesIn(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            List<Path> all = files.toList();
-            long bytes = 0;
-            for (Path file : all) {
-                bytes += file.toFile().length(); // 0 if it has gone
-            }
-            return bytes;
+            return files.mapToLong(file -> file.toFile().length()).sum(); // 0 for one that has gone
         }
     }
 }

@@ -1,6 +1,7 @@
 package sensornet.store;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -65,6 +66,20 @@ public final class Archive {
         progressed = nanos.getAsLong();
         long number = ++job;
         Threads.start("archive", () -> work(upTo, number)).setPriority(Thread.MIN_PRIORITY);
+    }
+
+    /** Copies the rows up to {@code upTo}, and waits until that is done, has failed, or hangs. True if they are in the archive. */
+    public synchronized boolean copy(long upTo) throws InterruptedIOException {
+        begin(upTo);
+        try {
+            while (working && nanos.getAsLong() - progressed <= HANGS_NANOS) {
+                wait(1_000);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("stopped while rows were archived");
+        }
+        return !isBusy() && done == upTo;
     }
 
     /** Whether it makes no sense to ask further: it is working, or has failed a moment ago. */
@@ -143,11 +158,13 @@ public final class Archive {
         trouble = null;
         done = number == job ? upTo : 0;
         working = false;
+        notifyAll();
     }
 
     private synchronized void end() {
         working = false;
         retryAt = nanos.getAsLong() + RETRY_NANOS;
+        notifyAll();
     }
 
     /** Says each reason once. */

@@ -24,6 +24,11 @@ public interface Disk {
     /** The names of all files, sorted. */
     List<String> list() throws IOException;
 
+    /** How many names have that ending. Unlike {@link #list}, it need not hold them in memory. */
+    default long count(String suffix) throws IOException {
+        return list().stream().filter(name -> name.endsWith(suffix)).count();
+    }
+
     /** False if something has that name that cannot be written, such as a read-only file or a directory. */
     default boolean isUsable(String name) throws IOException {
         return true;

@@ -20,7 +20,7 @@ public interface DiskFile extends AutoCloseable {
     /** Cuts the file to its first {@code size} bytes. */
     void truncate(long size) throws IOException;
 
-    /** Makes the content survive a power cut. */
+    /** Makes the content survive a power cut. A second thread may call this while the first one writes. */
     void force() throws IOException;
 
     @Override

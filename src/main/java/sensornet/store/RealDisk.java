@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import sensornet.store.csv.Places;
 import sensornet.store.file.ChangedByOthers;
 
@@ -70,6 +71,13 @@ public class RealDisk implements Disk {
     @Override
     public List<String> list() throws IOException {
         return places.list();
+    }
+
+    @Override
+    public long count(String suffix) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(file -> file.toString().endsWith(suffix)).count();
+        }
     }
 
     @Override

@@ -3,9 +3,12 @@ package sensornet.store;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.journal.Recovered;
@@ -25,9 +28,9 @@ import sensornet.store.log.KeptFiles;
 import sensornet.store.log.PromiseFile;
 import sensornet.store.log.SealedPart;
 import sensornet.store.retention.AgeSearch;
-import sensornet.store.retention.ClockLeap;
-import sensornet.store.retention.CsvTrim;
+import sensornet.store.retention.StartRescue;
 import sensornet.store.retention.TrimGate;
+import sensornet.store.retention.TrustedClock;
 
 /**
  * Everything that a peer keeps on disk. One thread at a time uses it: {@link StoreThread}, or the simulation. A batch is
@@ -59,6 +62,7 @@ public final class Store {
     private final PromiseFile promise;
     private final CsvFiles csv;
     private final LongSupplier nanos;
+    private final TrustedClock time;
     private final AgeSearch ages;
     private final FloodGauge flood;
     /** Entries up to here are to leave the journal, 0 if none are, and who wants to know. */
@@ -115,7 +119,8 @@ public final class Store {
         promise = new PromiseFile(disk);
         csv = new CsvFiles(disk, sealed / BYTES_OF_ROW);
         flood = new FloodGauge(nanos);
-        ages = new AgeSearch(journal, clock, new ClockLeap(disk, nanos));
+        time = new TrustedClock(disk, journal, nanos);
+        ages = new AgeSearch(journal, clock, time);
     }
 
     /**
@@ -124,7 +129,17 @@ public final class Store {
      * @throws IOException also if it would have to clear a directory whose data is to be kept
      */
     public Recovered open() throws IOException {
+        return open(0);
+    }
+
+    /**
+     * The same, but on a full disk it first expires what is too old.
+     *
+     * @param keepForMs 0: readings never expire
+     */
+    public Recovered open(long keepForMs) throws IOException {
         if (keepData) {
+            HeapNeed.check(disk, Runtime.getRuntime().maxMemory());
             KeepMark.make(disk);
             csv.obstacles().clear();
             finishCut();
@@ -138,7 +153,12 @@ public final class Store {
         }
         promise.open();
         kept.open();
-        boolean whole = journal.open();
+        boolean isFull = keepData && keepForMs > 0 && disk.free() < TrimGate.RESERVE;
+        boolean whole = journal.open(isFull);
+        time.open();
+        if (isFull && whole && journal.last() > 0) {
+            rescue(keepForMs);
+        }
         new CsvCheck(disk, journal, csv).run();
         delivered = journal.committed();
         added = delivered;
@@ -165,6 +185,15 @@ public final class Store {
         report(history);
         return new Recovered(journal.state(), promised, history, promise.quorum(), !kept.isEmpty(),
                 journal.hasFurther() || kept.hasFurther());
+    }
+
+    private void rescue(long keepForMs) throws IOException {
+        ages.begin(new StoreOp.Age(keepForMs), upTo -> { });
+        while (ages.isSearching()) {
+            ages.run(NOTED_ROWS);
+        }
+        CsvCheck.setCopiesAside(disk);
+        new StartRescue(disk, journal, archive).run(ages.answered());
     }
 
     private void clear() throws IOException {
@@ -236,7 +265,7 @@ public final class Store {
             journal.force();
             kept.clear();
         } else if (op instanceof StoreOp.Age age) {
-            ages.begin(age, events);
+            ages.begin(age, events::onAged);
         } else if (op instanceof StoreOp.Trim trim) {
             trim(trim.upTo(), events);
         } else if (op instanceof StoreOp.ReadBase read) {
@@ -376,26 +405,6 @@ public final class Store {
     }
 
     /**
-     * Continues to remove rows that the journal no longer has. If others fill the disk meanwhile, the copy is given up: its room is for
-     * new readings.
-     */
-    private void trimFiles(long bytes) throws IOException {
-        CsvTrim trim = csv.trim();
-        try {
-            if (!gate.hasRoomFor(trim.left())) {
-                trim.stop();
-            } else if (trim.run(bytes)) {
-                watch.begin();
-            }
-        } catch (IOException e) {
-            if (gate.hasRoomFor(trim.left())) {
-                throw e;
-            }
-            trim.stop();
-        }
-    }
-
-    /**
      * Writes what the batch appended, and forces it with {@code fsync}. After this, everything that was executed is
      * stored.
      */
@@ -425,7 +434,7 @@ public final class Store {
 
     /** @param orOld whether the work of {@link #tidy} counts too */
     boolean hasBacklog(boolean orOld) {
-        return hasRows() || ages.isSearching() || trimTo > 0 && !gate.isWaiting() || csv.trim().isUnderWay() && !gate.isFull()
+        return hasRows() || ages.isSearching() || trimTo > 0 && !gate.isWaiting() || csv.trim().isUnderWay()
                 || orOld && hasOldRows();
     }
 
@@ -466,8 +475,8 @@ public final class Store {
         }
         if (!csv.isChangingWidths()) {
             delivered = added;
-            if (csv.trim().isUnderWay() && !gate.isFull()) {
-                trimFiles((long) maxRows * BYTES_PER_ROW);
+            if (csv.trim().isUnderWay() && csv.trim().run((long) maxRows * BYTES_PER_ROW)) {
+                watch.begin();
             }
             watch.run(delivered, maxRows);
             if (trimTo > ages.answered()) { // somebody has set the clock while this had to wait
@@ -538,9 +547,20 @@ public final class Store {
         return csv.columns().leftOut();
     }
 
-    /** Null, or why old readings do not leave. Any thread. */
+    /** Null, or why old readings do not leave, or that young ones have. Any thread. */
     public String trimTrouble() {
-        return gate.trouble();
+        String all = Stream.of(gate.trouble(), time.warning(), ages.lacking()).filter(Objects::nonNull).collect(Collectors.joining("; "));
+        return all.isEmpty() ? null : all;
+    }
+
+    /** See {@link Journal#takeGrown}. */
+    DiskFile takeGrown() {
+        return journal.takeGrown();
+    }
+
+    /** Forces what was written to the journal, also without {@code fsync}. It writes nothing, so it may be called after a failure. */
+    void forceWritten() throws IOException {
+        journal.forceWritten();
     }
 
     /** The number of open CSV files. It is bounded for any number of sensors. */

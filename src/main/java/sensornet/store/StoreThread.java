@@ -67,6 +67,7 @@ public final class StoreThread implements AutoCloseable {
     private boolean parked;
     private final ForcePace forcePace = new ForcePace();
     private final TidyPace tidyPace;
+    private final JournalForcer forcer;
     /** What is being carried out and does not count as stored yet. Only the working thread uses it. */
     private List<StoreOp> unstored = List.of();
     private volatile boolean idle = true;
@@ -87,6 +88,11 @@ public final class StoreThread implements AutoCloseable {
     }
 
     StoreThread(Store store, StoreEvents events, Runnable beforeForce, LongSupplier nanos) {
+        this(store, events, beforeForce, nanos, new JournalForcer(JournalForcer.DELAY));
+    }
+
+    StoreThread(Store store, StoreEvents events, Runnable beforeForce, LongSupplier nanos, JournalForcer forcer) {
+        this.forcer = forcer;
         this.beforeForce = beforeForce;
         this.nanos = nanos;
         this.tidyPace = new TidyPace(nanos.getAsLong());
@@ -103,6 +109,9 @@ public final class StoreThread implements AutoCloseable {
     }
 
     public void start() {
+        if (!store.forces()) {
+            forcer.start();
+        }
         thread.start();
     }
 
@@ -207,8 +216,28 @@ public final class StoreThread implements AutoCloseable {
                 done();
             }
         }
+        noteGrowth();
+        boolean unforced = forcer.stop();
         if (!hasFailed()) {
-            closeStore();
+            closeStore(unforced);
+        } else if (unforced) {
+            forceAfterFailure();
+        }
+    }
+
+    private void noteGrowth() {
+        DiskFile grown = store.forces() ? null : store.takeGrown();
+        if (grown != null) {
+            forcer.onGrown(grown);
+        }
+    }
+
+    /** A full disk can still keep what it has taken. */
+    private void forceAfterFailure() {
+        try {
+            store.forceWritten();
+        } catch (IOException e) {
+            LOG.debug("the journal is not forced", e);
         }
     }
 
@@ -288,6 +317,7 @@ public final class StoreThread implements AutoCloseable {
     private void work(List<StoreOp> batch, boolean mayTidy) {
         unstored = batch;
         try {
+            forcer.check();
             if (store.forces()) {
                 if (!batch.isEmpty()) { // the store may have work of its own before the peer has a network
                     beforeForce.run();
@@ -320,6 +350,7 @@ public final class StoreThread implements AutoCloseable {
             if (mayTidy) {
                 tidy();
             }
+            noteGrowth();
             progress();
         } catch (ChangedByOthers e) {
             fail(e, store + ": " + e.getMessage() + " while this peer was writing it; nothing more is stored or acknowledged; start again, and"
@@ -327,7 +358,9 @@ public final class StoreThread implements AutoCloseable {
         } catch (IOException e) {
             fail(e, "the disk failed at " + store + ": " + reason(e)
                     + "; nothing more is stored or acknowledged; free space or repair it and start again");
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (OutOfMemoryError e) {
+            fail(e, "the store stopped on " + e + "; nothing more is stored or acknowledged; start again with a larger heap (java -Xmx)");
+        } catch (RuntimeException e) {
             fail(e, "the store stopped on a defect: " + e + "; nothing more is stored or acknowledged");
         }
     }
@@ -370,8 +403,11 @@ public final class StoreThread implements AutoCloseable {
         }
     }
 
-    private void closeStore() {
+    private void closeStore(boolean unforced) {
         try {
+            if (unforced) {
+                store.forceWritten();
+            }
             store.close();
         } catch (IOException e) {
             fail(e, "the disk failed at " + store + ": " + reason(e) + "; free space or repair it and start again");

@@ -97,6 +97,11 @@ public final class TimedDisk implements Disk {
     }
 
     @Override
+    public long count(String suffix) throws IOException {
+        return disk.count(suffix);
+    }
+
+    @Override
     public boolean isUsable(String name) throws IOException {
         return disk.isUsable(name);
     }

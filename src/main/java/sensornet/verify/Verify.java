@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -175,9 +176,20 @@ public final class Verify {
         for (int i = 0; i < records.size(); i++) {
             DirectoryRecord r = records.get(i);
             found.add(new Found(r.path(), r.running(), r.first(), r.last(), r.rows(), r.sensors(),
-                    HexFormat.of().formatHex(hashes.get(i).digest()), r.problems(), r.problemCount(), r.remark()));
+                    HexFormat.of().formatHex(hashes.get(i).digest()), r.problems(), r.problemCount(), remark(r)));
         }
         return new Verdict(from, upTo, found, first, differing);
+    }
+
+    /** Rows that only some directories still hold are not compared. That is usual for a backup, and a loss if they are young. */
+    private String remark(DirectoryRecord record) {
+        DirectoryRecord longest = records.stream().min(Comparator.comparingLong(DirectoryRecord::first)).orElse(record);
+        if (longest.first() == record.first()) {
+            return record.remark();
+        }
+        String lacks = "the readings before sequence " + record.first() + " have expired here, and " + longest.path() + " holds them from "
+                + longest.first() + " on";
+        return record.remark() == null ? lacks : record.remark() + "; " + lacks;
     }
 
     private static MessageDigest sha256() {

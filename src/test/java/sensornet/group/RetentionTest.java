@@ -80,16 +80,59 @@ class RetentionTest {
         return retention.agree();
     }
 
-    /** All files are copied each time. */
+    /** All files are copied each time. A new process is no reason for that. */
     @Test
-    void whatIsTooOldLeavesOnceADayOrWhenItIsMuch() {
+    void whatIsTooOldLeavesWhenItIsATenthOrHasWaitedForLong() {
         leader.install(A, A);
         fill();
-        assertEquals(50_000, agreed(50_000));
-        assertEquals(50_000, agreed(51_000));
-        assertEquals(50_000, agreed(140_000));
+        assertEquals(0, agreed(6));
+        leader.pass(3 * DAY_MS);
+        assertEquals(0, agreed(50_000));
+        leader.pass(DAY_MS / 2);
+        assertEquals(51_000, agreed(51_000));
+        assertEquals(51_000, agreed(52_000));
         leader.pass(DAY_MS);
-        assertEquals(140_000, agreed(140_000));
+        assertEquals(51_000, agreed(140_000));
+        assertEquals(145_900, agreed(145_900));
+    }
+
+    @Test
+    void aSmallRecordIsRewrittenAtMostTenTimesOver() {
+        GroupFixture small = new GroupFixture(A, 4 * 3_600_000);
+        Retention its = new Retention(small.group());
+        small.install(A, A);
+        long rewritten = 0;
+        for (int n = 1; n <= 5_760; n++) { // a day, with a reading every 15 s
+            small.group().journal().append(new Entries(n, GroupFixture.run(A, n, 1)));
+            small.group().journal().commit(n);
+            its.onAged(Math.max(0, n - 960));
+            long upTo = its.agree();
+            if (upTo > small.group().journal().trimmed()) {
+                its.onTrimmed(upTo);
+                rewritten += n - upTo;
+            }
+            assertTrue(n - upTo <= 960 * 10 / 9 + 1, "held at " + n);
+            small.pass(15_000);
+        }
+        assertTrue(rewritten <= 10 * 5_760, rewritten + " rows");
+    }
+
+    @Test
+    void theStoreIsToldWhileOthersHoldWhatHasExpiredHere() {
+        leader.install(A, A, B);
+        fill();
+        retention.onTrimmed(5_000);
+        assertEquals(new StoreOp.Age(30 * DAY_MS, false), askedAfterHeartbeat(0), "a new view has agreed on nothing yet");
+        assertEquals(new StoreOp.Age(30 * DAY_MS, true), askedAfterHeartbeat(0));
+        assertEquals(new StoreOp.Age(30 * DAY_MS, false), askedAfterHeartbeat(5_000));
+    }
+
+    private StoreOp askedAfterHeartbeat(long agreed) {
+        retention.onAged(0);
+        leader.pass(60_000);
+        retention.follow(agreed);
+        retention.onTick();
+        return leader.stored(leader.stored() - 1);
     }
 
     private long agreed(long tooOld) {

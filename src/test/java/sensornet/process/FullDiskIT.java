@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,6 +55,30 @@ class FullDiskIT {
         assertNames(startOnSmallDisk(), "keep-data");
     }
 
+    /** The disk filled up without {@code --keep-for}, and the archive is on it as well. */
+    @Test
+    void keepForRescuesADiskWithNoByteFree() throws IOException {
+        PeerProcess first = startOnSmallDisk();
+        first.feed(Readings.lines("old", 1, 5_000));
+        first.feed(Collections.nCopies(1_000, "DATA|young||21.5||"));
+        Await.until("all are recorded", () -> first.csv().rowCount() == 6_000);
+        disk.fill();
+        first.feed(Collections.nCopies(500, "DATA|young||21.5||"));
+        assertSaysSoAndEnds(first);
+        disk.fill();
+
+        Path archive = disk.dir().resolve("archive");
+        PeerProcess back = startOnSmallDisk("--keep-for", "30d", "--archive", archive.toString());
+        Peers.awaitOneGroup(List.of(back));
+        back.feed(List.of("DATA|later||1||"));
+        Await.until("it records again", () -> back.csv().rowCount("later") == 1);
+        assertEquals(0, back.csv().rowCount("old"));
+        assertTrue(back.csv().rowCount("young") >= 1_000);
+        try (GZIPInputStream month = new GZIPInputStream(Files.newInputStream(archive.resolve("2024-01/old.csv.gz")))) {
+            assertEquals(5_001, new String(month.readAllBytes(), StandardCharsets.US_ASCII).lines().count());
+        }
+    }
+
     private void assertNames(PeerProcess peer, String file) {
         assertSaysSoAndEnds(peer);
         String line = peer.stderr().get(0);
@@ -59,12 +86,12 @@ class FullDiskIT {
         assertTrue(line.contains("free space"), line);
     }
 
-    private PeerProcess startOnSmallDisk() throws IOException {
+    private PeerProcess startOnSmallDisk(String... more) throws IOException {
         if (disk == null) {
             disk = new SmallDisk(peers.dir().resolve("small"));
         }
-        return peers.startAt(disk.dir(), "p3", Stream.concat(Peers.QUICK.stream(), Stream.of("--sensor", "stdin",
-                "--keep-data", "--broadcast-port", "" + peers.broadcastPort())).toList());
+        return peers.startAt(disk.dir(), "p3", Stream.of(Peers.QUICK, List.of(more), List.of("--sensor", "stdin",
+                "--keep-data", "--broadcast-port", "" + peers.broadcastPort())).flatMap(List::stream).toList());
     }
 
     private void fillTheDiskOf(PeerProcess victim, List<PeerProcess> others, String leader) throws IOException {

@@ -8,8 +8,13 @@ import static sensornet.store.StoreFixture.mark;
 import static sensornet.store.StoreFixture.run;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
+import sensornet.journal.JournalSnapshot;
 import sensornet.journal.StoreOp;
 import sensornet.store.file.SideFile;
 import sensornet.store.log.SealedFiles;
@@ -62,6 +67,65 @@ class NoRoomTest {
         while (!disk.exists("s1.csv.tmp")) {
             assertTrue(f.store.deliver(20));
         }
+    }
+
+    /** 1,500 old readings, and young ones until the disk takes no more: the last line is torn. Returns what was stored. */
+    private List<String> fillToTheLastByte(int free) throws IOException {
+        f.millis = Instant.parse("2026-03-01T00:00:00Z").toEpochMilli();
+        f.keepForMs = Duration.ofDays(30).toMillis();
+        List<String> all = new ArrayList<>(f.payloads(1 << 20));
+        disk.leave(free);
+        assertThrows(IOException.class, () -> {
+            for (int n = ROWS + 1; n < 2 * ROWS; n++) {
+                String young = "DATA|s" + n % 3 + "|2026-02-28T23:00:00Z|" + n + "||";
+                f.append(n, run(A, n, young));
+                all.add(young);
+                f.commit(n);
+            }
+        });
+        assertEquals(0, disk.free());
+        return all;
+    }
+
+    @Test
+    void withNoByteFreeOldReadingsExpireFirst() throws IOException {
+        for (int free = 5_000; free < 5_200; free += 13) {
+            NoRoomTest each = new NoRoomTest();
+            List<String> all = each.fillToTheLastByte(free);
+            JournalSnapshot log = each.f.reopen().log();
+            assertEquals(ROWS, log.trimmed());
+            assertTrue(log.committed() >= all.size() - 1);
+            assertEquals(StoreFixture.expectedCsv(all, ROWS, log.committed()), each.f.actualCsv());
+        }
+    }
+
+    @Test
+    void aCrashAtAnyStepOfThatLosesNothing() throws IOException {
+        boolean finished = false;
+        for (int steps = 0; !finished && steps < 200; steps++) {
+            NoRoomTest each = new NoRoomTest();
+            List<String> all = each.fillToTheLastByte(5_000);
+            each.disk.stopAfter(steps);
+            try {
+                each.f.reopen();
+                finished = true;
+            } catch (IOException e) {
+                each.disk.crash(new Random(steps), MemoryDisk.Loss.NONE);
+            }
+            each.disk.stopAfter(Long.MAX_VALUE);
+            each.disk.leave(each.disk.free());
+            JournalSnapshot log = each.f.reopen().log();
+            assertTrue(log.committed() >= all.size() - 1);
+            assertEquals(StoreFixture.expectedCsv(all, ROWS, log.committed()), each.f.actualCsv(), steps + " steps");
+        }
+        assertTrue(finished);
+    }
+
+    @Test
+    void aFullDiskIsNoReasonToTrustAWrongClock() throws IOException {
+        fillToTheLastByte(5_000);
+        f.millis += Duration.ofDays(365).toMillis();
+        assertEquals(ROWS, f.reopen().log().trimmed());
     }
 
     @Test

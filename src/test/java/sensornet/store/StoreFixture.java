@@ -41,6 +41,8 @@ public final class StoreFixture {
     private final int sealed;
     public long nanos;
     public long millis;
+    /** For {@link #reopen}. */
+    public long keepForMs;
     public final RecordedEvents events = new RecordedEvents();
     public Store store;
     public Recovered recovered;
@@ -64,7 +66,7 @@ public final class StoreFixture {
     /** Without closing: as if the process had been killed. */
     public Recovered reopen() throws IOException {
         store = new Store(disk, true, fsync, () -> nanos, () -> millis, null, sealed);
-        recovered = store.open();
+        recovered = store.open(keepForMs);
         return recovered;
     }
 

@@ -106,7 +106,7 @@ public final class CsvCheck {
     }
 
     public void run() throws IOException {
-        setCopiesAside();
+        setCopiesAside(disk);
         csv.trim().complete(journal.before(), journal.last());
         long known = csv.note().open(journal);
         findFiles();
@@ -131,12 +131,12 @@ public final class CsvCheck {
      * Somebody has copied or renamed a CSV file. This comes first, since the steps after it remove rows that have left the record, or that
      * another file has.
      */
-    private void setCopiesAside() throws IOException {
+    public static void setCopiesAside(Disk disk) throws IOException {
         List<String> copies = new ArrayList<>();
         for (String name : disk.list()) {
             if (name.endsWith(CsvFiles.SUFFIX)) {
                 String sensor = name.substring(0, name.length() - CsvFiles.SUFFIX.length());
-                if (isOfAnother(name, sensor)) {
+                if (isOfAnother(disk, name, sensor)) {
                     disk.rename(name, sensor + FileWatch.REPLACED);
                     copies.add(name);
                 }
@@ -149,7 +149,7 @@ public final class CsvCheck {
     }
 
     /** Whether the first row is of another sensor than the file's name says. */
-    private boolean isOfAnother(String name, String sensor) throws IOException {
+    private static boolean isOfAnother(Disk disk, String name, String sensor) throws IOException {
         try (DiskFile file = disk.open(name)) {
             CsvHeader header = CsvHeader.read(file);
             byte[] front = new byte[LONGEST_FRONT];

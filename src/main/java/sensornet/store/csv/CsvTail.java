@@ -17,7 +17,7 @@ public final class CsvTail {
      *
      * @return how many further columns the file has; -1 if it was deleted
      */
-    static int cut(Disk disk, String name, long to) throws IOException {
+    public static int cut(Disk disk, String name, long to) throws IOException {
         long size;
         long keep;
         long header;

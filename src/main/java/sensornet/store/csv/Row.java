@@ -51,7 +51,7 @@ public final class Row {
         return Times.millis(payload.buf(), payload.from(Payload.TIME), payload.to(Payload.TIME));
     }
 
-    String sensor() {
+    public String sensor() {
         return field(Payload.SENSOR);
     }
 

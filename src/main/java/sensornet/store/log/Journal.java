@@ -60,6 +60,9 @@ public final class Journal {
     private boolean unforced;
     /** Whether {@link #open} found any record, other than the version of the format. */
     private boolean hasRecords;
+    private boolean dropsTorn;
+    /** The growing file was written since the last {@link #takeGrown}. At first, a killed process may have left it unforced. */
+    private boolean grown = true;
 
     // Invariant: 0 <= before() <= marked <= committed <= last(); marked is the commit mark in the file, marked == committed
     // after sync.
@@ -80,6 +83,12 @@ public final class Journal {
      * @return false if stored readings, perhaps acknowledged ones, are lost
      */
     public boolean open() throws IOException {
+        return open(false);
+    }
+
+    /** @param isFull there is no room for a copy of a torn last line, which was never acknowledged */
+    public boolean open(boolean isFull) throws IOException {
+        dropsTorn = isFull;
         boolean whole = read();
         if (!past.open(!hasRecords)) {
             file.close();
@@ -126,6 +135,11 @@ public final class Journal {
         long at = numbers.isInHead() ? 0 : scanner.offset;
         long bytes = file.size() - at;
         boolean tailOnly = true;
+        if (dropsTorn && at > 0 && !scanner.complete && scanner.nextOffset() >= file.size()) {
+            file.truncate(at);
+            LOG.warn("{}: the last line of the journal was torn and is dropped; it now ends at sequence {}", disk, last());
+            return true;
+        }
         while (scanner.next()) {
             tailOnly &= !(scanner.complete && line.parse(scanner.buf, scanner.from, scanner.to));
         }
@@ -194,7 +208,15 @@ public final class Journal {
         if (!pending.isEmpty()) {
             file.append(pending.buf, 0, pending.size);
             pending.clear();
+            grown = true;
         }
+    }
+
+    /** The growing file if it was written since the last call, otherwise null. Another thread may force it, and do nothing else. */
+    public DiskFile takeGrown() {
+        boolean was = grown;
+        grown = false;
+        return was ? file : null;
     }
 
     /**
@@ -320,6 +342,11 @@ public final class Journal {
         return before() >= upTo;
     }
 
+    /** Deletes the sealed files that would otherwise stay until the next trim. */
+    public void deleteExpired() throws IOException {
+        past.deleteExpired();
+    }
+
     /** Gives up the trim that is under way. */
     public void stopTrim() throws IOException {
         past.stop();
@@ -356,6 +383,11 @@ public final class Journal {
         flush();
         file.force();
         unforced = false;
+    }
+
+    /** Unlike {@link #force}, it leaves out what was only collected. */
+    public void forceWritten() throws IOException {
+        file.force();
     }
 
     public long last() {

@@ -229,6 +229,11 @@ public final class SealedPart {
         stop();
     }
 
+    /** Deletes at once the sealed files that hold nothing any more. */
+    void deleteExpired() throws IOException {
+        files.deleteUpTo(before());
+    }
+
     // ---- cutting
 
     /** Makes a growing file of the sealed one that holds entry {@code seq}; of the next one if that entry is trimmed and its file gone. */

@@ -72,9 +72,9 @@ public final class CsvTrim {
         return !files.isEmpty();
     }
 
-    /** How many bytes of the first file are still to be copied, at most. */
-    public long left() throws IOException {
-        return disk.length(files.iterator().next()) - (cut == null ? 0 : cut.at());
+    /** Whether the rest of the first file fits on the disk a second time. */
+    private boolean hasRoom() throws IOException {
+        return disk.free() - TrimGate.RESERVE > disk.length(files.iterator().next()) - cut.at();
     }
 
     /**
@@ -93,8 +93,8 @@ public final class CsvTrim {
             if (cut == null) {
                 cut = new HeadCut(disk, name, csv.columns(), upTo, !csv.isWatching());
             }
-            // A start has to go on without room for a copy. Making the file anew needs less than the file had.
-            boolean remake = cut.lacksValues() || !csv.isWatching() && !cut.isNeedless() && disk.free() <= left();
+            // Without room for a copy, the file is deleted and rebuilt from the journal, which needs less than the file had.
+            boolean remake = cut.lacksValues() || !cut.isNeedless() && !hasRoom();
             if (remake) {
                 remake(name);
             } else if (!cut.isNeedless()) {
@@ -112,7 +112,7 @@ public final class CsvTrim {
             }
             return false;
         } catch (IOException e) {
-            if (csv.isWatching()) {
+            if (csv.isWatching() && disk.free() >= TrimGate.RESERVE) {
                 csv.leaveToWatch(name, e);
                 leave(name);
                 return false;

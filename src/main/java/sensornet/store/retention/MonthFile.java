@@ -25,9 +25,15 @@ import sensornet.store.file.Unpacked;
  * One file of the archive: the rows of a sensor in a month, as CSV, packed with gzip. New rows are put in by their sequence numbers
  * while the file is copied beside itself. A row that it has already is not added again. So nothing has to be remembered: after a
  * crash, or with an older copy of the data directory, the same rows are simply added once more.
+ *
+ * <p>Rows that follow all others of a large file are appended as a further gzip member instead: with a short {@code --keep-for} the file
+ * would otherwise be copied many times a day. A note beside it has its length before, to which it is cut back after a crash.
  */
 final class MonthFile {
     private static final int BLOCK = 64 * 1024;
+    /** A smaller file is copied in any case. */
+    private static final int LARGE = 8 * 1024;
+    private static final String NOTE = ".appending";
     private final Disk archive;
     private final String name;
 
@@ -93,10 +99,20 @@ final class MonthFile {
      * @return how many were not there yet
      */
     long add(DiskFile csv, List<String> header, long from, long to) throws IOException {
-        LineScanner lines = new LineScanner(csv, from);
+        undoAppend();
         if (!archive.exists(name)) {
-            return merge(null, List.of(), lines, header, to);
+            return merge(null, List.of(), new LineScanner(csv, from), header, to);
         }
+        long appended = archive.length(name) < LARGE ? -1
+                : readOld((packed, columns) -> append(packed, columns, new LineScanner(csv, from), header, to));
+        return appended >= 0 ? appended : readOld((packed, columns) -> merge(packed, columns, new LineScanner(csv, from), header, to));
+    }
+
+    private interface OldRows {
+        long take(LineScanner packed, List<String> header) throws IOException;
+    }
+
+    private long readOld(OldRows rows) throws IOException {
         try (Unpacked old = new Unpacked(archive.open(name))) {
             LineScanner packed = new LineScanner(old, 0);
             CsvHeader found = packed.next() ? CsvHeader.parse(new String(packed.buf, packed.from, packed.to + 1 - packed.from,
@@ -104,17 +120,82 @@ final class MonthFile {
             if (found == null) {
                 throw new ZipException("it has no header");
             }
-            return merge(packed, found.further(), lines, header, to);
+            return rows.take(packed, found.further());
         } catch (ZipException | EOFException e) {
             throw new IOException(name + " is damaged (" + e.getMessage() + "): repair it or move it away", e);
         }
+    }
+
+    /** Returns how many rows were appended; -1, and nothing has changed, if they need a column or a place between the old ones. */
+    private long append(LineScanner packed, List<String> oldHeader, LineScanner lines, List<String> header, long to) throws IOException {
+        if (!oldHeader.containsAll(header)) {
+            return -1;
+        }
+        Rows more = new Rows(lines, to, header, oldHeader, month());
+        for (Rows old = new Rows(packed, Long.MAX_VALUE, oldHeader, oldHeader, null); old.seq < Long.MAX_VALUE; old.next()) {
+            if (old.isSameAs(more)) {
+                more.next();
+            } else if (more.seq < old.seq) {
+                return -1;
+            }
+        }
+        return more.seq == Long.MAX_VALUE ? 0 : append(more);
+    }
+
+    private long append(Rows more) throws IOException {
+        long added = 0;
+        try (DiskFile file = archive.open(name)) {
+            try (SideFile note = new SideFile(archive, name + NOTE)) {
+                note.buffer().number(file.size()).put('\n');
+                note.finish();
+            }
+            try (GZIPOutputStream out = new GZIPOutputStream(onto(file), BLOCK)) {
+                for (; more.seq < Long.MAX_VALUE; more.next()) {
+                    out.write(more.row.buf, 0, more.row.size);
+                    added++;
+                }
+            }
+            file.force();
+        } catch (IOException e) {
+            undoAppend(); // so that the file can be read while its disk is full
+            throw e;
+        }
+        dropNote();
+        return added;
+    }
+
+    private void undoAppend() throws IOException {
+        if (!archive.exists(name + NOTE)) {
+            return;
+        }
+        try (DiskFile note = archive.open(name + NOTE)) {
+            LineScanner line = new LineScanner(note, 0);
+            String length = line.next() && line.complete ? new String(line.buf, line.from, line.to - line.from, StandardCharsets.US_ASCII) : "";
+            if (length.matches("[1-9]\\d{0,17}") && archive.exists(name)) {
+                try (DiskFile file = archive.open(name)) {
+                    file.truncate(Long.parseLong(length));
+                    file.force();
+                }
+            }
+        }
+        dropNote();
+    }
+
+    /** By way of a rename, which the archive forces: a note that came back after a power cut would cut off rows that have expired. */
+    private void dropNote() throws IOException {
+        archive.rename(name + NOTE, name + SideFile.TEMP);
+        archive.delete(name + SideFile.TEMP);
+    }
+
+    private byte[] month() {
+        return name.substring(0, name.indexOf('/')).getBytes(StandardCharsets.US_ASCII);
     }
 
     private long merge(LineScanner packed, List<String> oldHeader, LineScanner lines, List<String> header, long to) throws IOException {
         List<String> all = new ArrayList<>(oldHeader);
         header.stream().filter(column -> !all.contains(column)).forEach(all::add);
         Rows old = packed == null ? null : new Rows(packed, Long.MAX_VALUE, oldHeader, all, null);
-        Rows more = new Rows(lines, to, header, all, name.substring(0, name.indexOf('/')).getBytes(StandardCharsets.US_ASCII));
+        Rows more = new Rows(lines, to, header, all, month());
         long added = 0;
         try (SideFile copy = new SideFile(archive, name)) {
             try (GZIPOutputStream out = new GZIPOutputStream(into(copy), BLOCK)) {
@@ -138,6 +219,20 @@ final class MonthFile {
         }
         archive.delete(name + SideFile.TEMP);
         return 0;
+    }
+
+    private static OutputStream onto(DiskFile file) {
+        return new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                write(new byte[] {(byte) b}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] buf, int off, int len) throws IOException {
+                file.append(buf, off, len);
+            }
+        };
     }
 
     private static OutputStream into(SideFile file) {

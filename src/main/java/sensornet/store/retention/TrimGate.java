@@ -10,14 +10,16 @@ import sensornet.store.csv.CsvFiles;
 import sensornet.store.csv.FileWatch;
 
 /**
- * Decides when old readings may leave: when their rows are in the archive, if there is one, and when the disk has room for the copies
- * without them, which are made beside the files. Otherwise everything stays, and this looks again later.
+ * Decides when old readings may leave: when their rows are in the archive, if there is one, and when the disk has room to note in
+ * the journal that they have left. Otherwise everything stays, and this looks again later.
  */
 public final class TrimGate {
     private static final Logger LOG = LoggerFactory.getLogger(TrimGate.class);
     private static final long AGAIN_NANOS = 600_000_000_000L;
-    /** Left for everything else that is written meanwhile. */
-    private static final long RESERVE = 64L << 20;
+    /** Left for new readings while a file is copied. A disk with less counts as full. */
+    public static final long RESERVE = 1L << 20;
+    /** Enough for the journal's base. */
+    private static final long LEAST = 128 * 1024;
     private final Disk disk;
     /** Null if there is none. */
     private final Archive archive;
@@ -47,7 +49,7 @@ public final class TrimGate {
         return archive != null && (archive.isBusy() || csv.changed() > 0) || isFull();
     }
 
-    /** Whether there was no room for a copy, and it is not yet time to look again. */
+    /** Whether there was no room, and it is not yet time to look again. */
     public boolean isFull() {
         return noRoom != null && nanos.getAsLong() - lookAt < 0;
     }
@@ -60,33 +62,20 @@ public final class TrimGate {
         return open == upTo;
     }
 
+    /** If there is none, {@link #isFull} says so for a while. */
     private boolean hasRoom() throws IOException {
-        long largest = 0;
-        for (String name : disk.list()) {
-            largest = Math.max(largest, disk.length(name));
-        }
-        return hasRoomFor(largest);
-    }
-
-    /** Whether so many bytes can be copied. If not, {@link #isFull} says so for a while. */
-    public boolean hasRoomFor(long bytes) throws IOException {
         long free = disk.free();
-        if (free - RESERVE > bytes) {
+        if (free >= LEAST) {
             noRoom = null;
             return true;
         }
         lookAt = nanos.getAsLong() + AGAIN_NANOS;
-        String text = "old readings stay, because " + megabytes(bytes + RESERVE) + " have to be free to remove them, and "
-                + megabytes(free) + " are: make room";
+        String text = "old readings stay, because only " + (free >> 10) + " KB are free: make room, or start this peer again";
         if (noRoom == null) {
             LOG.warn("{}: {}", disk, text);
         }
         noRoom = text;
         return false;
-    }
-
-    private static String megabytes(long bytes) {
-        return (bytes >> 20) + " MB";
     }
 
     /** The archive takes the rows from the CSV files. So these must be in order before and after it. */

@@ -276,10 +276,10 @@ class ArchiveTest {
         assertEquals("p1", Files.readString(dir.resolve("archive/peer-id")).strip());
     }
 
-    /** The files are copied without their oldest rows: on a full disk that would end the peer. */
+    /** The journal notes in a file what has left: on a full disk that would end the peer. */
     @Test
-    void nothingLeavesWhileThereIsNoRoomForTheCopies() throws Exception {
-        long[] free = {1 << 20};
+    void nothingLeavesWhileThereIsNoRoomToNoteIt() throws Exception {
+        long[] free = {1 << 10};
         Disk disk = new RealDisk(Files.createDirectories(dir.resolve("p"))) {
             @Override
             public long free() {
@@ -294,7 +294,7 @@ class ArchiveTest {
         store.execute(new StoreOp.Commit(20), events);
         store.execute(new StoreOp.Trim(10), events);
         store.sync();
-        String trouble = "old readings stay, because 64 MB have to be free to remove them, and 1 MB are: make room";
+        String trouble = "old readings stay, because only 1 KB are free: make room, or start this peer again";
         try (LogLines log = new LogLines(TrimGate.class)) {
             for (int look = 0; look < 2; look++) {
                 nanos += 3_600_000_000_000L;

@@ -151,47 +151,40 @@ class StoreRetentionTest {
 
     /** Others fill the disk while a CSV file is copied without its oldest rows: between two pieces, or during one. */
     @Test
-    void aCopyForWhichThereIsNoRoomIsGivenUpAndMadeLater() throws IOException {
-        for (int variant = 0; variant < 4; variant++) {
-            boolean during = variant % 2 == 1;
+    void aFileForWhoseCopyThereIsNoRoomIsRebuiltInstead() throws IOException {
+        for (boolean during : new boolean[] {false, true}) {
             int[] looks = {Integer.MAX_VALUE};
             MemoryDisk disk = new MemoryDisk() {
                 @Override
                 public long free() {
-                    return looks[0]-- > 0 ? 1L << 30 : during ? 0 : (64L << 20) + 10; // the rest of the copy is longer than ten bytes
+                    return looks[0]-- > 0 ? 1L << 30 : 0;
+                }
+
+                @Override
+                public void delete(String name) throws IOException {
+                    super.delete(name);
+                    if (name.equals("s1.csv")) {
+                        fillUp(60_000);
+                    }
                 }
             };
             StoreFixture f = new StoreFixture(disk, false, 1 << 20);
             f.execute(new StoreOp.Mark(mark(1, 1)));
             f.append(1, run(A, 1, 1_500));
             f.commit(1_500);
+            List<String> all = f.payloads(1 << 20);
             f.execute(new StoreOp.Trim(700));
             f.store.sync();
             while (!disk.exists("s1.csv.tmp")) {
                 assertTrue(f.store.deliver(20));
             }
             looks[0] = during ? 1 : 0;
-            disk.fillUp(during ? 0 : 1_000);
-            assertFalse(f.store.deliver(10_000));
+            disk.fillUp(0);
+            f.store.deliver(10_000);
+            f.finish();
             assertFalse(disk.exists("s1.csv.tmp"));
-            assertTrue(f.store.trimTrouble().startsWith("old readings stay"), f.store.trimTrouble());
-            disk.fillUp(1_000);
-            f.append(1_501, run(A, 1_501, 1_503));
-            f.commit(1_503);
-            assertTrue(f.csv("s1").startsWith(StoreFixture.HEADER + "1,") && f.csv("s1").contains("\n1503,"));
-
-            looks[0] = Integer.MAX_VALUE;
-            disk.fillUp(Long.MAX_VALUE);
-            assertFalse(f.store.isLookDue(true));
-            if (variant < 2) {
-                f.nanos += 3_600_000_000_000L;
-                assertTrue(f.store.isLookDue(true));
-                f.finish();
-                assertNull(f.store.trimTrouble());
-            } else {
-                f.reopen();
-            }
-            assertTrue(f.csv("s1").startsWith(StoreFixture.HEADER + "701,") && f.csv("s1").contains("\n1503,"));
+            assertNull(f.store.trimTrouble());
+            assertEquals(StoreFixture.expectedCsv(all, 700, 1_500), f.actualCsv());
         }
     }
 
@@ -440,6 +433,12 @@ class StoreRetentionTest {
         return age(keepDays);
     }
 
+    /** A clock that was just confirmed knows nothing of how long entries have been here. */
+    private long byTimestamps(int today, int keepDays) throws IOException {
+        f.disk.put(TrustedClock.CONFIRMED, new byte[0]);
+        return aged(today, keepDays);
+    }
+
     private long age(int keepDays) throws IOException {
         return age(f, keepDays);
     }
@@ -453,24 +452,24 @@ class StoreRetentionTest {
     @Test
     void theLastOldEntryInFrontOfTheFirstThatIsNotIsFound() throws IOException {
         f.execute(new StoreOp.Mark(mark(1, 1)));
-        assertEquals(0, aged(1, 1));
+        assertEquals(0, byTimestamps(1, 1));
         f.append(1, days(1, 1, 2, 3, 20, 4, 5, 30, 10, 6));
         f.commit(9);
-        assertEquals(0, aged(3, 2));
-        assertEquals(2, aged(5, 2));
-        assertEquals(5, aged(7, 2), "4 has a time of the future");
-        assertEquals(6, aged(10, 2));
-        assertEquals(6, aged(10, 3), "5 January is older than 7 January");
-        assertEquals(3, aged(20, 2), "20 January is no longer in the future");
-        assertEquals(1, aged(5, 3), "the clock was set back");
-        assertEquals(9, aged(31, 0));
+        assertEquals(0, byTimestamps(3, 2));
+        assertEquals(2, byTimestamps(5, 2));
+        assertEquals(5, byTimestamps(7, 2), "4 has a time of the future");
+        assertEquals(6, byTimestamps(10, 2));
+        assertEquals(6, byTimestamps(10, 3), "5 January is older than 7 January");
+        assertEquals(3, byTimestamps(20, 2), "20 January is no longer in the future");
+        assertEquals(1, byTimestamps(5, 3), "the clock was set back");
+        assertEquals(9, byTimestamps(31, 0));
         trim(5);
-        assertEquals(5, aged(2, 3), "what was trimmed by all stays so");
+        assertEquals(5, byTimestamps(2, 3), "what was trimmed by all stays so");
         f.execute(new StoreOp.Cut(6));
         f.append(7, days(7, 1, 1));
-        assertEquals(6, aged(20, 2), "only what is committed");
+        assertEquals(6, byTimestamps(20, 2), "only what is committed");
         f.commit(8);
-        assertEquals(8, aged(20, 2));
+        assertEquals(8, byTimestamps(20, 2));
     }
 
     /** One sensor sends local time as UTC, the other one has no clock. */
@@ -511,7 +510,7 @@ class StoreRetentionTest {
         f.commit(6);
         f.millis += 3_650 * DAY;
         f.reopen();
-        assertEquals(0, age(20), "nothing more");
+        assertEquals(2, age(20), "nothing more");
     }
 
     @Test

@@ -1,0 +1,78 @@
+package sensornet.store.retention;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import sensornet.store.Disk;
+import sensornet.store.DiskFile;
+import sensornet.store.file.Bytes;
+import sensornet.store.file.LineScanner;
+import sensornet.store.file.SideFile;
+import sensornet.store.log.JournalLine;
+
+/**
+ * What {@link TrustedClock} keeps across restarts: one line of numbers with a checksum. Times are milliseconds since 1970.
+ *
+ * @param trusted the last time that was trusted, plus the time that the peer has run since
+ * @param candidate what the clock showed when it came into doubt, plus the time that the peer has run since
+ * @param doubtedMs how long the peer has run with that doubt; negative if there is none
+ * @param arrivals oldest first
+ */
+record ClockFile(long trusted, long candidate, long doubtedMs, List<Arrival> arrivals) {
+    static final String NAME = "trusted-time";
+    private static final int FIXED = 3;
+    private static final int PER_ARRIVAL = 3;
+
+    /** The entries up to {@code seq} were here at that time. The running hash tells whether they are still the same entries. */
+    record Arrival(long time, long seq, long hash) {
+    }
+
+    /** Empty if the file is missing or damaged. */
+    static Optional<ClockFile> read(Disk disk) throws IOException {
+        if (!disk.exists(NAME)) {
+            return Optional.empty();
+        }
+        try (DiskFile file = disk.open(NAME)) {
+            LineScanner line = new LineScanner(file, 0);
+            if (!line.next() || line.to - line.from <= JournalLine.CHECKSUM) {
+                return Optional.empty();
+            }
+            int text = line.from + JournalLine.CHECKSUM;
+            Bytes right = new Bytes(256);
+            JournalLine.seal(right, line.buf, text, line.to);
+            boolean sound = Arrays.equals(right.buf, 0, right.size - 1, line.buf, line.from, line.to);
+            return sound ? parse(new String(line.buf, text, line.to - text, StandardCharsets.US_ASCII)) : Optional.empty();
+        }
+    }
+
+    private static Optional<ClockFile> parse(String text) {
+        long[] numbers;
+        try {
+            numbers = Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray();
+        } catch (NumberFormatException e) {
+            return Optional.empty();
+        }
+        if (numbers.length < FIXED || (numbers.length - FIXED) % PER_ARRIVAL != 0) {
+            return Optional.empty();
+        }
+        List<Arrival> arrivals = new ArrayList<>();
+        for (int i = FIXED; i < numbers.length; i += PER_ARRIVAL) {
+            arrivals.add(new Arrival(numbers[i], numbers[i + 1], numbers[i + 2]));
+        }
+        return Optional.of(new ClockFile(numbers[0], numbers[1], numbers[2], arrivals));
+    }
+
+    /** Replaces the file atomically, and forces it. */
+    void write(Disk disk) throws IOException {
+        StringBuilder text = new StringBuilder(trusted + " " + candidate + " " + doubtedMs);
+        arrivals.forEach(each -> text.append(' ').append(each.time()).append(' ').append(each.seq()).append(' ').append(each.hash()));
+        byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
+        try (SideFile file = new SideFile(disk, NAME)) {
+            JournalLine.seal(file.buffer(), bytes, 0, bytes.length);
+            file.finish();
+        }
+    }
+}
