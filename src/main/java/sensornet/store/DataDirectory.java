@@ -22,6 +22,8 @@ public final class DataDirectory implements AutoCloseable {
      * continues under these ids.
      */
     public static final String SENSOR_IDS = "sensor-ids";
+    /** Who can read this file may change the group's settings. It stays when the directory is cleared, since browsers have a copy. */
+    public static final String CHANGE_TOKEN = "change-token";
     /** Far after the pid in the file, because on Windows nobody else can read the locked part. */
     private static final long LOCK_POSITION = Long.MAX_VALUE - 1;
     private final Path path;

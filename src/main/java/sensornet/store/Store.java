@@ -41,7 +41,8 @@ import sensornet.store.retention.TrustedClock;
 public final class Store {
     private static final Logger LOG = LoggerFactory.getLogger(Store.class);
     /** The files that stay when the directory is cleared. */
-    private static final Set<String> STAYS = Set.of(DataDirectory.LOCK, MadeUpId.NAME, DataDirectory.SENSOR_IDS);
+    private static final Set<String> STAYS = Set.of(DataDirectory.LOCK, MadeUpId.NAME, DataDirectory.SENSOR_IDS,
+            DataDirectory.CHANGE_TOKEN);
     /** About so many bytes of the journal hold a reading. */
     private static final int BYTES_OF_ROW = 40;
     /** Bytes that are copied instead of writing one row: both take about the same time. */

@@ -21,6 +21,7 @@ import sensornet.store.retention.ClockFile.Arrival;
  * <p>It also notes now and then how far the journal went, because an entry is at least as old as its stay here, whatever its timestamp.
  */
 public final class TrustedClock {
+    public static final String FILE = ClockFile.NAME;
     /** A person creates this file to say that the clock is right. It may be empty, so that it fits on a full disk. */
     public static final String CONFIRMED = "clock-is-right";
     private static final Logger LOG = LoggerFactory.getLogger(TrustedClock.class);
