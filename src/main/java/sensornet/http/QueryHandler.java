@@ -36,33 +36,41 @@ final class QueryHandler implements HttpHandler {
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
-        Query query = new Query(exchange, "sensor", "quantity", "from", "to", "points", "format");
+        Query query = new Query(exchange, "sensor", "quantity", "from", "to", "points", "format", "empty");
         SensorHistory.Question question = question(query);
         boolean csv = query.text("format", "json").equals("csv");
+        check(List.of("all", "gaps").contains(query.text("empty", "all")), query, "empty", "all or gaps");
+        boolean gaps = query.text("empty", "all").equals("gaps");
         questions.ask(exchange, () -> {
             try {
-                answer(exchange, question, csv);
+                answer(exchange, question, csv, gaps);
             } catch (NoSuchFileException e) {
                 Answers.text(exchange, 404, "no sensor with the id " + question.sensor() + " has readings\n");
             }
         });
     }
 
-    private void answer(HttpExchange exchange, SensorHistory.Question question, boolean csv) throws IOException {
+    private void answer(HttpExchange exchange, SensorHistory.Question question, boolean csv, boolean gaps) throws IOException {
         if (csv) {
             StringBuilder text = new StringBuilder("time,count,mean,min,max\n");
-            history.ask(question, WAIT_MS, (time, count, mean, least, greatest) -> text.append(Instant.ofEpochMilli(time)).append(',')
+            ask(question, gaps, (time, count, mean, least, greatest) -> text.append(Instant.ofEpochMilli(time)).append(',')
                     .append(count).append(',').append(text(mean)).append(',').append(text(least)).append(',').append(text(greatest))
                     .append('\n'));
             Answers.send(exchange, 200, "text/csv; charset=utf-8", text.toString().getBytes(StandardCharsets.US_ASCII));
         } else {
             JsonWriter json = new JsonWriter().beginArray();
-            history.ask(question, WAIT_MS, (time, count, mean, least, greatest) -> json.beginObject()
+            ask(question, gaps, (time, count, mean, least, greatest) -> json.beginObject()
                     .member("time", Instant.ofEpochMilli(time).toString()).member("count", count)
                     .member("mean", Double.isFinite(mean) ? new BigDecimal(mean, DIGITS).doubleValue() : mean)
                     .member("min", least).member("max", greatest).endObject());
             Answers.json(exchange, json.endArray().toString());
         }
+    }
+
+    private void ask(SensorHistory.Question question, boolean gaps, SensorHistory.Sink sink) throws IOException {
+        OutageParts parts = new OutageParts();
+        history.ask(question, WAIT_MS, gaps ? parts : sink);
+        parts.passTo(sink);
     }
 
     /** Empty if it is not a number. */
