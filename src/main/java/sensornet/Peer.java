@@ -26,6 +26,7 @@ import sensornet.http.PeerPages;
 import sensornet.journal.JournalState;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreOp;
+import sensornet.logbook.Logbook;
 import sensornet.model.Member;
 import sensornet.net.BindAddress;
 import sensornet.net.NetException;
@@ -67,6 +68,8 @@ public final class Peer {
     private StoreThread storeThread;
     private GroupCommit groupCommit;
     private PeerProtocol protocol;
+    private PeerLogbook logbookFile;
+    private Logbook logbook;
     private TimerThread timer;
     /** Null until the peer has a place in the group; asked by other threads. */
     private volatile Sensors sensors;
@@ -144,6 +147,7 @@ public final class Peer {
         Store store = new Store(disk, config.keepData(), config.fsync(), System::nanoTime, System::currentTimeMillis,
                 config.archive() == null ? null : new Archive(config.archive(), config.peerDir(), config.peerId()));
         Recovered recovered = store.open();
+        logbookFile = new PeerLogbook(config.peerDir());
         Member self = whereabouts.network().self();
         LOG.info("Listening on {}, group {}, {} readings from before in {}", self.address(),
                 config.group(), recovered.log().last(), config.peerDir());
@@ -154,6 +158,7 @@ public final class Peer {
         timer = new TimerThread(this::tick, protocol::restMs);
         groupCommit = new GroupCommit(() -> whereabouts.network().flush(), () -> storeThread.gathers(), System::nanoTime);
         storeThread = new StoreThread(store, protocol, groupCommit::release);
+        logbook = logbookFile.start(protocol);
         rates = new Rates(storeThread::deliveredUpTo);
         space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
         space.start();
@@ -254,7 +259,8 @@ public final class Peer {
 
     private List<String> warnings(Store store) {
         DiskSpace.Room room = space.room();
-        return Stream.of(room == null ? null : room.warning(), store.trimTrouble()).filter(Objects::nonNull).toList();
+        return Stream.of(room == null ? null : room.warning(), store.trimTrouble(), logbookFile.trouble())
+                .filter(Objects::nonNull).toList();
     }
 
     private List<SilentSensor> silent() {
@@ -338,6 +344,9 @@ public final class Peer {
         }
         if (storeThread != null) {
             storeThread.close();
+        }
+        if (logbookFile != null) {
+            logbookFile.close();
         }
         counters.snapshot().forEach((name, n) -> LOG.debug("counter {} = {}", name, n));
         if (directory != null) {
