@@ -75,6 +75,11 @@ public record NotifySettings(List<Destination> destinations) {
         return destinations.stream().map(Destination::spec).toList();
     }
 
+    /** The values in one line of the environment. A comma separates them only before the next URL, since URLs hold commas too. */
+    public static List<String> split(String line) {
+        return List.of(line.strip().split(",\\s*(?=(?:[^=:/,]{1,32}=)?(?:[A-Za-z]{1,16}://|run:))"));
+    }
+
     /** A value of {@code --notify} or {@code --ping}, valid or not, without its secrets. */
     public static String redact(String value) {
         return ChannelOption.redact(value);
