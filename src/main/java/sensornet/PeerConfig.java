@@ -7,6 +7,7 @@ import sensornet.group.Priority;
 import sensornet.group.Settings;
 import sensornet.http.HttpToken;
 import sensornet.model.GroupOptions;
+import sensornet.notify.NotifySettings;
 import sensornet.sensor.SensorSpec;
 import sensornet.tls.Tls;
 
@@ -29,6 +30,7 @@ import sensornet.tls.Tls;
  * @param httpToken allows viewing the page without a client certificate; null: nothing does. Only with {@code tls} or {@code httpBind}
  * @param warnings one line each, to be logged at the start
  * @param maxSensors readings of further sensor ids are refused; at least 1
+ * @param notifySettings the channels and the ping of this host
  */
 public record PeerConfig(String peerId, String group, String bind, int port, int broadcastPort,
                          String broadcastAddress, List<Settings.Seed> seeds, Duration heartbeatInterval,
@@ -36,7 +38,7 @@ public record PeerConfig(String peerId, String group, String bind, int port, int
                          List<SensorSpec> sensors, Duration sensorInterval, Priority priority, int quorum,
                          boolean keepData, boolean fsync, Duration keepFor, Path archive, Path dataDir, Path logDir,
                          int httpPort, String httpBind, Tls tls, HttpToken httpToken, List<String> warnings,
-                         int maxSensors) {
+                         int maxSensors, NotifySettings notifySettings) {
     /** The default of {@code --max-sensors}. */
     public static final int MAX_SENSORS = 20_000;
 
@@ -54,7 +56,7 @@ public record PeerConfig(String peerId, String group, String bind, int port, int
                       String httpBind, Tls tls, HttpToken httpToken, List<String> warnings) {
         this(peerId, group, bind, port, broadcastPort, broadcastAddress, seeds, heartbeatInterval, heartbeatTimeout, electionTimeout,
                 joinTimeout, sensors, sensorInterval, priority, quorum, keepData, fsync, keepFor, archive, dataDir, logDir, httpPort,
-                httpBind, tls, httpToken, warnings, MAX_SENSORS);
+                httpBind, tls, httpToken, warnings, MAX_SENSORS, NotifySettings.NONE);
     }
 
     /** The part that the protocol needs. */

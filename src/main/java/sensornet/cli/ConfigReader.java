@@ -12,6 +12,7 @@ import sensornet.cli.RawOptions.Value;
 import sensornet.group.Priority;
 import sensornet.group.Settings;
 import sensornet.net.Interfaces;
+import sensornet.notify.NotifySettings;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.SensorIds;
 import sensornet.tls.TlsException;
@@ -58,7 +59,7 @@ final class ConfigReader {
             boolean noSensor = opt == Opt.SENSOR && !raw.isGiven(opt) && config.mockSensors().isEmpty();
             List<Value> values = noSensor ? List.of(NO_SENSOR) : raw.values(opt);
             for (Value value : values) {
-                table.row(opt.flag, value.text(), value.from());
+                table.row(opt.flag, opt.show(value.text()), value.from());
             }
             if (values.isEmpty()) {
                 table.row(opt.flag, opt == Opt.PEER_ID ? config.peerId() : null, opt != Opt.PEER_ID ? "default"
@@ -82,7 +83,7 @@ final class ConfigReader {
                 duration(Opt.SENSOR_INTERVAL), priority(), number(Opt.QUORUM, 1, 10_000), flag(Opt.KEEP_DATA),
                 flag(Opt.FSYNC), keepFor(), archive(), dataDir(), logDir(), httpPort(),
                 raw.value(Opt.HTTP_BIND) == null ? null : notBlank(Opt.HTTP_BIND), tls.tls(), tls.token(), warnings(peerId),
-                number(Opt.MAX_SENSORS, 1, 10_000_000));
+                number(Opt.MAX_SENSORS, 1, 10_000_000), notifySettings());
     }
 
     private String peerId() throws UsageException {
@@ -300,6 +301,29 @@ final class ConfigReader {
             }
         }
         return sensors;
+    }
+
+    /** Each value alone first, so that the message names the wrong one. */
+    private NotifySettings notifySettings() throws UsageException {
+        Duration interval = positive(Opt.PING_INTERVAL);
+        Value ping = raw.value(Opt.PING);
+        String shown = Opt.NOTIFY.flag;
+        try {
+            for (Value value : raw.values(Opt.NOTIFY)) {
+                shown = value.shown();
+                PathText.checkLetters(shown, value.text());
+                NotifySettings.parse(List.of(value.text()), null, interval, Durations::parse);
+            }
+            if (ping != null) {
+                shown = ping.shown();
+                NotifySettings.parse(List.of(), ping.text(), interval, Durations::parse);
+            }
+            shown = Opt.NOTIFY.flag;
+            return NotifySettings.parse(raw.values(Opt.NOTIFY).stream().map(Value::text).toList(), ping == null ? null : ping.text(),
+                    interval, Durations::parse);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(shown + ": " + e.getMessage());
+        }
     }
 
     private Priority priority() throws UsageException {

@@ -2,6 +2,7 @@ package sensornet.cli;
 
 import java.util.Locale;
 import sensornet.PeerConfig;
+import sensornet.notify.NotifySettings;
 
 /** Every option: its name, its default and its help text. */
 enum Opt {
@@ -32,6 +33,12 @@ enum Opt {
     SENSOR_INTERVAL("--sensor-interval", "D", "15s", "For sources that are polled; 0 = as fast as the group accepts readings."),
     MAX_SENSORS("--max-sensors", "N", Integer.toString(PeerConfig.MAX_SENSORS), "Once the record has N sensors, this peer refuses and"
             + " counts its readings of further sensor ids. Sensors that the record has always go on."),
+    NOTIFY("--notify", "[NAME=]URL", null, "Where alarms are sent: ntfy[s]://[HOST/]TOPIC, tgram://BOT_TOKEN/CHAT_ID,"
+            + " pover://USER_KEY@APP_TOKEN, mailto[s]://USER:PASSWORD@DOMAIN?to=ADDRESS, http[s]://... (a JSON webhook) or run:COMMAND."
+            + " With ?after=30m, only if nobody has acknowledged by then. Give it to two hosts or more: one of them sends. Repeatable."),
+    PING("--ping", "URL", null, "Called while the group records, so that a service such as healthchecks.io notices when all hosts are"
+            + " dead. Give it to two hosts or more: one of them calls."),
+    PING_INTERVAL("--ping-interval", "D", "60s", "How often --ping is called."),
     PRIORITY("--priority", "NAME", "id", "Who wins elections: id = peer ids compared as strings; numeric = ids that are"
             + " numbers by their value."),
     QUORUM("--quorum", "N", "1", "A group of fewer than N peers orders nothing and keeps its readings until it is large"
@@ -83,6 +90,11 @@ enum Opt {
     }
 
     boolean isRepeatable() {
-        return this == SEED || this == SENSOR || this == SENSOR_OPTION;
+        return this == SEED || this == SENSOR || this == SENSOR_OPTION || this == NOTIFY;
+    }
+
+    /** A value as it may stand in a message or a table: without secrets. */
+    String show(String value) {
+        return this == NOTIFY || this == PING ? NotifySettings.redact(value) : value;
     }
 }

@@ -13,6 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.ArgumentFile.Word;
+import sensornet.notify.NotifySettings;
 
 /**
  * The options as text, from three layers: the command line replaces argument files, and these replace the environment. The
@@ -105,9 +106,10 @@ public final class RawOptions {
             String given = environment.getOrDefault(name, "");
             String text = given.strip();
             if (!text.isEmpty()) {
-                List<String> parts = opt.isRepeatable() ? parts(given) : List.of(text);
-                values.put(opt, parts.stream().map(p -> new Value(p, name + "=" + text, "environment " + name))
-                        .toList());
+                List<String> parts = opt == Opt.NOTIFY && given.indexOf('\n') < 0 ? NotifySettings.split(text)
+                        : opt.isRepeatable() ? parts(given) : List.of(text);
+                values.put(opt, parts.stream()
+                        .map(p -> new Value(p, name + "=" + opt.show(opt == Opt.NOTIFY ? p : text), "environment " + name)).toList());
             }
         }
         for (String name : new TreeSet<>(environment.keySet())) {
@@ -145,9 +147,12 @@ public final class RawOptions {
                     throw new UsageException(opt.flag + " is given " + texts.size() + " times, " + String.join(" and ", texts)
                             + ": a peer has only one id");
                 }
+                if (opt == Opt.PING && texts.size() > 1) {
+                    throw new UsageException(opt.flag + " is given " + texts.size() + " times: a peer calls only one URL");
+                }
                 List<String> places = places(opt.flag, words);
                 values.put(opt, IntStream.range(0, texts.size()).mapToObj(i -> new Value(texts.get(i),
-                        opt.flag + " " + texts.get(i) + inFile(places.subList(i, places.size())), places.get(i))).toList());
+                        opt.flag + " " + opt.show(texts.get(i)) + inFile(places.subList(i, places.size())), places.get(i))).toList());
             }
         }
     }
@@ -163,7 +168,12 @@ public final class RawOptions {
     }
 
     private static String firstLine(CommandLine.ParameterException e) {
-        return e.getMessage().lines().findFirst().orElse("the arguments cannot be read");
+        return withoutSecrets(e.getMessage().lines().findFirst().orElse("the arguments cannot be read"));
+    }
+
+    /** A URL of --notify that has lost its option, by a typing error, still holds its token. */
+    private static String withoutSecrets(String text) {
+        return text.replaceFirst("(?s)(://|\\brun:).*", "$1****");
     }
 
     /**
@@ -177,14 +187,16 @@ public final class RawOptions {
         String option = LONG_DASH.matcher(first).replaceFirst("--");
         CommandSpec spec = e.getCommandLine().getCommandSpec();
         if (!option.startsWith("-") && !spec.subcommands().isEmpty()) {
-            return "unknown command '" + first + "': the commands of " + spec.name() + " are " + String.join(", ", spec.subcommands().keySet());
+            return "unknown command '" + withoutSecrets(first) + "': the commands of " + spec.name() + " are "
+                    + String.join(", ", spec.subcommands().keySet());
         }
         if (!option.startsWith("-")) {
-            return "unexpected argument '" + first + "'" + place + ": " + (Subcommands.isName(first) && spec.name().equals(PEER)
+            return "unexpected argument '" + withoutSecrets(first) + "'" + place + ": "
+                    + (Subcommands.isName(first) && spec.name().equals(PEER)
                     ? "a command must be the first word, before all options" : "a value must follow its option");
         }
         String similar = Similar.to(option.replaceFirst("=.*", ""), spec.optionsMap().keySet());
-        return "unknown option " + first + place + (similar.isEmpty() ? "" : ": " + similar);
+        return "unknown option " + withoutSecrets(first) + place + (similar.isEmpty() ? "" : ": " + similar);
     }
 
     /** Every value is text for picocli, and {@link ConfigReader} checks it: so all messages have one style. */
