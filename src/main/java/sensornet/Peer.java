@@ -146,7 +146,7 @@ public final class Peer {
         disk = new TimedDisk(directory.disk());
         Store store = new Store(disk, config.keepData(), config.fsync(), System::nanoTime, System::currentTimeMillis,
                 config.archive() == null ? null : new Archive(config.archive(), config.peerDir(), config.peerId()));
-        Recovered recovered = store.open();
+        Recovered recovered = store.open(config.settings().options().keepForMs());
         logbookFile = new PeerLogbook(config.peerDir());
         Member self = whereabouts.network().self();
         LOG.info("Listening on {}, group {}, {} readings from before in {}", self.address(),
