@@ -2,8 +2,7 @@ package sensornet.client;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.regex.Pattern;
-import sensornet.export.RowFormat;
+import sensornet.feed.CommittedReading;
 import sensornet.journal.Positions;
 import sensornet.payload.Ids;
 
@@ -22,22 +21,26 @@ public final class ReadingFeed {
     public static final String FROM = "#from ";
     /** Begins a line that names the view of the readings after it. */
     public static final String VIEW = "#view ";
-    private static final Pattern ORIGIN = Pattern.compile("[\\w.-]{1,64}/[0-9a-f]{1,16}");
     private static final int MOST_DIGITS = 18;
-    private static final int SENSOR = 2;
-    private static final int FIXED = RowFormat.COLUMNS.size();
 
     /** Takes everything that comes, in its order. */
     public interface Sink {
         /**
          * A reading that has not come before.
          *
-         * @param row see {@link RowFormat}
-         * @param origin the peer that took it
-         * @param n that peer's own counter
          * @param position see {@link Positions}; empty if the feed was not asked for it
          */
-        void row(String[] row, String origin, long n, String position) throws IOException;
+        default void reading(CommittedReading reading, String position) throws IOException {
+            List<String> row = new java.util.ArrayList<>(List.of(Long.toString(reading.sequence()), reading.timestamp(), reading.sensor()));
+            CommittedReading.USUAL.forEach(quantity -> row.add(reading.digits(quantity)));
+            reading.values().stream().filter(CommittedReading.Value::isFurther).forEach(v -> row.add(v.quantity() + "=" + v.digits()));
+            row(row.toArray(String[]::new), reading.origin(), reading.counter(), position);
+        }
+
+        /** Until the bridges have moved to {@link #reading}. */
+        default void row(String[] row, String origin, long n, String position) throws IOException {
+            throw new UnsupportedOperationException();
+        }
 
         /**
          * The next readings were ordered in that view. Only if the feed was not asked for positions.
@@ -68,8 +71,6 @@ public final class ReadingFeed {
     private final Sink sink;
     private final Taker noting = this::note;
     private RowInput input = new RowInput();
-    /** Usually the same as in the previous line. */
-    private String origin = "";
     /** The highest number that the sink has had since the record last changed. */
     private long highest;
 
@@ -114,7 +115,7 @@ public final class ReadingFeed {
     /** Takes a row with its identity. */
     private interface Taker {
         /** @return whether everything up to there is done */
-        boolean take(String[] row, long n, String position) throws IOException;
+        boolean take(CommittedReading reading, String position) throws IOException;
     }
 
     private void read(String peer, String question, Taker taker) throws IOException {
@@ -148,32 +149,20 @@ public final class ReadingFeed {
     }
 
     private void split(String line, String peer, Taker taker) throws IOException {
-        int who = comma(line, 0, FIXED) + 1;
-        int n = comma(line, who, 1) + 1;
-        int at = comma(line, n, 1) + 1;
-        int end = comma(line, at, 1);
-        if (at > line.length()) {
+        RowInput.Positioned row;
+        try {
+            row = input.read(line);
+        } catch (RowInput.NoIdentity e) {
             throw noIdentity(peer);
         }
-        String[] row = input.row(line.substring(0, who - 1) + line.substring(end));
         if (row == null) {
-            if (!line.startsWith("origin,n,position", who)) {
-                throw noIdentity(peer);
-            }
             return;
         }
-        if (!Ids.isId(row[SENSOR])) { // a stranger may answer, and the sink uses it as a name
+        if (!Ids.isId(row.reading().sensor())) { // a stranger may answer, and the sink uses it as a name
             throw new IOException(peer + " gives a reading that no sensor can have sent");
         }
-        if (n - 1 - who != origin.length() || !line.startsWith(origin, who)) {
-            origin = line.substring(who, n - 1);
-            if (!ORIGIN.matcher(origin).matches()) {
-                throw noIdentity(peer);
-            }
-        }
-        String position = line.substring(at, end);
-        if (taker.take(row, number(line, n, at - 1, peer), position) && !position.isEmpty()) {
-            reached(position, peer);
+        if (taker.take(row.reading(), row.position()) && !row.position().isEmpty()) {
+            reached(row.position(), peer);
         }
     }
 
@@ -202,10 +191,10 @@ public final class ReadingFeed {
         return new IOException(peer + " is of a release that gives no positions: update it, or ask another one with --peer");
     }
 
-    private boolean note(String[] row, long n, String position) {
-        if (row[0].equals(Long.toString(first - 1))) {
+    private boolean note(CommittedReading reading, String position) {
+        if (reading.sequence() == first - 1) {
             synchronized (progress) {
-                progress.note(origin, n);
+                progress.note(reading.origin(), reading.counter());
             }
             highest = first - 1;
             return true;
@@ -213,30 +202,17 @@ public final class ReadingFeed {
         return false; // it has left the record
     }
 
-    private boolean take(String[] row, long n, String position) throws IOException {
+    private boolean take(CommittedReading reading, String position) throws IOException {
         synchronized (progress) {
-            if (progress.isNew(origin, n)) {
-                long seq = Long.parseLong(row[0]);
-                if (seq <= highest) {
-                    sink.changed(seq - 1);
+            if (progress.isNew(reading.origin(), reading.counter())) {
+                if (reading.sequence() <= highest) {
+                    sink.changed(reading.sequence() - 1);
                 }
-                highest = seq;
-                sink.row(row, origin, n, position);
+                highest = reading.sequence();
+                sink.reading(reading, position);
             }
-            progress.note(origin, n);
+            progress.note(reading.origin(), reading.counter());
         }
         return true;
-    }
-
-    /** The place of the {@code n}th comma after {@code from}, or the end. */
-    private static int comma(String line, int from, int n) {
-        int at = from - 1;
-        for (int i = 0; i < n; i++) {
-            at = line.indexOf(',', at + 1);
-            if (at < 0) {
-                return line.length();
-            }
-        }
-        return at;
     }
 }

@@ -1,12 +1,12 @@
 package sensornet.export;
 
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.CommittedReading.Value;
 import sensornet.payload.Ids;
 import sensornet.payload.QuantityNames;
 import sensornet.query.Moments;
@@ -61,36 +61,28 @@ public record RowFilter(Set<String> sensors, Instant since, Instant until, Set<S
         return quantities.isEmpty() || quantities.contains(name);
     }
 
-    /** The selected part of a row, see {@link RowFormat}; null if nothing is selected. */
-    public String[] apply(String[] row) {
-        if (!sensors.isEmpty() && !sensors.contains(row[2]) || !isInTime(row[1])) {
+    /** The selected part of a reading; null if nothing is selected. */
+    public CommittedReading apply(CommittedReading reading) {
+        if (!sensors.isEmpty() && !sensors.contains(reading.sensor()) || !isInTime(reading)) {
             return null;
         }
-        return quantities.isEmpty() ? row : withoutOthers(row);
+        if (quantities.isEmpty()) {
+            return reading;
+        }
+        List<Value> some = reading.values().stream().filter(value -> quantities.contains(value.quantity())).toList();
+        return some.isEmpty() ? null : reading.with(some);
     }
 
-    private boolean isInTime(String timestamp) {
+    private boolean isInTime(CommittedReading reading) {
         if (since == null && until == null) {
             return true;
         }
-        try {
-            Instant at = OffsetDateTime.parse(timestamp).toInstant();
-            return (since == null || !at.isBefore(since)) && (until == null || at.isBefore(until));
-        } catch (DateTimeException e) {
+        long millis = reading.millis();
+        if (millis == CommittedReading.NO_TIME) {
             return false; // there is no such day
         }
-    }
-
-    private String[] withoutOthers(String[] row) {
-        List<String> some = new ArrayList<>(List.of(row).subList(0, FIRST_QUANTITY));
-        boolean any = false;
-        for (int i = FIRST_QUANTITY; i < row.length; i++) {
-            boolean wanted = quantities.contains(RowFormat.name(row, i));
-            any |= wanted && !RowFormat.value(row, i).isEmpty();
-            if (wanted || i < RowFormat.COLUMNS.size()) {
-                some.add(wanted ? row[i] : "");
-            }
-        }
-        return any ? some.toArray(String[]::new) : null;
+        boolean atAnEnd = since != null && millis == since.toEpochMilli() || until != null && millis == until.toEpochMilli();
+        Instant at = atAnEnd ? OffsetDateTime.parse(reading.timestamp()).toInstant() : Instant.ofEpochMilli(millis);
+        return (since == null || !at.isBefore(since)) && (until == null || at.isBefore(until));
     }
 }

@@ -3,47 +3,40 @@ package sensornet.export;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.CommittedReading.Value;
 import sensornet.json.JsonWriter;
+import sensornet.payload.Numbers;
 import sensornet.payload.QuantityNames;
 
 /**
- * Writes delivered readings for other programs, one line each. Digits stay as the sensor sent them. If a format does not
+ * Writes committed readings for other programs, one line each. Digits stay as the sensor sent them. If a format does not
  * allow a spelling ({@code +1.50}, {@code 0050}), the plus sign and the leading zeros are removed.
- *
- * <p>A row is an array: the six columns that every CSV file has, then {@code name=value} for each further quantity.
  */
 public enum RowFormat {
     /**
-     * The same line as in the CSV file of a sensor that has only the quantities of this row. {@link RowOutput} names the
+     * The same line as in the CSV file of a sensor that has only the quantities of this reading. {@link RowOutput} names the
      * columns.
      */
     CSV {
         @Override
-        public String line(String[] row) {
-            if (row.length == COLUMNS.size()) {
-                return String.join(",", row);
+        public String line(CommittedReading reading) {
+            StringBuilder text = sixColumns(reading);
+            for (Value value : reading.values()) {
+                if (value.isFurther()) {
+                    text.append(',').append(value.digits());
+                }
             }
-            return IntStream.range(0, row.length).mapToObj(i -> value(row, i)).collect(Collectors.joining(","));
+            return text.toString();
         }
     },
     /** One object a line. */
     JSON {
         @Override
-        public String line(String[] row) {
-            StringBuilder text = new StringBuilder(160).append("{\"sequence\":").append(row[0]).append(",\"timestamp\":")
-                    .append(quoted(row[1])).append(",\"sensor_id\":").append(quoted(row[2]));
-            for (int i = 3; i < row.length; i++) {
-                String value = value(row, i);
-                String number = number(value);
-                text.append(",\"").append(name(row, i)).append("\":")
-                        .append(number != null ? number : value.isEmpty() ? "null" : quoted(value));
-            }
-            return text.append('}').toString();
+        public String line(CommittedReading reading) {
+            return openObject(reading).append('}').toString();
         }
     },
     /**
@@ -52,32 +45,26 @@ public enum RowFormat {
      */
     INFLUX {
         @Override
-        public String line(String[] row) {
-            StringBuilder text = new StringBuilder(160).append("sensornet,sensor_id=").append(row[2]).append(' ');
-            for (int i = 3; i < row.length; i++) {
-                String number = number(value(row, i));
-                if (number != null && Double.isFinite(Double.parseDouble(number))) {
-                    String name = name(row, i);
-                    // InfluxDB refuses a point with a field called time.
-                    text.append(name).append(name.equals("time") ? "_=" : "=").append(number).append(',');
-                }
-            }
-            text.append("sequence=").append(row[0]).append('i');
-            try {
-                Instant at = OffsetDateTime.parse(row[1]).toInstant();
-                text.append(' ').append(Math.addExact(Math.multiplyExact(at.getEpochSecond(), 1_000_000_000L), at.getNano()));
-                return text.toString();
-            } catch (DateTimeParseException | ArithmeticException e) {
-                return "# the time of " + String.join(",", row) + " cannot be written in nanoseconds";
-            }
+        public String line(CommittedReading reading) {
+            return point(reading, 0);
         }
     };
 
     /** The columns that every CSV file has. */
     public static final List<String> COLUMNS = QuantityNames.COLUMNS;
-    private static final Pattern NUMBER = Pattern.compile("\\+?(-?)0*(\\d(?:\\d*)(?:\\.\\d+)?(?:[eE][+-]?\\d+)?)");
 
-    public abstract String line(String[] row);
+    public abstract String line(CommittedReading reading);
+
+    /** Until the bridges have moved to {@link CommittedReading}. */
+    public String line(String[] row) {
+        List<Value> values = new ArrayList<>();
+        for (int i = 3; i < row.length; i++) {
+            if (!value(row, i).isEmpty()) {
+                values.add(new Value(name(row, i), value(row, i)));
+            }
+        }
+        return line(new CommittedReading(Long.parseLong(row[0]), row[2], row[1], values, "", 0));
+    }
 
     /** The name of that quantity of a row; the first has index 3. */
     public static String name(String[] row, int i) {
@@ -99,10 +86,69 @@ public enum RowFormat {
         };
     }
 
+    static StringBuilder sixColumns(CommittedReading reading) {
+        StringBuilder text = new StringBuilder(160).append(reading.sequence()).append(',').append(reading.timestamp()).append(',')
+                .append(reading.sensor());
+        for (String quantity : CommittedReading.USUAL) {
+            text.append(',').append(reading.digits(quantity));
+        }
+        return text;
+    }
+
+    /** A JSON object without its closing brace. */
+    static StringBuilder openObject(CommittedReading reading) {
+        StringBuilder text = new StringBuilder(200).append("{\"sequence\":").append(reading.sequence()).append(",\"timestamp\":")
+                .append(quoted(reading.timestamp())).append(",\"sensor_id\":").append(quoted(reading.sensor()));
+        for (String quantity : CommittedReading.USUAL) {
+            member(text, quantity, reading.digits(quantity));
+        }
+        for (Value value : reading.values()) {
+            if (value.isFurther()) {
+                member(text, value.quantity(), value.digits());
+            }
+        }
+        return text;
+    }
+
+    private static void member(StringBuilder text, String name, String digits) {
+        String number = number(digits);
+        text.append(",\"").append(name).append("\":").append(number != null ? number : digits.isEmpty() ? "null" : quoted(digits));
+    }
+
+    /** @param laterNanos is added to the time, unless the sum would be too large */
+    static String point(CommittedReading reading, long laterNanos) {
+        StringBuilder text = new StringBuilder(160).append("sensornet,sensor_id=").append(reading.sensor()).append(' ');
+        for (Value value : reading.values()) {
+            if (Double.isFinite(value.number())) {
+                // InfluxDB refuses a point with a field called time.
+                text.append(value.quantity()).append(value.quantity().equals("time") ? "_=" : "=").append(number(value.digits()))
+                        .append(',');
+            }
+        }
+        text.append("sequence=").append(reading.sequence()).append('i');
+        try {
+            Instant at = OffsetDateTime.parse(reading.timestamp()).toInstant();
+            long nanos = Math.addExact(Math.multiplyExact(at.getEpochSecond(), 1_000_000_000L), at.getNano());
+            return text.append(' ').append(nanos > Long.MAX_VALUE - laterNanos ? nanos : nanos + laterNanos).toString();
+        } catch (DateTimeParseException | ArithmeticException e) {
+            StringBuilder row = sixColumns(reading);
+            reading.values().stream().filter(Value::isFurther).forEach(value -> row.append(',').append(value.quantity()).append('=')
+                    .append(value.digits()));
+            return "# the time of " + row + " cannot be written in nanoseconds";
+        }
+    }
+
     /** The number as JSON spells it; null if it is not a number. */
     private static String number(String text) {
-        Matcher m = NUMBER.matcher(text);
-        return m.matches() ? m.group(1) + m.group(2) : null;
+        if (!Numbers.isNumber(text)) {
+            return null;
+        }
+        boolean negative = text.charAt(0) == '-';
+        int at = negative || text.charAt(0) == '+' ? 1 : 0;
+        while (text.charAt(at) == '0' && at + 1 < text.length() && Character.isDigit(text.charAt(at + 1))) {
+            at++;
+        }
+        return negative ? "-" + text.substring(at) : text.substring(at);
     }
 
     private static String quoted(String text) {

@@ -2,6 +2,7 @@ package sensornet.feed;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import sensornet.payload.Numbers;
 import sensornet.payload.Payload;
@@ -30,6 +31,11 @@ public record CommittedReading(long sequence, String sensor, String timestamp, L
      * @param digits never empty
      */
     public record Value(String quantity, String digits) {
+        /** The order of a reading's values. */
+        public static final Comparator<Value> ORDER =
+                Comparator.comparingInt((Value value) -> value.isFurther() ? USUAL.size() : USUAL.indexOf(value.quantity))
+                        .thenComparing(Value::quantity);
+
         /** NaN if the digits are no number; infinite if it is too large. */
         public double number() {
             byte[] text = digits.getBytes(StandardCharsets.ISO_8859_1);

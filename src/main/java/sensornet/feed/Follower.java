@@ -7,7 +7,8 @@ package sensornet.feed;
 public interface Follower {
     /**
      * The next reading. The readings of one sensor come in the order of the record. At a start, and in a flood, the feed skips ahead: it
-     * then hands over only the newest readings of each sensor, sensor by sensor, and without their origin.
+     * then hands over only the newest readings of each sensor, sensor by sensor, and without their origin. If the present
+     * value was among the skipped ones, it follows when the flood is over.
      */
     void reading(CommittedReading reading, Arrival arrival);
 

@@ -20,6 +20,11 @@ public interface PastReadings {
      */
     List<CommittedReading> recent(String sensor, int most, long now) throws IOException;
 
+    /** Does some milliseconds of the work that {@link #recent} may need, such as building an index. True if none is left. */
+    default boolean prepare(String sensor) throws IOException {
+        return true;
+    }
+
     /** The last {@code most} readings of the sensor among those with a number above {@code sequence}, in the order of the record. */
     List<CommittedReading> after(String sensor, long sequence, int most) throws IOException;
 

@@ -58,6 +58,11 @@ public final class SensorClock {
         return new Arrival(Kind.LIVE, heard);
     }
 
+    /** Whether a reading of that time would be an old row, or the present value once more. */
+    boolean hasReached(long time) {
+        return time <= newest;
+    }
+
     private boolean isPunctual(long time, long now) {
         return Math.abs(now - behind - time) <= PUNCTUAL_MS;
     }

@@ -15,15 +15,23 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import sensornet.client.ReadingFeed;
-import sensornet.export.IdentityLines;
 import sensornet.export.RowFilter;
 import sensornet.export.RowFormat;
 import sensornet.export.RowOutput;
+import sensornet.export.RowOutput.Provenance;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.RecordFeed;
+import sensornet.feed.JournalViews;
+import sensornet.feed.Replay;
 import sensornet.journal.Positions;
 import sensornet.model.ViewId;
+import sensornet.query.CsvReadings;
+import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 import sensornet.query.SensorTable.Last;
+import sensornet.query.Stretches;
 import sensornet.status.StatusSource.Views;
 
 /**
@@ -41,12 +49,19 @@ final class ReadingsHandler implements HttpHandler {
     /** Requests that end have their own share, so that streams that follow for ever do not keep them out. */
     static final int MOST_OTHERS = 3;
     private static final int ROWS_AT_A_TIME = 4_096;
-    private static final long LOOK_EVERY_MS = 25;
+    /** Between two batches of a stream that follows, so that it sends many readings at a time. */
+    private static final long REST_MS = 10;
+    /** Fewer readings are read faster than the indexes of their files. */
+    private static final long WORTH_A_SEARCH = 20_000;
+    /** A search may take about as long as reading everything would, but a client gives up after 20 s of silence. */
+    private static final long SEARCH_NANOS_A_ROW = 2_000;
+    private static final long MOST_SEARCH_NANOS = 10_000_000_000L;
+    /** How {@link ReadingFeed} begins its questions. */
+    private static final Pattern OWN_QUESTION = Pattern.compile("identity(=batch)?&(limit=1&)?(from|after)=");
     private static final long SIGN_OF_LIFE_NANOS = 5_000_000_000L;
 
-    private final Path directory;
-    private final Supplier<Views> views;
-    private final LongSupplier delivered;
+    private final RecordFeed feed;
+    private final SensorHistory history;
     private final SensorTable sensors;
     private final BooleanSupplier inView;
     private final LongSupplier nanos;
@@ -82,19 +97,29 @@ final class ReadingsHandler implements HttpHandler {
         }
     }
 
-    /** @param inView whether this peer is in a view, so that its record is complete */
+    /** Until the peer has its feed. */
     ReadingsHandler(Path directory, Supplier<Views> views, LongSupplier delivered, SensorTable sensors, BooleanSupplier inView) {
-        this(directory, views, delivered, sensors, inView, System::nanoTime);
+        this(new RecordFeed(directory, new Supplier<JournalViews>() {
+            private Views seen;
+            private JournalViews same;
+
+            @Override
+            public synchronized JournalViews get() {
+                Views now = views.get();
+                same = now == seen ? same : new JournalViews(now.trimmed(), now.resets(), now.tag(), now.marks());
+                seen = now;
+                return same;
+            }
+        }, delivered, new CsvReadings(new SensorHistory(directory))), new SensorHistory(directory), sensors, inView, System::nanoTime);
     }
 
-    ReadingsHandler(Path directory, Supplier<Views> views, LongSupplier delivered, SensorTable sensors, BooleanSupplier inView,
-                    LongSupplier nanos) {
-        this.nanos = nanos;
-        this.directory = directory;
-        this.views = views;
-        this.delivered = delivered;
+    /** @param inView whether this peer is in a view, so that its record is complete */
+    ReadingsHandler(RecordFeed feed, SensorHistory history, SensorTable sensors, BooleanSupplier inView, LongSupplier nanos) {
+        this.feed = feed;
+        this.history = history;
         this.sensors = sensors;
         this.inView = inView;
+        this.nanos = nanos;
     }
 
     @Override
@@ -105,8 +130,7 @@ final class ReadingsHandler implements HttpHandler {
             Answers.text(exchange, 503, "more than " + (wanted.follow ? MOST_STREAMS : MOST_OTHERS) + " streams at a time: close one, or use another peer\n");
             return;
         }
-        try (Replay replay = wanted.after != null ? new Replay(directory, views, wanted.after)
-                : Replay.from(directory, views, delivered.getAsLong(), wanted.from)) {
+        try (Replay replay = wanted.after != null ? feed.replayAfter(wanted.after) : feed.replayFrom(wanted.from)) {
             if (replay.differs() && !inView.getAsBoolean()) {
                 // It may only be behind, as after a start with an empty directory. Then a client that began late would get everything.
                 Answers.text(exchange, 503, "this peer is looking for its group and does not know that position yet: ask again in a moment\n");
@@ -126,13 +150,38 @@ final class ReadingsHandler implements HttpHandler {
             return;
         }
         OutputStream out = new BufferedOutputStream(exchange.getResponseBody(), 64 * 1024);
-        IdentityLines lines = new IdentityLines(wanted.identity, wanted.format, text -> line(out, text));
         long first = wanted.after == null ? wanted.from : Positions.number(wanted.after) + 1;
         // A continued stream has already had its header. With identities it gets one again, because its columns are read
         // by name.
-        RowOutput rows = new RowOutput(wanted.format, first == 1 || first < replay.first() || wanted.identity, () -> further(wanted.filter), lines);
-        pump(replay, first, wanted, rows, lines, out);
+        RowOutput rows = new RowOutput(wanted.format, provenance(exchange, wanted), first == 1 || first < replay.first() || wanted.identity,
+                () -> further(wanted.filter), text -> line(out, text));
+        pump(replay, first, wanted, rows, out);
         out.close();
+    }
+
+    /**
+     * {@link ReadingFeed} passes the names of quantities on, to MQTT for instance, so it must get them unchanged. That of release 0.2.0
+     * cannot ask for this. It is known by its question, and by not naming itself.
+     */
+    private static Provenance provenance(HttpExchange exchange, Wanted wanted) {
+        if (!wanted.identity) {
+            return Provenance.NONE;
+        }
+        boolean own = !exchange.getRequestHeaders().containsKey("User-Agent")
+                && OWN_QUESTION.matcher(exchange.getRequestURI().getRawQuery()).lookingAt();
+        return own ? Provenance.BY_PLACE : Provenance.NAMED;
+    }
+
+    /** Where the wanted readings are, if the filter has a time and the record is long. */
+    private Stretches search(Replay replay, RowFilter filter) {
+        long end = feed.delivered();
+        long rows = end - replay.next();
+        if (filter.since() == null && filter.until() == null || rows < WORTH_A_SEARCH) {
+            return Stretches.ALL;
+        }
+        List<String> known = sensors.sensors().stream().map(Last::id).toList();
+        return Stretches.find(history, known, new Stretches.Question(filter.sensors(), filter.since(), filter.until(), end),
+                System.nanoTime() + Math.min(MOST_SEARCH_NANOS, rows * SEARCH_NANOS_A_ROW));
     }
 
     /** The further quantities of the sensors that are asked for. */
@@ -146,15 +195,19 @@ final class ReadingsHandler implements HttpHandler {
         return names;
     }
 
-    private void pump(Replay replay, long first, Wanted wanted, RowOutput rows, IdentityLines lines, OutputStream out) throws IOException {
-        long end = wanted.follow ? Long.MAX_VALUE : delivered.getAsLong();
+    private void pump(Replay replay, long first, Wanted wanted, RowOutput rows, OutputStream out) throws IOException {
+        long end = wanted.follow ? Long.MAX_VALUE : feed.delivered();
         long left = wanted.limit;
         long sentAt = nanos.getAsLong();
         boolean buffered = false;
         long expected = first;
         ViewId view = null;
+        long cuts = replay.cuts();
+        Stretches stretches = search(replay, wanted.filter);
         while (left > 0) {
+            long changes = feed.changes();
             long common = replay.settle();
+            stretches = replay.cuts() == cuts ? stretches : Stretches.ALL; // after a cut, the numbers are those of other readings
             if (common >= 0) {
                 note(out, wanted, "changed", common, "a merge of two groups has changed the record behind sequence " + common);
                 buffered = true;
@@ -166,25 +219,29 @@ final class ReadingsHandler implements HttpHandler {
             if (replay.next() > end) {
                 break;
             }
-            List<Replay.Item> batch = replay.read(Math.min(end, delivered.getAsLong()), ROWS_AT_A_TIME);
-            if (!batch.isEmpty() && batch.get(0).seq() > expected) {
+            long useful = Math.min(end, stretches.next(replay.next()));
+            // Not before the first batch, which shows whether readings have expired.
+            if (expected > first && useful > replay.next() && replay.skipTo(useful)) {
+                expected = useful;
+            }
+            List<CommittedReading> batch = replay.read(Math.min(end, feed.delivered()), ROWS_AT_A_TIME);
+            if (!batch.isEmpty() && batch.get(0).sequence() > expected) {
                 // Who does not say where to begin gets a file that other programs can read, and lacks nothing that is held.
                 if (!wanted.anywhere || expected > first) {
-                    note(out, wanted, "from", batch.get(0).seq(), "the readings before it have left the record");
+                    note(out, wanted, "from", batch.get(0).sequence(), "the readings before it have left the record");
                     buffered = true;
                 }
             }
-            for (Replay.Item item : batch) {
-                expected = item.seq() + 1;
-                String[] some = left > 0 ? wanted.filter.apply(item.fields()) : null;
+            for (CommittedReading item : batch) {
+                expected = item.sequence() + 1;
+                CommittedReading some = left > 0 ? wanted.filter.apply(item) : null;
                 if (some != null) {
                     ViewId its = wanted.batches ? replay.viewOf(item) : null;
                     if (its != null && !its.equals(view)) {
                         view = its;
                         line(out, ReadingFeed.VIEW + view.epoch() + "/" + view.leader().id());
                     }
-                    lines.of(some[1], item.origin(), item.n(), wanted.identity && !wanted.batches ? replay.positionOf(item) : "");
-                    rows.row(some);
+                    rows.row(some, wanted.identity && !wanted.batches ? replay.positionOf(item) : "");
                     left--;
                     buffered = true;
                 }
@@ -197,11 +254,11 @@ final class ReadingsHandler implements HttpHandler {
             if (due && !buffered) {
                 line(out, ""); // this also detects a client that has gone
             }
-            if (due || buffered && replay.next() > delivered.getAsLong()) {
+            if (due || buffered && replay.next() > feed.delivered()) {
                 out.flush();
                 buffered = false;
                 sentAt = nanos.getAsLong();
-            } else if (batch.isEmpty() && !pause()) {
+            } else if (batch.isEmpty() && !pause(replay, changes, sentAt)) {
                 return;
             }
         }
@@ -212,9 +269,13 @@ final class ReadingsHandler implements HttpHandler {
         line(out, wanted.format == RowFormat.JSON ? "{\"" + what + "\":" + seq + ",\"note\":\"" + text + "\"}" : "#" + what + " " + seq + " " + text);
     }
 
-    private static boolean pause() {
+    /** Waits for new readings, or until a sign of life is due. */
+    private boolean pause(Replay replay, long changes, long sentAt) {
         try {
-            Thread.sleep(LOOK_EVERY_MS);
+            Thread.sleep(REST_MS);
+            if (replay.next() > feed.delivered() && changes > 0) { // a feed that nobody has ever woken may never be
+                feed.awaitChange(changes, (SIGN_OF_LIFE_NANOS - (nanos.getAsLong() - sentAt)) / 1_000_000);
+            }
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,13 +2,24 @@ package sensornet.query;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import sensornet.csvfile.CsvBlocks;
+import sensornet.csvfile.CsvRow;
 
 /**
  * Answers one question from the index of a sensor. From the CSV file it reads only blocks that belong to several parts of
  * the answer, and the rows after the end of the index. Not thread-safe.
  */
 final class Search {
+    /** Takes the rows of some blocks. */
+    interface Visitor {
+        /** Whether to read a block whose times lie between these, both inclusive. Rows that no block holds yet always come. */
+        boolean wants(long earliest, long latest) throws IOException;
+
+        /** @param quantities the names of the row's values */
+        void row(List<String> quantities, CsvRow row);
+    }
+
     private final CsvBlocks csv;
     private final BlockIndex index;
 
@@ -87,9 +98,25 @@ final class Search {
         return earliest[0];
     }
 
+    void visit(Visitor visitor) throws IOException {
+        Runnable rows = () -> csv.forEach(row -> visitor.row(csv.quantities, row));
+        index.forEach((start, record) -> { }); // a damaged index must show before any row is handed over, or rows would come twice
+        index.forEach((start, record) -> {
+            if (visitor.wants(record.earliest(), record.latest())) {
+                csv.read(start, (int) (record.end() - start));
+                rows.run();
+            }
+        });
+        readRest(rows);
+    }
+
     /** Reads the rows after the last record: less than two blocks, or a little more in a flood. */
     private void readRest(Runnable each) throws IOException {
-        long at = index.covered();
+        readFrom(csv, index.covered(), each);
+    }
+
+    static void readFrom(CsvBlocks csv, long start, Runnable each) throws IOException {
+        long at = start;
         for (long end = csv.size(); at < end; at += csv.length) {
             csv.read(at, (int) Math.min(csv.buf.length, end - at));
             if (csv.length == 0) {

@@ -154,6 +154,38 @@ public final class SensorHistory implements AutoCloseable {
         return withWhole(sensor, deadline, (csv, index) -> new Search(csv, index).earliest(least));
     }
 
+    Path directory() {
+        return directory;
+    }
+
+    /**
+     * Hands over the rows of the blocks that the visitor wants, in the order of the file. A short file is read whole, and gets no index.
+     *
+     * @throws NoSuchFileException the sensor has no readings
+     * @throws NotReady see there
+     */
+    void visit(String sensor, long deadline, Search.Visitor visitor) throws IOException {
+        if (!isShort(sensor)) {
+            withWhole(sensor, deadline, (csv, index) -> {
+                new Search(csv, index).visit(visitor);
+                return null;
+            });
+            return;
+        }
+        try (CsvBlocks csv = new CsvBlocks(directory.resolve(sensor + CSV))) {
+            Search.readFrom(csv, csv.headerLength, () -> csv.forEach(row -> visitor.row(csv.quantities, row)));
+        }
+    }
+
+    /** Works on the index until the deadline. True if {@link #visit} will find it ready. */
+    boolean prepare(String sensor, long deadline) throws IOException {
+        return isShort(sensor) || with(sensor, (csv, index) -> index.extend(deadline));
+    }
+
+    private boolean isShort(String sensor) throws IOException {
+        return Files.size(directory.resolve(sensor + CSV)) < 2 * CsvBlocks.BLOCK;
+    }
+
     /** With an index that is up to date. */
     private <T> T withWhole(String sensor, long deadline, Work<T> work) throws IOException {
         return with(sensor, (csv, index) -> {

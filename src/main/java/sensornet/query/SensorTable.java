@@ -2,34 +2,25 @@ package sensornet.query;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import sensornet.csvfile.SensorFile;
+import java.util.Set;
+import sensornet.base.BoundedMap;
+import sensornet.feed.Arrival;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.Follower;
+import sensornet.feed.RecordFeed;
 import sensornet.payload.QuantityNames;
 
-/**
- * The newest values of every sensor. They are read from the ends of the CSV files on request, and only from those that have
- * changed. With many sensors it reads less often, so that it never takes more than a few percent of a processor. Memory is one
- * line per sensor. Any thread; a call during a read waits for it and shares its result.
- */
-public final class SensorTable {
-    private static final String SUFFIX = ".csv";
-    private static final long LEAST_NANOS = 500_000_000L;
-    /** The pause after a read is so many times as long as the read. */
-    private static final int PAUSE_FACTOR = 20;
-    /** A sensor may report its quantities by turns. A value that is missing in all these rows is missing. */
-    private static final int ROWS = 9;
+/** The current values of every sensor, kept in memory by following the feed. Memory: about 500 bytes a sensor. Any thread. */
+public final class SensorTable implements Follower {
+    private static final int SHARED_HEADERS = 1_000;
     private static final int FIXED = QuantityNames.COLUMNS.size();
     private static final int FIRST_QUANTITY = 3;
     /** What the names of quantities begin with that tell how a radio sensor is, and nothing of the world around it. */
@@ -44,10 +35,10 @@ public final class SensorTable {
     }
 
     /**
-     * A sensor's newest row.
+     * A sensor's present value.
      *
      * @param columns of its file
-     * @param line the row, where each quantity has its newest value
+     * @param line the row, where each quantity has its newest value, unless that is too old
      * @param pace how often it speaks
      */
     public record Last(String id, long sequence, String timestamp, List<String> columns, String line, Pace pace) {
@@ -59,7 +50,7 @@ public final class SensorTable {
             String[] values = line.split(",", -1);
             for (boolean ofDevice : new boolean[] {false, true}) {
                 for (int i = FIRST_QUANTITY; i < values.length; i++) {
-                    if (DEVICE.stream().anyMatch(columns.get(i)::startsWith) == ofDevice) {
+                    if ((i >= FIXED && DEVICE.stream().anyMatch(columns.get(i)::startsWith)) == ofDevice) {
                         sink.quantity(columns.get(i), values[i]);
                     }
                 }
@@ -77,85 +68,98 @@ public final class SensorTable {
         }
     }
 
-    /** What shows that a file has changed: a merge may replace it by one of the same length. */
-    private record Mark(long size, FileTime modified, Object key) {
+    private final CsvReadings files;
+    private Runnable catchUp;
+    private final Map<String, CurrentValue> byId = new HashMap<>();
+    /** In the order of their ids, unless {@link #added}. */
+    private final List<CurrentValue> ordered = new ArrayList<>();
+    private boolean added;
+    /** Most sensors have the same columns. */
+    private final Map<List<String>, List<String>> headers = BoundedMap.of(SHARED_HEADERS);
+    /** Null if something has changed since it was made. */
+    private List<Last> answer;
+
+    /**
+     * @param files gives the columns of each sensor
+     * @param catchUp waits a moment for the feed, so that who has seen a reading in a file finds it here too
+     */
+    public SensorTable(CsvReadings files, Runnable catchUp) {
+        this.files = files;
+        this.catchUp = catchUp;
     }
 
-    private record Known(Mark mark, Last last) {
+    /** Adds a table to a feed that has not started yet. */
+    public static SensorTable following(RecordFeed feed, SensorHistory history) {
+        SensorTable table = new SensorTable(new CsvReadings(history), feed::catchUp);
+        feed.add(table);
+        return table;
     }
 
-    private final Path directory;
-    private Map<String, Known> known = new HashMap<>();
-    private List<Last> sensors = List.of();
-    private long nextLook = System.nanoTime();
-
-    /** @param directory data directory of the peer; its CSV files may appear, grow and disappear */
+    /** Until the peer has its feed. */
     public SensorTable(Path directory) {
-        this.directory = directory;
+        this(new CsvReadings(new SensorHistory(directory)), null);
+        catchUp = () -> {
+            try {
+                for (String sensor : files.sensors()) {
+                    for (CommittedReading reading : files.recent(sensor, 16, System.currentTimeMillis())) {
+                        reading(reading, new Arrival(Arrival.Kind.LATE, reading.millis()));
+                    }
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
     }
 
     /** In the order of their ids. */
-    public synchronized List<Last> sensors() {
-        long start = System.nanoTime();
-        if (start - nextLook >= 0) {
-            try {
-                look();
-            } catch (IOException | DirectoryIteratorException e) {
-                throw new UncheckedIOException("cannot read " + directory,
-                        e instanceof IOException io ? io : ((DirectoryIteratorException) e).getCause());
-            } finally {
-                long end = System.nanoTime();
-                nextLook = end + Math.max(LEAST_NANOS, PAUSE_FACTOR * (end - start));
+    public List<Last> sensors() {
+        catchUp.run();
+        synchronized (this) {
+            if (added) {
+                ordered.sort(Comparator.comparing(CurrentValue::id, NaturalOrder::compare));
+                added = false;
             }
+            if (answer == null) {
+                answer = ordered.stream().filter(CurrentValue::isKnown).map(CurrentValue::last).toList();
+            }
+            return answer;
         }
-        return sensors;
     }
 
-    private void look() throws IOException {
-        Map<String, Known> now = new HashMap<>();
-        Map<List<String>, List<String>> columns = new HashMap<>(); // most sensors have the same ones
-        List<Last> all = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
-            for (Path file : files) {
-                String name = file.getFileName().toString();
-                String id = name.substring(0, name.length() - SUFFIX.length());
-                Known k = known.get(id);
-                try {
-                    BasicFileAttributes a = Files.readAttributes(file, BasicFileAttributes.class);
-                    Mark mark = new Mark(a.size(), a.lastModifiedTime(), a.fileKey());
-                    if (k == null || !k.mark.equals(mark)) {
-                        k = new Known(mark, last(id, file, columns));
-                    }
-                } catch (NoSuchFileException e) {
-                    continue; // a merge has removed its last row
-                }
-                if (k.last != null) {
-                    now.put(id, k);
-                    all.add(k.last);
-                }
-            }
+    @Override
+    public synchronized void reading(CommittedReading reading, Arrival arrival) {
+        CurrentValue sensor = byId.get(reading.sensor());
+        boolean isNew = sensor == null;
+        if (isNew) {
+            sensor = new CurrentValue(reading.sensor());
+            byId.put(sensor.id(), sensor);
+            ordered.add(sensor);
+            added = true;
         }
-        all.sort(Comparator.comparing(Last::id, NaturalOrder::compare));
-        known = now;
-        sensors = List.copyOf(all);
+        if (isNew || sensor.lacksColumnFor(reading)) {
+            sensor.widen(columns(sensor.columns(), reading));
+        }
+        sensor.take(reading, arrival);
+        answer = null;
     }
 
-    /** Null if its last complete line is not a reading. */
-    private static Last last(String id, Path path, Map<List<String>, List<String>> shared) throws IOException {
-        try (SensorFile file = new SensorFile(path)) {
-            List<String[]> rows = file.newest(ROWS, 0);
-            if (rows.isEmpty()) {
-                return null;
-            }
-            String[] newest = rows.get(rows.size() - 1).clone();
-            for (int i = FIRST_QUANTITY; i < newest.length; i++) {
-                for (int r = rows.size() - 2; r >= 0 && newest[i].isEmpty(); r--) {
-                    newest[i] = rows.get(r)[i];
-                }
-            }
-            List<String> columns = newest.length == FIXED ? QuantityNames.COLUMNS : shared.computeIfAbsent(file.columns(), c -> c);
-            Pace pace = Pace.of(rows.stream().mapToLong(row -> SensorFile.millis(row[1])).toArray());
-            return new Last(id, Long.parseLong(newest[0]), newest[1], columns, String.join(",", newest), pace);
-        }
+    /** Those of the file: it also has columns for rows that the feed has skipped. */
+    private List<String> columns(List<String> known, CommittedReading reading) {
+        Set<String> names = new LinkedHashSet<>(known);
+        names.addAll(files.quantities(reading.sensor()));
+        reading.values().forEach(value -> names.add(value.quantity()));
+        return headers.computeIfAbsent(names.stream().limit(QuantityNames.MOST_COLUMNS).toList(), same -> same);
+    }
+
+    @Override
+    public void rewoundTo(long sequence) {
+        // The values stay: they were measured, and come again with other numbers.
+    }
+
+    @Override
+    public synchronized void expiredUpTo(long sequence) {
+        ordered.removeIf(sensor -> !sensor.hasRowsAfter(sequence));
+        byId.values().removeIf(sensor -> !sensor.hasRowsAfter(sequence));
+        answer = null;
     }
 }

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import sensornet.feed.JournalViews;
 import sensornet.group.GroupView;
 import sensornet.model.Identity;
 import sensornet.model.Member;
@@ -91,6 +92,11 @@ public final class StatusSource {
             }
             return views;
         }
+    }
+
+    /** The same for a {@link sensornet.feed.RecordFeed}. */
+    public Supplier<JournalViews> journalViews() {
+        return JournalViews.of(protocol.group(), protocol.group().journal());
     }
 
     private Snapshot take() {

@@ -3,9 +3,11 @@ package sensornet.export;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static sensornet.feed.TestRecord.reading;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import sensornet.feed.CommittedReading;
 
 class RowFilterTest {
     private static RowFilter filter(String since, String until) {
@@ -18,7 +20,7 @@ class RowFilterTest {
         assertEquals("until must be after since (a day alone means its beginning), and is '2026-03-01'",
                 assertThrows(IllegalArgumentException.class, () -> filter("2026-03-01", "2026-03-01")).getMessage());
         assertThrows(IllegalArgumentException.class, () -> filter("2026-03-02", "2026-03-01"));
-        String[] row = {"1", "2026-03-01T23:59:59Z", "s", "1", "", ""};
+        CommittedReading row = reading("1", "2026-03-01T23:59:59Z", "s", "1", "", "");
         assertNotNull(filter("2026-03-01", "2026-03-02").apply(row));
         assertNotNull(filter("2026-03-01", null).apply(row));
         assertNotNull(filter(null, "2026-03-02").apply(row));

@@ -17,6 +17,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.Counters;
 import sensornet.client.HttpText;
 import sensornet.client.ReadingProgress;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.RecordFeed;
+import sensornet.feed.JournalViews;
+import sensornet.feed.Replay;
 import sensornet.journal.JournalSnapshot;
 import sensornet.journal.JournalState;
 import sensornet.journal.Positions;
@@ -34,8 +40,9 @@ import sensornet.model.Identity;
 import sensornet.model.Run;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
+import sensornet.query.CsvReadings;
+import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
-import sensornet.status.StatusSource.Views;
 import sensornet.store.RealDisk;
 import sensornet.store.Store;
 
@@ -50,7 +57,7 @@ class RecordReplayTest implements StoreEvents {
     private Path dir;
     private Store store;
     private JournalState journal;
-    private Views views;
+    private JournalViews views;
     /** At which question for the views the merge comes. */
     private int mergeAt;
     private int asked;
@@ -98,7 +105,7 @@ class RecordReplayTest implements StoreEvents {
         append(B, 10);
     }
 
-    private Views views() {
+    private JournalViews views() {
         if (++asked == mergeAt) {
             try {
                 merge();
@@ -107,7 +114,7 @@ class RecordReplayTest implements StoreEvents {
             }
         }
         if (views == null || views.trimmed() != journal.trimmed() || views.resets() != journal.resets() || !views.tag().equals(journal.tag())) {
-            views = new Views(journal.trimmed(), journal.resets(), journal.tag(), journal.views());
+            views = new JournalViews(journal.trimmed(), journal.resets(), journal.tag(), journal.views());
         }
         return views;
     }
@@ -128,15 +135,22 @@ class RecordReplayTest implements StoreEvents {
         }
     }
 
+    private ReadingsHandler handler(LongSupplier delivered, BooleanSupplier inView, LongSupplier nanos) {
+        SensorHistory history = new SensorHistory(dir);
+        CsvReadings files = new CsvReadings(history);
+        return new ReadingsHandler(new RecordFeed(dir, this::views, delivered, files), history,
+                new SensorTable(files, () -> { }), inView, nanos);
+    }
+
     private TreeSet<String> readAll(int most, boolean reconnects) throws IOException {
         ReadingProgress progress = new ReadingProgress();
         TreeSet<String> seen = new TreeSet<>();
         Replay replay = new Replay(dir, this::views, Positions.START);
         for (int i = 0; i < 30; i++) {
             replay.settle();
-            for (Replay.Item item : replay.read(journal.last(), most)) {
-                assertEquals(progress.isNew(item.origin(), item.n()), seen.add(item.origin() + " " + item.n()));
-                progress.note(item.origin(), item.n());
+            for (CommittedReading item : replay.read(journal.last(), most)) {
+                assertEquals(progress.isNew(item.origin(), item.counter()), seen.add(item.origin() + " " + item.counter()));
+                progress.note(item.origin(), item.counter());
                 progress.reached(replay.positionOf(item));
             }
             if (reconnects && progress.position() != null) {
@@ -157,7 +171,7 @@ class RecordReplayTest implements StoreEvents {
             view(2, A);
             append(A, 10);
             assertEquals(-1, replay.settle());
-            assertEquals(15, replay.read(20, 2).get(0).seq());
+            assertEquals(15, replay.read(20, 2).get(0).sequence());
         }
     }
 
@@ -185,7 +199,7 @@ class RecordReplayTest implements StoreEvents {
         assertEquals(18, firstAfter(second));
         try (Replay replay = Replay.from(dir, this::views, 20, 3)) {
             assertEquals(-1, replay.settle());
-            assertEquals(15, replay.read(20, 2).get(0).seq());
+            assertEquals(15, replay.read(20, 2).get(0).sequence());
         }
     }
 
@@ -205,7 +219,7 @@ class RecordReplayTest implements StoreEvents {
         }
         assertEquals(8, journal.trimmed());
         try (HttpFront front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters())) {
-            front.serve("/readings", new ReadingsHandler(dir, this::views, journal::last, new SensorTable(dir), () -> true));
+            front.serve("/readings", handler(journal::last, () -> true, System::nanoTime));
             front.start();
             String text = new HttpText(null).get(front.address(), "/readings?identity&after=" + old, 10_000, 10_000);
             assertEquals(List.of("#changed 8", "#from 9"), text.lines().filter(line -> line.startsWith("#"))
@@ -224,7 +238,7 @@ class RecordReplayTest implements StoreEvents {
         open();
         boolean[] inView = {false};
         try (HttpFront front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters())) {
-            front.serve("/readings", new ReadingsHandler(dir, this::views, journal::last, new SensorTable(dir), () -> inView[0]));
+            front.serve("/readings", handler(journal::last, () -> inView[0], System::nanoTime));
             front.start();
             IOException refused = assertThrows(IOException.class,
                     () -> new HttpText(null).get(front.address(), "/readings?identity&after=" + position, 10_000, 10_000));
@@ -252,7 +266,7 @@ class RecordReplayTest implements StoreEvents {
         AtomicInteger questions = new AtomicInteger();
         CountDownLatch got = new CountDownLatch(1);
         boolean[] inTime = {false};
-        ReadingsHandler handler = new ReadingsHandler(dir, this::views, () -> {
+        ReadingsHandler handler = handler(() -> {
             if (questions.incrementAndGet() == 20) { // the disk is slow
                 try {
                     inTime[0] = got.await(10, TimeUnit.SECONDS);
@@ -261,7 +275,7 @@ class RecordReplayTest implements StoreEvents {
                 }
             }
             return journal.last();
-        }, new SensorTable(dir), () -> true, () -> seconds.incrementAndGet() * 1_000_000_000L);
+        }, () -> true, () -> seconds.incrementAndGet() * 1_000_000_000L);
         try (HttpFront front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters())) {
             front.serve("/readings", handler);
             front.start();
@@ -279,7 +293,7 @@ class RecordReplayTest implements StoreEvents {
     private long firstAfter(String position) throws IOException {
         try (Replay replay = new Replay(dir, this::views, position)) {
             assertEquals(-1, replay.settle(), "no merge");
-            return replay.read(20, 2).get(0).seq();
+            return replay.read(20, 2).get(0).sequence();
         }
     }
 

@@ -16,16 +16,26 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.feed.RecordFeed;
+import sensornet.feed.JournalViews;
+import sensornet.model.ViewId;
 import sensornet.query.SensorTable.Last;
 
 class SensorTableTest {
     private static final String SIX = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa";
+    private static final JournalViews NO_VIEWS = new JournalViews(0, 0, ViewId.NONE, List.of());
 
     @TempDir
     Path dir;
 
-    private List<Last> sensors() {
-        return new SensorTable(dir).sensors();
+    private List<Last> sensors() throws IOException {
+        CsvReadings files = new CsvReadings(new SensorHistory(dir));
+        try (RecordFeed feed = new RecordFeed(dir, () -> NO_VIEWS, () -> 0, files)) {
+            Files.writeString(dir.resolve("journal"), "");
+            SensorTable table = new SensorTable(files, feed::catchUp);
+            feed.add(table);
+            return table.sensors();
+        }
     }
 
     private static Map<String, String> values(Last last) {

@@ -9,10 +9,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
-import sensornet.export.IdentityLines;
 import sensornet.export.RowFilter;
 import sensornet.export.RowFormat;
 import sensornet.export.RowOutput;
+import sensornet.export.RowOutput.Provenance;
+import sensornet.feed.CommittedReading;
 
 /**
  * Prints readings, and then saves how far it has come. So no reading is lost, but one may be printed twice if the process
@@ -27,7 +28,6 @@ final class TailOutput implements ReadingFeed.Sink {
 
     private final OutputStream out;
     private final RowFilter filter;
-    private final IdentityLines identities;
     private final RowOutput writer;
     private final ReadingProgress progress;
     /** Null: the progress is not saved. */
@@ -51,8 +51,7 @@ final class TailOutput implements ReadingFeed.Sink {
                RowFilter filter, ReadingProgress progress, ResumeFile file, Consumer<String> tell) {
         this.out = new BufferedOutputStream(out, 64 * 1024);
         this.filter = filter;
-        this.identities = new IdentityLines(identity, format, this::print);
-        this.writer = new RowOutput(format, header, further, identities);
+        this.writer = new RowOutput(format, identity ? Provenance.NAMED : Provenance.NONE, header, further, this::print);
         this.progress = progress;
         this.file = file;
         this.tell = tell;
@@ -73,13 +72,12 @@ final class TailOutput implements ReadingFeed.Sink {
     }
 
     @Override
-    public void row(String[] row, String origin, long n, String position) throws IOException {
+    public void reading(CommittedReading reading, String position) throws IOException {
         synchronized (progress) {
-            String[] wanted = closed ? null : filter.apply(row);
+            CommittedReading wanted = closed ? null : filter.apply(reading);
             if (wanted != null) {
                 begun = true;
-                identities.of(row[1], origin, n, position);
-                writer.row(wanted);
+                writer.row(wanted, position);
             }
         }
     }

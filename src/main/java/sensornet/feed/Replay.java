@@ -1,4 +1,4 @@
-package sensornet.http;
+package sensornet.feed;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -8,28 +8,17 @@ import java.util.List;
 import java.util.function.Supplier;
 import sensornet.journal.Positions;
 import sensornet.model.ViewId;
-import sensornet.status.StatusSource.Views;
 import sensornet.store.JournalFollower;
 
 /**
  * Reads this peer's record in its order, from a {@linkplain Positions position} on. If a merge has changed the record, it
  * continues from the last reading that both histories have. Memory: one batch of rows. Not thread-safe.
  */
-final class Replay implements Closeable {
-    /**
-     * A delivered reading.
-     *
-     * @param fields see {@link sensornet.export.RowFormat}
-     * @param origin the peer that took it
-     * @param n the origin's own counter
-     */
-    record Item(long seq, String[] fields, String origin, long n) {
-    }
-
+public final class Replay implements Closeable {
     private final Path directory;
-    private final Supplier<Views> source;
+    private final Supplier<JournalViews> source;
     private JournalFollower follower;
-    private Views views;
+    private JournalViews views;
     private Positions positions;
     /**
      * The position of the last reading that was read. Null while this waits for the number {@link #awaited}, which no
@@ -45,11 +34,11 @@ final class Replay implements Closeable {
      * @param after the position to continue from, which may belong to another history
      * @throws java.nio.file.NoSuchFileException there is no journal yet
      */
-    Replay(Path directory, Supplier<Views> source, String after) throws IOException {
+    public Replay(Path directory, Supplier<JournalViews> source, String after) throws IOException {
         this(directory, source, source.get(), after, 0);
     }
 
-    private Replay(Path directory, Supplier<Views> source, Views views, String after, long first) throws IOException {
+    private Replay(Path directory, Supplier<JournalViews> source, JournalViews views, String after, long first) throws IOException {
         this.directory = directory;
         this.source = source;
         this.position = after;
@@ -63,8 +52,8 @@ final class Replay implements Closeable {
      *
      * @param delivered how many readings there are
      */
-    static Replay from(Path directory, Supplier<Views> source, long delivered, long first) throws IOException {
-        Views views = source.get();
+    public static Replay from(Path directory, Supplier<JournalViews> source, long delivered, long first) throws IOException {
+        JournalViews views = source.get();
         return new Replay(directory, source, views, first - 1 <= delivered ? new Positions(views.marks()).of(first - 1) : null, first);
     }
 
@@ -77,7 +66,7 @@ final class Replay implements Closeable {
         return position == null ? awaited - 1 : positions.common(position);
     }
 
-    private void look(Views now) {
+    private void look(JournalViews now) {
         if (now != views) {
             views = now;
             positions = new Positions(now.marks());
@@ -92,7 +81,7 @@ final class Replay implements Closeable {
     }
 
     /** Whether the position belongs to another history, or to a part of this one that is not here yet. */
-    boolean differs() {
+    public boolean differs() {
         return position != null && same() < Positions.number(position);
     }
 
@@ -101,8 +90,8 @@ final class Replay implements Closeable {
      *
      * @return the last number that is unchanged, if readings after it have changed; otherwise -1
      */
-    long settle() throws IOException {
-        Views now = source.get();
+    public long settle() throws IOException {
+        JournalViews now = source.get();
         if (now == views && isCompared) {
             return -1;
         }
@@ -124,7 +113,7 @@ final class Replay implements Closeable {
     }
 
     /** Whether the last {@link #settle} has passed over readings that were new, because they have left the record. */
-    boolean hasPassed() {
+    public boolean hasPassed() {
         return hasPassed;
     }
 
@@ -132,42 +121,64 @@ final class Replay implements Closeable {
      * The next readings up to {@code upTo}, about {@code most} of them, perhaps none. The caller knows that they are
      * delivered.
      */
-    List<Item> read(long upTo, int most) throws IOException {
-        List<Item> batch = new ArrayList<>();
-        follower.read(upTo, most, (seq, fields) -> batch.add(new Item(seq, fields, follower.origin(), follower.counter())));
-        Views now = source.get();
+    public List<CommittedReading> read(long upTo, int most) throws IOException {
+        List<CommittedReading> batch = new ArrayList<>();
+        follower.readParsed(upTo, most,
+                (seq, row) -> batch.add(CommittedReading.of(seq, row.payload(), follower.origin(), follower.counter())));
+        JournalViews now = source.get();
         if (now.resets() != views.resets()) {
             return List.of(); // the batch may have parts of the old and of the new history: settle() goes back
         }
         if (!batch.isEmpty()) {
             look(now); // the newest of them may have been ordered in a new view
-            position = positions.of(batch.get(batch.size() - 1).seq());
+            position = positions.of(batch.get(batch.size() - 1).sequence());
         }
         return batch;
     }
 
+    /**
+     * Goes on with the number {@code next}, without reading what lies before it. The caller knows that those are delivered.
+     *
+     * @return false if the record has been cut since the last {@link #settle}; then nothing is skipped
+     */
+    public boolean skipTo(long next) throws IOException {
+        JournalViews now = source.get();
+        if (now.resets() != views.resets()) {
+            return false;
+        }
+        look(now);
+        follow(next);
+        position = positions.of(next - 1);
+        return true;
+    }
+
+    /** Grows with each cut of the journal that {@link #settle} has seen. */
+    public long cuts() {
+        return views.resets();
+    }
+
     /** The position of the last reading that was read. */
-    String position() {
+    public String position() {
         return position;
     }
 
     /** The position of a reading that {@link #read} has just returned. */
-    String positionOf(Item item) {
-        return positions.of(item.seq());
+    public String positionOf(CommittedReading reading) {
+        return positions.of(reading.sequence());
     }
 
     /** The first number that is held. */
-    long first() {
+    public long first() {
         return views.trimmed() + 1;
     }
 
     /** The view in which the group ordered such a reading; null if that is not known. */
-    ViewId viewOf(Item item) {
-        return positions.viewOf(item.seq());
+    public ViewId viewOf(CommittedReading reading) {
+        return positions.viewOf(reading.sequence());
     }
 
     /** The number that is read next. */
-    long next() {
+    public long next() {
         return follower.next();
     }
 

@@ -1,0 +1,216 @@
+package sensornet.query;
+
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import sensornet.csvfile.CsvRow;
+import sensornet.csvfile.SensorFile;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.CommittedReading.Value;
+import sensornet.feed.PastReadings;
+import sensornet.feed.SensorClock;
+import sensornet.payload.Ids;
+
+/** Past readings from the CSV files of a data directory: from their ends, or through their time indexes. Any thread. */
+public final class CsvReadings implements PastReadings {
+    private static final String SUFFIX = ".csv";
+    /** The fields of a row in front of its values: sequence, timestamp, sensor_id. */
+    private static final int BEFORE = 3;
+    /** For building an index that is missing: about a billion rows. */
+    private static final long INDEX_NANOS = TimeUnit.MINUTES.toNanos(5);
+    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** The readings that lead up to one in the middle of a file are taken from the blocks of this time before it. */
+    private static final long LEAD_MS = TimeUnit.MINUTES.toMillis(10);
+
+    private final SensorHistory history;
+
+    public CsvReadings(SensorHistory history) {
+        this.history = history;
+    }
+
+    @Override
+    public List<String> sensors() throws IOException {
+        List<String> ids = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(history.directory())) {
+            for (Path file : files) {
+                String name = String.valueOf(file.getFileName());
+                String id = name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : "";
+                if (Ids.isId(id)) {
+                    ids.add(id);
+                }
+            }
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
+        }
+        return ids;
+    }
+
+    private Path file(String sensor) throws NoSuchFileException {
+        if (!Ids.isId(sensor)) {
+            throw new NoSuchFileException(sensor);
+        }
+        return history.directory().resolve(sensor + SUFFIX);
+    }
+
+    /** The quantities for which the sensor's file has a column, in their order; none if it cannot be read. */
+    List<String> quantities(String sensor) {
+        try (SensorFile file = new SensorFile(file(sensor))) {
+            return file.columns().subList(BEFORE, file.columns().size());
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public List<CommittedReading> after(String sensor, long sequence, int most) throws IOException {
+        List<CommittedReading> readings = new ArrayList<>();
+        try (SensorFile file = new SensorFile(file(sensor))) {
+            for (String[] row : file.newest(most, sequence)) {
+                List<String> quantities = row.length == BEFORE + CommittedReading.USUAL.size() ? CommittedReading.USUAL
+                        : file.columns().subList(BEFORE, row.length);
+                readings.add(reading(sensor, Long.parseLong(row[0]), quantities, field -> row[field]));
+            }
+        } catch (NoSuchFileException e) {
+            return List.of();
+        }
+        return readings;
+    }
+
+    private static CommittedReading reading(String sensor, long sequence, List<String> quantities, IntFunction<String> fields) {
+        List<Value> values = new ArrayList<>();
+        for (int i = 0; i < quantities.size(); i++) {
+            String digits = fields.apply(BEFORE + i);
+            if (!digits.isEmpty()) {
+                values.add(new Value(quantities.get(i), digits));
+            }
+        }
+        values.sort(Value.ORDER);
+        return new CommittedReading(sequence, sensor, fields.apply(1), values, "", 0);
+    }
+
+    private static CommittedReading reading(String sensor, List<String> quantities, CsvRow row) {
+        return reading(sensor, row.sequence(), quantities, field -> field < row.fields() ? row.text(field) : "");
+    }
+
+    /**
+     * The files do not say when a row arrived, except for the last: that is the time of the file. If the last row was not late then, it is
+     * the present value. Otherwise that is the row with the greatest time that was not in the future.
+     */
+    @Override
+    public List<CommittedReading> recent(String sensor, int most, long now) throws IOException {
+        try {
+            List<CommittedReading> rows = after(sensor, 0, most);
+            if (rows.isEmpty()) {
+                return rows;
+            }
+            long written = Math.min(now, Files.getLastModifiedTime(file(sensor)).toMillis());
+            long last = rows.get(rows.size() - 1).millis();
+            if (last >= written - SensorClock.PUNCTUAL_MS) {
+                return ascending(rows, last);
+            }
+            long greatest = greatest(sensor, written + SensorClock.PUNCTUAL_MS);
+            return greatest <= last ? ascending(rows, last) : ascending(endingAt(sensor, greatest, most), greatest);
+        } catch (NoSuchFileException e) {
+            return List.of();
+        }
+    }
+
+    /** Without the rows that are later than {@code last}, or older than one before them. */
+    private static List<CommittedReading> ascending(List<CommittedReading> rows, long last) {
+        List<CommittedReading> kept = new ArrayList<>();
+        long reached = Long.MIN_VALUE;
+        for (CommittedReading row : rows) {
+            long time = row.millis();
+            if (time >= reached && time <= last) {
+                kept.add(row);
+                reached = time;
+            }
+        }
+        return kept;
+    }
+
+    private long greatest(String sensor, long limit) throws IOException {
+        long[] greatest = {Long.MIN_VALUE};
+        history.visit(sensor, System.nanoTime() + INDEX_NANOS, new Search.Visitor() {
+            @Override
+            public boolean wants(long earliest, long latest) {
+                see(latest);
+                return earliest <= limit && latest > limit;
+            }
+
+            @Override
+            public void row(List<String> quantities, CsvRow row) {
+                see(row.time());
+            }
+
+            private void see(long time) {
+                greatest[0] = time <= limit ? Math.max(greatest[0], time) : greatest[0];
+            }
+        });
+        return greatest[0];
+    }
+
+    /** The last row of that time, and those in front of it. */
+    private List<CommittedReading> endingAt(String sensor, long time, int most) throws IOException {
+        Deque<CommittedReading> window = new ArrayDeque<>();
+        List<CommittedReading> found = new ArrayList<>();
+        history.visit(sensor, System.nanoTime() + INDEX_NANOS, new Search.Visitor() {
+            @Override
+            public boolean wants(long earliest, long latest) {
+                return earliest <= time && latest >= time - LEAD_MS;
+            }
+
+            @Override
+            public void row(List<String> quantities, CsvRow row) {
+                window.add(reading(sensor, quantities, row));
+                if (window.size() > most) {
+                    window.remove();
+                }
+                if (row.time() == time) {
+                    found.clear();
+                    found.addAll(window);
+                }
+            }
+        });
+        return found;
+    }
+
+    @Override
+    public boolean prepare(String sensor) throws IOException {
+        try {
+            return !Ids.isId(sensor) || history.prepare(sensor, System.nanoTime() + SLICE_NANOS);
+        } catch (NoSuchFileException e) {
+            return true;
+        }
+    }
+
+    @Override
+    public void between(String sensor, long from, long to, Consumer<CommittedReading> sink) throws IOException {
+        if (!Ids.isId(sensor) || Files.notExists(file(sensor))) {
+            return;
+        }
+        history.visit(sensor, System.nanoTime() + INDEX_NANOS, new Search.Visitor() {
+            @Override
+            public boolean wants(long earliest, long latest) {
+                return latest >= from && earliest < to;
+            }
+
+            @Override
+            public void row(List<String> quantities, CsvRow row) {
+                if (row.time() >= from && row.time() < to) {
+                    sink.accept(reading(sensor, quantities, row));
+                }
+            }
+        });
+    }
+}
