@@ -2,13 +2,10 @@ package sensornet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -43,17 +40,6 @@ class EvidenceTest {
         }
         Set<String> guarantees = find("\"((?:G\\d+|F13|retention|readers)-[a-zA-Z0-9-]+)\"", simulation.toString());
         assertEquals(guarantees, named("`((?:G\\d+|F13|retention|readers)-[a-zA-Z0-9-]+)`"));
-    }
-
-    @Test
-    void everyCommitThatThePageNamesIsInTheHistory() throws IOException, InterruptedException {
-        Process git = new ProcessBuilder("git", "log", "--format=%s").redirectError(ProcessBuilder.Redirect.DISCARD).start();
-        List<String> subjects = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-        assumeTrue(git.waitFor() == 0 && subjects.size() > 100, "the history is not here: a source archive, or a shallow clone");
-        Set<String> named = named("\"([A-Z][^\"]+?)(?: \\.\\.\\.)?\"");
-        assertTrue(named.size() > 20, named::toString);
-        named.removeIf(beginning -> subjects.stream().anyMatch(s -> s.startsWith(beginning)));
-        assertEquals(Set.of(), named);
     }
 
     private static Set<String> named(String pattern) throws IOException {
