@@ -111,6 +111,12 @@
       <artifactId>fastexcel-reader</artifactId>
       <version>${fastexcel.version}</version>
     </dependency>
+    <dependency>
+      <!-- The QR code of a link to the page. -->
+      <groupId>io.nayuki</groupId>
+      <artifactId>qrcodegen</artifactId>
+      <version>1.8.0</version>
+    </dependency>
     <!-- For bridges, which are only in peer-bridges.jar. The scope provided keeps them out of peer.jar and its bill of materials;
          the shade plugin below names what goes into the other jar. -->
     <dependency>
@@ -246,6 +252,7 @@
                     <include>org.apache.commons:commons-compress</include>
                     <include>commons-codec:commons-codec</include>
                     <include>commons-io:commons-io</include>
+                    <include>io.nayuki:qrcodegen</include>
                   </includes>
                 </bannedDependencies>
               </rules>

@@ -46,7 +46,7 @@ class JarContentsIT {
     private static final List<String> PACKAGES = List.of("sensornet/", "picocli/", "org/slf4j/", "ch/qos/logback/",
             "com/opencsv/", "org/apache/commons/lang3/", "io/prometheus/", "jakarta/mail/", "jakarta/activation/", "org/eclipse/angus/",
             "org/dhatim/fastexcel/", "com/github/rzymek/opczip/", "com/fasterxml/aalto/", "org/codehaus/stax2/",
-            "org/apache/commons/compress/", "org/apache/commons/codec/", "org/apache/commons/io/");
+            "org/apache/commons/compress/", "org/apache/commons/codec/", "org/apache/commons/io/", "io/nayuki/qrcodegen/");
     private static final List<String> BRIDGES_PACKAGES = List.of("com/hivemq/", "dagger/", "io/netty/", "io/reactivex/", "javax/inject/",
             "org/apache/kafka/", "org/intellij/lang/annotations/", "org/jctools/", "org/jetbrains/annotations/", "org/reactivestreams/");
 
@@ -161,6 +161,7 @@ class JarContentsIT {
             assertTrue(text(jar, "META-INF/licenses/Apache-2.0.txt").contains("Apache License"));
             assertTrue(text(jar, "META-INF/licenses/EPL-2.0.md").contains("Eclipse Public License"));
             assertTrue(text(jar, "META-INF/licenses/MIT-slf4j.txt").contains("QOS.ch"));
+            assertTrue(text(jar, "META-INF/licenses/MIT-qrcodegen.txt").contains("Project Nayuki"));
             assertTrue(text(jar, "META-INF/licenses/EDL-1.0.txt").contains("Eclipse Foundation"));
             assertTrue(text(jar, "META-INF/licenses/BSD-2-Clause-stax2.txt").contains("FasterXML"));
             assertTrue(text(jar, "META-INF/NOTICE").contains("Jakarta Mail"));
