@@ -96,7 +96,7 @@ class ExecPollTest {
     @Test
     void aProgramThatPrintsNothingOrRubbishIsSaid() throws IOException {
         try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("x=exec:true", "y=exec:echo 21.5; echo ,,1,,",
-                "z=exec:yes z,,2,, | head -c 1200000"))) {
+                "z=exec:yes \"z,,2,,$(printf %200s)\" | head -c 1200000"))) {
             log.await("WARN Sensor x: no reading: 'true' printed nothing: exit code 0, nothing on stderr");
             log.await("WARN Sensor y: a line that is no reading was skipped: number of fields is 1");
             measuring.await("y|1||");
