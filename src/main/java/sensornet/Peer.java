@@ -19,6 +19,8 @@ import sensornet.base.PauseAwareClock;
 import sensornet.base.TimerThread;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
+import sensornet.feed.JournalViews;
+import sensornet.feed.RecordFeed;
 import sensornet.group.Effects;
 import sensornet.http.HttpFront;
 import sensornet.http.HttpToken;
@@ -32,7 +34,9 @@ import sensornet.net.BindAddress;
 import sensornet.net.NetException;
 import sensornet.net.NoAddressYet;
 import sensornet.protocol.PeerProtocol;
+import sensornet.query.CsvReadings;
 import sensornet.query.SensorHistory;
+import sensornet.query.SensorTable;
 import sensornet.sensor.Sensors;
 import sensornet.sensor.SilentSensor;
 import sensornet.status.DiskSpace;
@@ -75,8 +79,10 @@ public final class Peer {
     private volatile Sensors sensors;
     /** Null with {@code --http-port off}. */
     private HttpFront http;
-    /** Null until the first page is served. */
     private SensorHistory history;
+    private RecordFeed feed;
+    /** Null with {@code --http-port off}. */
+    private SensorTable currentValues;
     private StatusSource status;
     private TimedDisk disk;
     private Rates rates;
@@ -159,6 +165,7 @@ public final class Peer {
         groupCommit = new GroupCommit(() -> whereabouts.network().flush(), () -> storeThread.gathers(), System::nanoTime);
         storeThread = new StoreThread(store, protocol, groupCommit::release);
         logbook = logbookFile.start(protocol);
+        follow();
         rates = new Rates(storeThread::deliveredUpTo);
         space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
         space.start();
@@ -173,6 +180,18 @@ public final class Peer {
         protocol.start();
         hasStarted = true;
         measure();
+    }
+
+    private void follow() {
+        history = new SensorHistory(config.peerDir());
+        feed = new RecordFeed(config.peerDir(), JournalViews.of(protocol.group(), protocol.group().journal()), storeThread::deliveredUpTo,
+                new CsvReadings(history));
+        storeThread.onDelivered(feed::wake);
+        if (http != null) {
+            currentValues = SensorTable.following(feed, history);
+            history.start();
+        }
+        feed.start(); // every follower is added before this
     }
 
     private void tick() {
@@ -269,11 +288,7 @@ public final class Peer {
     }
 
     private void serve() {
-        if (history == null) {
-            history = new SensorHistory(config.peerDir());
-            history.start();
-        }
-        PeerPages.serve(http, status, config.peerDir(), history, storeThread::deliveredUpTo, disk, config.broadcastPort(), version,
+        PeerPages.serve(http, status, config.peerDir(), history, feed, currentValues, disk, config.broadcastPort(), version,
                 new HttpText(config.tls()));
         allowChanges();
         http.start();
@@ -324,7 +339,8 @@ public final class Peer {
         if (http != null) {
             http.close();
         }
-        if (history != null) {
+        if (feed != null) {
+            feed.close();
             history.close();
         }
         if (expiry != null) {

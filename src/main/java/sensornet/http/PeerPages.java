@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import sensornet.client.HttpText;
+import sensornet.feed.RecordFeed;
+import sensornet.query.CsvReadings;
 import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 import sensornet.query.SensorTable.Last;
@@ -53,7 +55,13 @@ public final class PeerPages {
      */
     public static void serve(HttpFront front, StatusSource status, Path directory, SensorHistory history, LongSupplier delivered,
                              TimedDisk disk, int broadcastPort, String version, HttpText asker) {
-        SensorTable sensors = new SensorTable(directory);
+        RecordFeed feed = new RecordFeed(directory, status.journalViews(), delivered, new CsvReadings(history));
+        serve(front, status, directory, history, feed, SensorTable.following(feed, history), disk, broadcastPort, version, asker);
+    }
+
+    /** The same with the peer's own feed, which {@code sensors} follows. */
+    public static void serve(HttpFront front, StatusSource status, Path directory, SensorHistory history, RecordFeed feed,
+                             SensorTable sensors, TimedDisk disk, int broadcastPort, String version, HttpText asker) {
         PeerPages pages = new PeerPages(status, sensors, new Neighbours(status, broadcastPort, asker), front.address(),
                 version);
         front.serve("/", pages::file);
@@ -63,7 +71,7 @@ public final class PeerPages {
         front.serve("/healthz", x -> Answers.text(x, 200, "alive\n"));
         front.serve("/readyz", pages::ready);
         front.serve("/metrics", new MetricsText(new Metrics(status::snapshot, sensors::sensors, disk)));
-        front.serve("/readings", new ReadingsHandler(directory, status::views, delivered, sensors, () -> status.snapshot().isInView()));
+        front.serve("/readings", new ReadingsHandler(feed, history, sensors, () -> status.snapshot().isInView(), System::nanoTime));
         HistoryQuestions questions = new HistoryQuestions();
         front.serve("/query", new QueryHandler(history, questions));
         front.serve("/series", new SeriesHandler(directory, questions));
