@@ -48,7 +48,7 @@ public final class SensorLimit {
     }
 
     private final int max;
-    private final SensorCount count;
+    private final Admissions count;
     private final LongSupplier nanos;
     private final RateLimitedLog log = new RateLimitedLog(LOG, 1, Duration.ofHours(1));
     private final AtomicLong overLimit = new AtomicLong();
@@ -58,7 +58,7 @@ public final class SensorLimit {
 
     /**
      * @param directory the peer's data directory
-     * @param caughtUp whether its files show the group's record, see {@link CatchUp}; asked by one thread at a time
+     * @param caughtUp whether its files show the group's record, see {@link CaughtUp}; asked by one thread at a time
      */
     public SensorLimit(Path directory, int max, BooleanSupplier caughtUp) {
         this(directory, max, caughtUp, System::nanoTime);
@@ -66,7 +66,7 @@ public final class SensorLimit {
 
     SensorLimit(Path directory, int max, BooleanSupplier caughtUp, LongSupplier nanos) {
         this.max = max;
-        this.count = new SensorCount(new RecordedIds(directory), max, caughtUp, nanos);
+        this.count = new Admissions(new RecordedIds(directory), max, caughtUp, nanos);
         this.nanos = nanos;
     }
 
@@ -91,7 +91,7 @@ public final class SensorLimit {
         int generation = count.generation();
         Rules now = rules.updateAndGet(old -> old.generation == generation ? old : new Rules(old.stopped, generation));
         List<Refusal> refused = new ArrayList<>();
-        Batch batch = new Batch(payloads, outbox);
+        AdmittedBatch batch = new AdmittedBatch(payloads, outbox);
         for (int from = 0, index = 0; from < payloads.length; index++) {
             int idEnd = Scan.indexOf(payloads, from + ID_START, payloads.length, Payload.BAR);
             int end = Scan.indexOf(payloads, idEnd, payloads.length, Payload.SEPARATOR);
@@ -117,17 +117,17 @@ public final class SensorLimit {
     }
 
     /** Null if the sensor is admitted. */
-    private Refusal.Reason judge(String sensor, Rules now, Batch batch, Duration patience) throws InterruptedException {
+    private Refusal.Reason judge(String sensor, Rules now, AdmittedBatch batch, Duration patience) throws InterruptedException {
         if (now.stopped.test(sensor)) {
             stopped.incrementAndGet();
             return Refusal.Reason.RECORDING_STOPPED;
         }
-        SensorCount.Verdict verdict = count.admit(sensor, !patience.isZero());
-        if (verdict == SensorCount.Verdict.WAIT) {
+        Admissions.Verdict verdict = count.admit(sensor, !patience.isZero());
+        if (verdict == Admissions.Verdict.WAIT) {
             batch.flush(); // it may hold the very ids whose files are awaited
             verdict = await(sensor, patience);
         }
-        if (verdict == SensorCount.Verdict.ADMITTED) {
+        if (verdict == Admissions.Verdict.ADMITTED) {
             return null;
         }
         overLimit.incrementAndGet();
@@ -136,12 +136,12 @@ public final class SensorLimit {
         return Refusal.Reason.TOO_MANY_SENSORS;
     }
 
-    private SensorCount.Verdict await(String sensor, Duration patience) throws InterruptedException {
+    private Admissions.Verdict await(String sensor, Duration patience) throws InterruptedException {
         long began = nanos.getAsLong();
         while (nanos.getAsLong() - began < patience.toNanos()) {
             Thread.sleep(WAIT_MILLIS);
-            SensorCount.Verdict verdict = count.admit(sensor, true);
-            if (verdict != SensorCount.Verdict.WAIT) {
+            Admissions.Verdict verdict = count.admit(sensor, true);
+            if (verdict != Admissions.Verdict.WAIT) {
                 return verdict;
             }
         }

@@ -82,7 +82,7 @@ class SensorLimitTest {
         SensorLimit limit = limit(1, () -> true);
         submit(limit, "a");
         Files.delete(dir.resolve("a.csv"));
-        nanos.addAndGet(SensorCount.PENDING_NANOS);
+        nanos.addAndGet(Admissions.PENDING_NANOS);
         submit(limit, "b");
         assertEquals(List.of("a", "b"), ids());
     }
@@ -159,17 +159,17 @@ class SensorLimitTest {
 
     @Test
     void aPeerHasCaughtUpWhenItHasWrittenWhatTheGroupHadAtItsJoin() {
-        AtomicLong end = new AtomicLong(CatchUp.NO_GROUP);
+        AtomicLong end = new AtomicLong(CaughtUp.NO_GROUP);
         AtomicLong written = new AtomicLong();
-        CatchUp catchUp = new CatchUp(end::get, written::get);
-        assertFalse(catchUp.getAsBoolean());
+        CaughtUp caughtUp = new CaughtUp(end::get, written::get);
+        assertFalse(caughtUp.getAsBoolean());
         end.set(100);
-        assertFalse(catchUp.getAsBoolean());
+        assertFalse(caughtUp.getAsBoolean());
         end.set(500);
         written.set(100);
-        assertTrue(catchUp.getAsBoolean());
-        end.set(CatchUp.NO_GROUP);
-        assertFalse(catchUp.getAsBoolean());
+        assertTrue(caughtUp.getAsBoolean());
+        end.set(CaughtUp.NO_GROUP);
+        assertFalse(caughtUp.getAsBoolean());
     }
 
     private SensorLimit limit(int max, BooleanSupplier caughtUp) {

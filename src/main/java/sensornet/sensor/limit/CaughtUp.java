@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
  * Says whether this peer's files show the group's record. They do not before it has joined, nor until it has written what
  * the group had by then. Not thread-safe.
  */
-public final class CatchUp implements BooleanSupplier {
+public final class CaughtUp implements BooleanSupplier {
     /** The end of the record for a peer that is in no working group. */
     public static final long NO_GROUP = -1;
 
@@ -19,7 +19,7 @@ public final class CatchUp implements BooleanSupplier {
      * @param end the last sequence number of the record, or {@link #NO_GROUP}
      * @param written the last sequence number in the files
      */
-    public CatchUp(LongSupplier end, LongSupplier written) {
+    public CaughtUp(LongSupplier end, LongSupplier written) {
         this.end = end;
         this.written = written;
     }

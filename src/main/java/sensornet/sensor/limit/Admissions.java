@@ -21,11 +21,11 @@ import sensornet.sensor.source.RecordedIds;
  * twentieth of the limit on its way at a time, and a thousandth before it has caught up. That bounds how far hosts that add
  * sensors in the same moment can overshoot together. Thread-safe.
  */
-final class SensorCount {
+final class Admissions {
     /** An admitted id that has no file after this long has expired meanwhile. */
     static final long PENDING_NANOS = 10_000_000_000L;
 
-    private static final Logger LOG = LoggerFactory.getLogger(SensorCount.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
     private static final int WINDOW_DIVISOR = 20;
     private static final int JOINING_WINDOW_DIVISOR = 1000;
     /** The pause after reading the directory is so many times as long as that took. */
@@ -53,7 +53,7 @@ final class SensorCount {
     private long nextListing;
     private final AtomicInteger generation = new AtomicInteger();
 
-    SensorCount(RecordedIds record, int max, BooleanSupplier caughtUp, LongSupplier nanos) {
+    Admissions(RecordedIds record, int max, BooleanSupplier caughtUp, LongSupplier nanos) {
         this.record = record;
         this.max = max;
         this.caughtUp = caughtUp;

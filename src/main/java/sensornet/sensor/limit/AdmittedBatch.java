@@ -5,7 +5,7 @@ import sensornet.payload.Payload;
 import sensornet.sensor.source.ReadingSink;
 
 /** The admitted readings of one put. Nothing is copied while none has been left out. Not thread-safe. */
-final class Batch {
+final class AdmittedBatch {
     private final byte[] payloads;
     private final ReadingSink outbox;
     /** Null while the readings are the first {@link #length} bytes of the payloads. */
@@ -13,7 +13,7 @@ final class Batch {
     private int length;
     private int count;
 
-    Batch(byte[] payloads, ReadingSink outbox) {
+    AdmittedBatch(byte[] payloads, ReadingSink outbox) {
         this.payloads = payloads;
         this.outbox = outbox;
     }
