@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
+import sensornet.sensor.program.SerialPort;
 import sensornet.sensor.source.OptionKey;
 import sensornet.sensor.source.SensorIds;
 import sensornet.sensor.source.SensorOption;
@@ -37,6 +38,9 @@ public record SensorSpec(String id, String source, String argument, SensorOption
             throw new IllegalArgumentException("the source " + source + " takes nothing behind its name, and not "
                     + Texts.shown(":" + argument));
         }
+        if (source.equals(Sources.SERIAL)) {
+            SerialPort.parse(argument);
+        }
     }
 
     /** Without argument and options. */
@@ -52,6 +56,11 @@ public record SensorSpec(String id, String source, String argument, SensorOption
     /** Whether its argument is a command, which can hold a password. */
     boolean isProgram() {
         return source.equals("exec") || source.equals("follow");
+    }
+
+    /** Whether it reads devices of the kernel. */
+    boolean isDevice() {
+        return source.equals("iio") || source.equals("hwmon");
     }
 
     /** Whether the user says that there is no sensor. */

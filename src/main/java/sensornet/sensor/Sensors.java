@@ -14,12 +14,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.sensor.device.Sysfs;
 import sensornet.sensor.guard.BuildTime;
 import sensornet.sensor.guard.ClockCheck;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.ReadingSink;
+import sensornet.sensor.source.RecordedIds;
+import sensornet.sensor.source.SensorOptions;
 import sensornet.sensor.source.SettledIds;
 import sensornet.sensor.source.SourceFeed;
 import sensornet.sensor.source.SourceSetup;
@@ -108,13 +112,42 @@ public final class Sensors implements AutoCloseable {
         return start(specs, interval, sink, World.real(new SettledIds(ids)));
     }
 
+    /** The same for a peer whose sensors continue the files that an earlier release gave them. */
+    public static Sensors start(List<SensorSpec> specs, Duration interval, ReadingSink sink, Path ids, String peerId, Path directory) {
+        return start(specs, interval, sink, World.real(new SettledIds(ids)), peerId, new RecordedIds(directory)::has);
+    }
+
+    /** The ids under which made-up readings are recorded in that directory. */
+    public static List<String> mockIds(List<SensorSpec> specs, String peerId, Path directory) {
+        return specs.stream().filter(SensorSpec::isMock)
+                .map(spec -> former(spec, specs, peerId, new RecordedIds(directory)::has).own(spec.id())).toList();
+    }
+
+    private static FormerIds former(SensorSpec spec, List<SensorSpec> all, String peerId, Predicate<String> recorded) {
+        boolean wasNumbered = all.size() > 1 && all.get(0).equals(spec) && spec.id().equals(peerId)
+                && all.stream().noneMatch(other -> other.id().equalsIgnoreCase(peerId + "-1"));
+        return new FormerIds(recorded, wasNumbered ? peerId : null);
+    }
+
+    /** Options for {@code p-1} are those of the first sensor, unless its lines may name a sensor of that id. */
+    private static SensorOptions options(SensorSpec spec, FormerIds former) {
+        boolean isMeant = former.first() != null && (spec.isDevice() || !former.own(spec.id()).equals(spec.id()));
+        return isMeant ? spec.options().renamed(spec.id() + "-1", spec.id()) : spec.options();
+    }
+
     public static Sensors start(List<SensorSpec> specs, Duration interval, ReadingSink sink, World world) {
+        return start(specs, interval, sink, world, null, id -> false);
+    }
+
+    static Sensors start(List<SensorSpec> specs, Duration interval, ReadingSink sink, World world, String peerId,
+                         Predicate<String> recorded) {
         ReadingSink checked = new ClockCheck(sink, world.clock, world.built, LOG::warn, LOG::info);
         List<Running> running = new ArrayList<>();
         Set<String> ids = new HashSet<>();
         for (SensorSpec spec : specs) {
-            SourceSetup setup = new SourceSetup(spec.id(), spec.argument(), spec.shown(), spec.options(), interval, world.stdin,
-                    world.clock, world.sysfs, world.ids);
+            FormerIds former = former(spec, specs, peerId, recorded);
+            SourceSetup setup = new SourceSetup(spec.id(), spec.argument(), spec.shown(), options(spec, former), interval, world.stdin,
+                    world.clock, world.sysfs, world.ids, former);
             for (SourceFeed feed : Sources.named(spec.source()).create().apply(setup)) {
                 // The options were checked for duplicates, but several devices of one option have ids of their own.
                 if (!ids.add(feed.id().toLowerCase(Locale.ROOT))) {

@@ -8,6 +8,7 @@ import sensornet.sensor.device.DeviceSources;
 import sensornet.sensor.guard.GuardedPoll;
 import sensornet.sensor.program.ExecPoll;
 import sensornet.sensor.program.FollowSource;
+import sensornet.sensor.program.SerialSource;
 import sensornet.sensor.source.MockSource;
 import sensornet.sensor.source.OptionKey;
 import sensornet.sensor.source.PolledSource;
@@ -52,19 +53,22 @@ final class Sources {
     }
 
     static final String MOCK = "mock";
+    static final String SERIAL = "serial";
 
     private static final Set<OptionKey> PROGRAM_KEYS = programKeys();
-    private static final Set<OptionKey> DEVICE_KEYS = keys(OptionKey.HUMIDITY_UNIT, OptionKey.TIME_LIMIT, OptionKey.ONLY, OptionKey.DROP);
+    private static final Set<OptionKey> DEVICE_KEYS = keys(OptionKey.TEMPERATURE_UNIT, OptionKey.HUMIDITY_UNIT, OptionKey.TIME_LIMIT,
+            OptionKey.ONLY, OptionKey.DROP);
 
     static final List<Source> KNOWN = List.of(
             new Source(MOCK, "", Set.of(), false, false,
-                    s -> one(s, new PolledSource(new MockSource(s.sensor()), s.interval(), s.clock()))),
+                    s -> one(s, new PolledSource(new MockSource(s.former().own(s.sensor())), s.interval(), s.clock()))),
             new Source("iio", "[:NAME|PATH]", DEVICE_KEYS, false, true, DeviceSources::iio),
             new Source("hwmon", "[:CHIP[/LABEL]|PATH]", DEVICE_KEYS, false, true, DeviceSources::hwmon),
             new Source("exec", ":COMMAND", PROGRAM_KEYS, false, true, s -> one(s, ExecPoll.source(s))),
             new Source("follow", ":COMMAND", PROGRAM_KEYS, false, true, s -> one(s, FollowSource.of(s))),
+            new Source(SERIAL, ":DEVICE[@BAUD]", PROGRAM_KEYS, false, true, s -> one(s, new SerialSource(s))),
             new Source("stdin", "", OptionKey.FIELDS, true, true,
-                    s -> one(s, new StdinSource(s.stdin(), s.sensor(), s.options(), s.clock()))),
+                    s -> one(s, new StdinSource(s))),
             new Source("none", "", Set.of(), false, false, s -> one(s, sink -> { })));
 
     private Sources() {

@@ -6,6 +6,8 @@
  * <pre>
  *   device    iio, hwmon      DeviceSources finds Devices; DevicePoll reads one
  *   program   exec, follow    ExecPoll and FollowSource run a Program
+ *             serial          SerialSource runs stty and cat
+ *   limit     behind them     SensorLimit refuses sensors beyond --max-sensors
  *   text      stdin           LinePump takes lines; StdinParser and ProgramLines understand them
  *   guard     around them     deadlines, retries, ranges, offsets, and what is said when a sensor fails
  *   source    below them      what a reading, a source and its options are

@@ -68,7 +68,8 @@ class SourceExampleTest {
                 new Gate("board", "board", () -> Ranges.PROGRAM, SensorOptions.NONE, spells), spells);
         assertEquals("48.0", guarded.read(Measuring.CLOCK.instant()).get(0).temperature());
         assertEquals(List.of(), guarded.read(Measuring.CLOCK.instant()));
-        assertEquals(List.of("Sensor board: temperature 2000 °C is outside -100..1000, all that a program can give: not recorded"), log);
+        assertEquals(List.of("Sensor board: temperature 2000 °C is outside -200..1000, all that a program can give: not recorded; if it is real,"
+                + " allow it with --sensor-option board:temperature-range=MIN..MAX"), log);
         guarded.stop();
     }
 }

@@ -37,8 +37,19 @@ record Device(String kind, String chip, String model, String label, String addre
      *     {@link sensornet.sensor.source.HumidityUnit} decides about humidity
      * @param onRequest whether it is left out when a user asks for all devices of a kind without a name
      * @param read reads the value in the kernel's unit; it may block or fail like the device
+     * @param isScaled whether a main quantity is the product of a raw value and a scale. Then the shift is certain also for
+     *     humidity, and the result is rounded
      */
-    record Channel(Quantity quantity, String name, int shift, boolean onRequest, Read read) {
+    record Channel(Quantity quantity, String name, int shift, boolean onRequest, Read read, boolean isScaled) {
+        Channel(Quantity quantity, String name, int shift, boolean onRequest, Read read) {
+            this(quantity, name, shift, onRequest, read, false);
+        }
+
+        /** @param isWhole whether the product is in degrees or percent */
+        static Channel scaled(Quantity quantity, boolean isWhole, Read read) {
+            return new Channel(quantity, quantity.word, isWhole ? 0 : of(quantity, read).shift, false, read, true);
+        }
+
 
         static Channel of(Quantity quantity, Read read) {
             return new Channel(quantity, quantity.word, quantity == Quantity.PRESSURE ? 1 : -3, false, read);

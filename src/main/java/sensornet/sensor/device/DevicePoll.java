@@ -2,6 +2,7 @@ package sensornet.sensor.device;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import sensornet.sensor.source.HumidityUnit;
 import sensornet.sensor.source.PolledSource;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Reading;
+import sensornet.sensor.source.TemperatureUnit;
 import sensornet.sensor.source.Texts;
 import sensornet.sensor.source.Timestamps;
 
@@ -28,8 +30,12 @@ import sensornet.sensor.source.Timestamps;
  * thread-safe.
  */
 final class DevicePoll implements PolledSource.Poll {
+    /** Digits after the point for the product of a raw value and a scale, in our unit. */
+    private static final int SCALED_DIGITS = 3;
+
     private final String sensor;
     private final Supplier<Device> find;
+    private final TemperatureUnit temperatureUnit;
     private final HumidityUnit humidityUnit;
     private final Spells spells;
     private final Retry.Pause pause;
@@ -44,6 +50,12 @@ final class DevicePoll implements PolledSource.Poll {
      */
     DevicePoll(String sensor, Device device, Supplier<Device> find, HumidityUnit humidityUnit, Spells spells,
                Retry.Pause pause) {
+        this(sensor, device, find, TemperatureUnit.AUTO, humidityUnit, spells, pause);
+    }
+
+    DevicePoll(String sensor, Device device, Supplier<Device> find, TemperatureUnit temperatureUnit, HumidityUnit humidityUnit,
+               Spells spells, Retry.Pause pause) {
+        this.temperatureUnit = temperatureUnit;
         this.sensor = sensor;
         this.device = device;
         this.hardware = hardware(device);
@@ -103,11 +115,18 @@ final class DevicePoll implements PolledSource.Poll {
         }
     }
 
-    /** The value in our unit. Only the decimal point moves, so every digit from the kernel is kept. */
+    private BigDecimal inOurUnit(Device.Channel channel, BigDecimal value) {
+        if (channel.quantity() == Quantity.HUMIDITY && (humidityUnit != HumidityUnit.AUTO || !channel.isScaled())) {
+            return humidityUnit.toPercent(value);
+        }
+        return value.movePointRight(channel.quantity() == Quantity.TEMPERATURE ? temperatureUnit.shift(channel.shift()) : channel.shift());
+    }
+
+    /** The value in our unit. Every digit that the kernel has printed is kept; only our own products are rounded. */
     private String text(Device.Channel channel) throws IOException {
-        BigDecimal value = channel.read().value();
-        String text = (channel.quantity() == Quantity.HUMIDITY ? humidityUnit.toPercent(value) : value.movePointRight(channel.shift()))
-                .toPlainString();
+        BigDecimal value = inOurUnit(channel, channel.read().value());
+        boolean isLong = channel.isScaled() && value.scale() > SCALED_DIGITS;
+        String text = (isLong ? value.setScale(SCALED_DIGITS, RoundingMode.HALF_EVEN) : value).toPlainString();
         if (!Numbers.isNumber(text)) {
             throw new IOException("the value " + Texts.shown(text) + " has too many digits");
         }

@@ -71,7 +71,7 @@ public final class DeviceSources {
         List<String> ids = DeviceIds.settle(setup.sensor(), devices, setup.ids());
         for (int i = 0; i < devices.size(); i++) {
             Device device = devices.get(i);
-            LOG.info("Sensor {} is {} {}{}", ids.get(i), device.kind(), device.shown(), device.others().isEmpty() ? ""
+            LOG.info("Sensor {} is {} {}{}", setup.former().own(ids.get(i)), device.kind(), device.shown(), device.others().isEmpty() ? ""
                     : "; it has more, which are not recorded: " + String.join(", ", device.others()));
             feeds.add(feed(ids.get(i), device, () -> again(device)));
         }
@@ -99,12 +99,13 @@ public final class DeviceSources {
         }
     }
 
-    private SourceFeed feed(String id, Device device, Supplier<Device> find) {
+    private SourceFeed feed(String settled, Device device, Supplier<Device> find) {
+        String id = setup.former().own(settled);
         SensorOptions options = setup.options();
         Spells spells = new Spells(id, LOG::warn, LOG::info);
         FieldRules wanted = options.fieldRules(id, setup.sensor());
-        DevicePoll poll = new DevicePoll(id, only(wanted, device), () -> only(wanted, find.get()), options.humidityUnit(id, setup.sensor(), unit),
-                spells, Thread::sleep);
+        DevicePoll poll = new DevicePoll(id, only(wanted, device), () -> only(wanted, find.get()), options.temperatureUnit(id, setup.sensor()),
+                options.humidityUnit(id, setup.sensor(), unit), spells, Thread::sleep);
         Duration limit = options.timeLimit(id, setup.sensor());
         PolledSource.Poll guarded = new GuardedPoll(id, poll, limit == null ? SensorOptions.TIME_LIMIT : limit,
                 new Gate(id, setup.sensor(), () -> poll.ranges(kind), options, spells), spells);

@@ -50,7 +50,7 @@ public final class HostSensors {
         return list(Sysfs.ROOT, limit);
     }
 
-    /** @param sysfs in place of {@code /sys} */
+    /** @param sysfs in place of {@code /sys}; serial ports are looked for in {@code dev} beside it */
     public static List<Found> list(Path sysfs, Duration limit) throws InterruptedException {
         List<Device> iio = new IioDevices(sysfs, Sysfs::text).all();
         List<Device> hwmon = new HwmonDevices(sysfs, Sysfs::text).all();
@@ -60,7 +60,7 @@ public final class HostSensors {
         for (Asked a : asked) {
             a.join();
         }
-        return asked.stream().map(Asked::found).toList();
+        return Stream.concat(asked.stream().map(Asked::found), SerialPorts.in(sysfs.resolveSibling("dev")).stream()).toList();
     }
 
     /** Reads one device, in the same way as a running peer. */
@@ -82,7 +82,7 @@ public final class HostSensors {
         }
 
         private synchronized void trouble(String line) {
-            troubles.add(line.replaceFirst("^Sensor x: ", ""));
+            troubles.add(line.replaceFirst("^Sensor x: ", "").replace("--sensor-option x:", "--sensor-option "));
         }
 
         @Override

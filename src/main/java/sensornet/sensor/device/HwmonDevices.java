@@ -125,10 +125,15 @@ final class HwmonDevices implements Device.Finder {
         return channels;
     }
 
+    /** For amdgpu, {@code fan1_enable} is 0 while the card controls the fan itself, which it usually does. */
+    private static boolean isFanMode(Path dir, String name) {
+        return name.startsWith("fan") && Sysfs.textOrNone(dir.resolve("name")).equals("amdgpu");
+    }
+
     /** A chip gives some number even if it knows that its sensor is broken or off. */
     private BigDecimal value(Path dir, String name, String end) throws IOException {
         Path enable = dir.resolve(name + "_enable");
-        if (Files.exists(enable) && reader.read(enable).equals("0")) {
+        if (Files.exists(enable) && !isFanMode(dir, name) && reader.read(enable).equals("0")) {
             throw new IOException("it is switched off (" + enable + " is 0)");
         }
         Path fault = dir.resolve(name + "_fault");

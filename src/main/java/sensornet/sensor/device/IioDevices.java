@@ -18,11 +18,9 @@ import sensornet.sensor.source.Quantity;
  * Devices of the kernel's Industrial I/O: BME280, SCD30, light sensors, converters and so on. An attribute
  * {@code in_temp_input} is in thousandths of a degree Celsius, {@code in_humidityrelative_input} in thousandths of a
  * percent (see {@link HumidityUnit}), {@code in_pressure_input} in kPa; {@link IioType} has the other types. Where there
- * is no {@code _input}, the value is {@code (_raw + _offset) * _scale} in the same unit.
+ * is no {@code _input}, the value is {@code (_raw + _offset) * _scale} in the same unit. {@link IioQuirks} has the exceptions.
  */
 final class IioDevices implements Device.Finder {
-    /** A product of a raw value and a scale is rounded to 0.001 of our unit. The kernel's unit may have more digits. */
-    private static final int RAW_DIGITS = 3;
     /**
      * Digits for the product of a further quantity: more than any converter has, and not more than the kernel's scales
      * have.
@@ -67,16 +65,18 @@ final class IioDevices implements Device.Finder {
         }
         List<Device.Channel> channels = new ArrayList<>();
         List<String> others = new ArrayList<>();
-        first(dir, Quantity.TEMPERATURE, "temp", found, channels);
-        first(dir, Quantity.HUMIDITY, "humidityrelative", found, channels);
-        first(dir, Quantity.PRESSURE, "pressure", found, channels);
-        further(dir, found.values(), channels, others);
+        String name = Sysfs.textOrNone(dir.resolve("name"));
+        String address = address(dir);
+        String model = name.equals(address) ? model(dir, name) : name;
+        IioQuirks quirks = IioQuirks.of(model);
+        first(dir, quirks, Quantity.TEMPERATURE, "temp", found, channels);
+        first(dir, quirks, Quantity.HUMIDITY, "humidityrelative", found, channels);
+        first(dir, quirks, Quantity.PRESSURE, "pressure", found, channels);
+        further(dir, quirks, found.values(), channels, others);
         if (channels.isEmpty()) {
             return List.of(); // an output converter, or a counter
         }
-        String name = Sysfs.textOrNone(dir.resolve("name"));
-        String address = address(dir);
-        return List.of(new Device(kind(), name, name.equals(address) ? model(dir, name) : name, Sysfs.textOrNone(dir.resolve("label")),
+        return List.of(new Device(kind(), name, model, Sysfs.textOrNone(dir.resolve("label")),
                 address, "", "", dir, List.copyOf(channels), List.copyOf(others)));
     }
 
@@ -104,15 +104,11 @@ final class IioDevices implements Device.Finder {
     }
 
     /** Removes from {@code found} the channel that goes into the reading's own field for that quantity. */
-    private void first(Path dir, Quantity quantity, String type, Map<String, IioChannel> found, List<Device.Channel> channels) {
+    private void first(Path dir, IioQuirks quirks, Quantity quantity, String type, Map<String, IioChannel> found, List<Device.Channel> channels) {
         for (String variant : VARIANTS) {
             for (IioChannel channel : found.values()) {
                 if (channel.name().matches("in_" + type + variant)) {
-                    int digits = quantity == Quantity.PRESSURE ? RAW_DIGITS + 1 : 0;
-                    channels.add(Device.Channel.of(quantity, () -> {
-                        BigDecimal value = value(dir, channel);
-                        return !channel.isRaw() || value.scale() <= digits ? value : value.setScale(digits, RoundingMode.HALF_EVEN);
-                    }));
+                    channels.add(main(dir, quirks, quantity, channel));
                     found.remove(channel.name());
                     return;
                 }
@@ -120,19 +116,33 @@ final class IioDevices implements Device.Finder {
         }
     }
 
-    private void further(Path dir, Collection<IioChannel> found, List<Device.Channel> channels, List<String> others) {
+    private Device.Channel main(Path dir, IioQuirks quirks, Quantity quantity, IioChannel channel) {
+        if (!channel.isRaw()) {
+            return Device.Channel.of(quantity, () -> quirks.input(quantity, value(dir, quirks, channel)));
+        }
+        BigDecimal scale;
+        try {
+            scale = part(dir, channel, "_scale", BigDecimal.ONE);
+        } catch (IOException e) {
+            scale = null; // each read tries it again, and reports it
+        }
+        return Device.Channel.scaled(quantity, quirks.isWhole(quantity, scale), () -> value(dir, quirks, channel));
+    }
+
+    private void further(Path dir, IioQuirks quirks, Collection<IioChannel> found, List<Device.Channel> channels, List<String> others) {
         ChannelNames names = new ChannelNames();
         int most = channels.size() + Payload.MOST_FURTHER;
         for (IioChannel channel : found) {
             IioType type = IioType.named(channel.type());
             boolean hasUnit = type != null && (!channel.isRaw() || type.hasUnitWithoutScale() || file(dir, channel, "_scale") != null);
-            String name = !hasUnit || channels.size() == most ? null : names.next(Sysfs.textOrNone(dir.resolve(channel.name() + "_label")),
-                    channel.word(type.word), type.unit(channel.modifier()));
+            IioQuirks.Further further = hasUnit ? quirks.further(channel, type) : null;
+            String name = further == null || channels.size() == most ? null : names.next(Sysfs.textOrNone(dir.resolve(channel.name() + "_label")),
+                    further.word(), further.unit());
             if (name == null) {
                 others.add(channel.name());
             } else {
-                channels.add(new Device.Channel(null, name, type.shift(channel.modifier()), type.isMovement(),
-                        () -> rounded(channel, value(dir, channel))));
+                channels.add(new Device.Channel(null, name, further.shift(), type.isMovement(),
+                        () -> rounded(channel, value(dir, quirks, channel))));
             }
         }
     }
@@ -145,12 +155,12 @@ final class IioDevices implements Device.Finder {
         return (value.scale() <= digits ? value : value.setScale(digits, RoundingMode.HALF_EVEN)).stripTrailingZeros();
     }
 
-    private BigDecimal value(Path dir, IioChannel channel) throws IOException {
+    private BigDecimal value(Path dir, IioQuirks quirks, IioChannel channel) throws IOException {
         if (!channel.isRaw()) {
             return Sysfs.number(reader, dir.resolve(channel.name() + "_input"));
         }
         BigDecimal raw = Sysfs.number(reader, dir.resolve(channel.name() + "_raw"));
-        return raw.add(part(dir, channel, "_offset", BigDecimal.ZERO)).multiply(part(dir, channel, "_scale", BigDecimal.ONE));
+        return quirks.scaled(raw, part(dir, channel, "_offset", BigDecimal.ZERO), part(dir, channel, "_scale", BigDecimal.ONE));
     }
 
     private BigDecimal part(Path dir, IioChannel channel, String suffix, BigDecimal none) throws IOException {

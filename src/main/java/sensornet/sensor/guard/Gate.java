@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.function.Supplier;
 import sensornet.payload.Numbers;
+import sensornet.sensor.source.NoValueCodes;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Range;
 import sensornet.sensor.source.Reading;
@@ -70,7 +71,12 @@ public final class Gate {
         BigDecimal value = parse(text);
         if (value == null || !range.holds(value)) {
             spells.bad(what, what + " " + text + " " + quantity.unit + " is outside " + range
-                    + (given == null ? ", all that " + known.of() + " can give" : ", the range given") + ": not recorded");
+                    + (given == null ? ", all that " + known.of() + " can give" : ", the range given") + ": not recorded" + allow(r, quantity));
+            return "";
+        }
+        if (given == null && known == Ranges.PROGRAM && NoValueCodes.is(text, quantity.column)) {
+            spells.bad(what, what + " " + text + " " + quantity.unit + " is what a probe says that does not answer: not recorded"
+                    + allow(r, quantity));
             return "";
         }
         BigDecimal offset = options.offset(r.sensor(), own, quantity);
@@ -88,6 +94,10 @@ public final class Gate {
         String exact = corrected.toPlainString();
         // A script may print 5.5e-17 for 0. No number in a reading can have so many digits.
         return Numbers.isNumber(exact) ? exact : corrected.setScale(ROUNDED, RoundingMode.HALF_EVEN).toPlainString();
+    }
+
+    private static String allow(Reading r, Quantity quantity) {
+        return "; if it is real, allow it with --sensor-option " + r.sensor() + ":" + quantity.word + "-range=MIN..MAX";
     }
 
     private static BigDecimal parse(String text) {

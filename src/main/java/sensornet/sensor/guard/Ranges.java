@@ -33,8 +33,8 @@ public record Ranges(String of, Range temperature, Range humidity, Range pressur
 
     /** No value can be outside, not even after an offset was added. */
     static final Ranges PHYSICS = new Ranges("anything", Range.of("-273.15", "100000"), PERCENT, Range.of("0", "1000000"));
-    /** A program may read any instrument. But now and then a radio receiver decodes noise as -204.8 °C. */
-    public static final Ranges PROGRAM = new Ranges("a program", Range.of("-100", "1000"), PERCENT, Range.of("10", "2000"));
+    /** A program may read any instrument, also one in liquid nitrogen. But now and then a radio receiver decodes noise as -204.8 °C. */
+    public static final Ranges PROGRAM = new Ranges("a program", Range.of("-200", "1000"), PERCENT, Range.of("10", "2000"));
     /** Boards, processors, disks. A sensor that does not answer gives 65261.85 °C (all bits set) or -128 °C. */
     public static final Ranges HWMON = new Ranges("a hwmon chip", Range.of("-100", "250"), PERCENT, AIR);
     /** Thermocouple amplifiers are IIO devices too. */

@@ -60,8 +60,7 @@ public final class ExecPoll implements PolledSource.Poll {
         Duration limit = given == null ? SensorOptions.TIME_LIMIT : given;
         Spells spells = new Spells(s.sensor(), LOG::warn, LOG::info);
         Gate gate = new Gate(s.sensor(), s.sensor(), () -> Ranges.PROGRAM, s.options(), spells);
-        ExecPoll poll = new ExecPoll(s.sensor(), s.argument(), limit, new ProgramLines(s.sensor(), s.options(), s.clock(), gate,
-                LOG::warn, LOG::info), spells);
+        ExecPoll poll = new ExecPoll(s.sensor(), s.argument(), limit, new ProgramLines(s, gate, LOG::warn, LOG::info), spells);
         return new PolledSource(new GuardedPoll(s.sensor(), poll, limit.plus(SLACK), gate, spells), s.interval(), s.clock());
     }
 

@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.Ranges;
 import sensornet.sensor.guard.Spells;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.ReadingSink;
 import sensornet.sensor.source.SensorOptions;
 import sensornet.sensor.source.SensorSource;
@@ -49,19 +50,24 @@ public final class FollowSource implements SensorSource {
     private volatile String ended;
 
     FollowSource(String sensor, String command, Duration silence, Clock clock, SensorOptions options, Sleep sleep) {
+        this(sensor, command, silence, clock, options, FormerIds.NONE, sleep);
+    }
+
+    private FollowSource(String sensor, String command, Duration silence, Clock clock, SensorOptions options, FormerIds former,
+                         Sleep sleep) {
         this.sensor = sensor;
         this.command = command;
         this.silence = silence;
         this.spells = new Spells(sensor, LOG::warn, LOG::info);
         this.lines = new ProgramLines(sensor, options, clock, new Gate(sensor, sensor, () -> Ranges.PROGRAM, options, spells),
-                LOG::warn, LOG::info);
+                LOG::warn, LOG::info, former);
         this.runs = new SensorProgram(sensor, command, STDERR_WINDOW);
         this.sleep = sleep;
     }
 
     public static SensorSource of(SourceSetup s) {
         return new FollowSource(s.sensor(), s.argument(), s.options().timeLimit(s.sensor(), s.sensor()), s.clock(), s.options(),
-                Thread::sleep);
+                s.former(), Thread::sleep);
     }
 
     @Override
@@ -84,7 +90,7 @@ public final class FollowSource implements SensorSource {
             }
             LinePump pump = new LinePump("Sensor " + sensor, program.stdout(), lines, () -> isWhole(program));
             count(pump);
-            Thread watch = silence == null ? null : watch(program, pump);
+            Thread watch = silence == null ? null : watch(sensor, command, silence, program, pump);
             String ending;
             try {
                 ending = follow(program, pump, sink);
@@ -127,7 +133,7 @@ public final class FollowSource implements SensorSource {
         return lines.omitted() + spells.total() + badLines + (running == null ? 0 : running.badLines());
     }
 
-    private static String follow(Program program, LinePump pump, ReadingSink sink) throws InterruptedException {
+    static String follow(Program program, LinePump pump, ReadingSink sink) throws InterruptedException {
         try {
             pump.run(sink);
         } catch (IOException e) {
@@ -148,7 +154,7 @@ public final class FollowSource implements SensorSource {
      * Ends a program that is silent for too long. A radio receiver may hang without ending; only the user knows how long
      * silence can last.
      */
-    private Thread watch(Program program, LinePump pump) {
+    static Thread watch(String sensor, String command, Duration silence, Program program, LinePump pump) {
         Thread watch = new Thread(() -> {
             try {
                 while (pump.silentNanos() < silence.toNanos()) {

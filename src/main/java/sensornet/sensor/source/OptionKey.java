@@ -16,7 +16,7 @@ import sensornet.payload.QuantityNames;
 public enum OptionKey {
     TEMPERATURE_OFFSET, HUMIDITY_OFFSET, PRESSURE_OFFSET,
     TEMPERATURE_RANGE, HUMIDITY_RANGE, PRESSURE_RANGE,
-    HUMIDITY_UNIT, TIME_LIMIT,
+    TEMPERATURE_UNIT, HUMIDITY_UNIT, TIME_LIMIT,
     MAP, ONLY, DROP, DEDUP, TIME_ZONE;
 
     private static final String NAME = "such as co2_ppm: a to z, then also 0 to 9 and _, at most " + QuantityNames.MAX_LENGTH
@@ -66,6 +66,10 @@ public enum OptionKey {
             }
             case TEMPERATURE_RANGE, HUMIDITY_RANGE, PRESSURE_RANGE -> {
                 return Range.parse(value).toString();
+            }
+            case TEMPERATURE_UNIT -> {
+                TemperatureUnit.named(value);
+                return value;
             }
             case HUMIDITY_UNIT -> {
                 HumidityUnit.named(value);

@@ -40,6 +40,16 @@ public record SensorOptions(List<SensorOption> all) {
         return value == null ? null : Range.parse(value);
     }
 
+    public TemperatureUnit temperatureUnit(String reported, String own) {
+        String value = value(reported, own, OptionKey.TEMPERATURE_UNIT);
+        return value == null ? TemperatureUnit.AUTO : TemperatureUnit.named(value);
+    }
+
+    /** The same options, where those for the id {@code former} hold for {@code id}. */
+    public SensorOptions renamed(String former, String id) {
+        return new SensorOptions(all.stream().map(o -> o.sensor().equals(former) ? new SensorOption(id, o.key(), o.value()) : o).toList());
+    }
+
     public HumidityUnit humidityUnit(String reported, String own, HumidityUnit byDefault) {
         String value = value(reported, own, OptionKey.HUMIDITY_UNIT);
         return value == null ? byDefault : HumidityUnit.named(value);

@@ -14,7 +14,13 @@ import java.time.Duration;
  * @param interval for sources that are polled; 0 = as fast as the group takes them
  * @param sysfs {@code /sys}
  * @param ids the ids of devices from earlier starts
+ * @param former the ids that earlier releases gave
  */
 public record SourceSetup(String sensor, String argument, String shown, SensorOptions options, Duration interval,
-                          InputStream stdin, Clock clock, Path sysfs, SettledIds ids) {
+                          InputStream stdin, Clock clock, Path sysfs, SettledIds ids, FormerIds former) {
+    /** For a source without a record. */
+    public SourceSetup(String sensor, String argument, String shown, SensorOptions options, Duration interval,
+                       InputStream stdin, Clock clock, Path sysfs, SettledIds ids) {
+        this(sensor, argument, shown, options, interval, stdin, clock, sysfs, ids, FormerIds.NONE);
+    }
 }

@@ -50,15 +50,48 @@ final class CsvLines {
     private boolean isBelowHeader;
     /** Whether there was a row of values. Many loggers write a few lines about themselves before the header. */
     private boolean hasRow;
+    private boolean hasCopiedRow;
     private boolean saidNameless;
+    /** Whether a skipped line that may be a header stops the rows below it. A running program may print such a line at any time. */
+    private final boolean isStrict;
+    /** That line, or null. */
+    private String skippedHeader;
 
-    CsvLines(Remarks remarks) {
+    CsvLines(Remarks remarks, boolean isStrict) {
+        this.isStrict = isStrict;
         this.remarks = remarks;
     }
 
     /** Whether lines have the columns of a file without a header. */
     boolean areUsual() {
-        return columns == COLUMNS;
+        return columns == COLUMNS && skippedHeader == null;
+    }
+
+    NamedFields.Form form() {
+        return header.isEmpty() ? NamedFields.Form.POSITIONS : NamedFields.Form.TABLE;
+    }
+
+    /** A row was copied without {@link #fields}. */
+    void noteRow() {
+        hasCopiedRow = true;
+    }
+
+    /** Whether a header has named so many columns. */
+    boolean hasColumns(int count) {
+        return !header.isEmpty() && columns.size() == count;
+    }
+
+    /** Rows below a header that was not understood must not be read by position, or by the names of an earlier one. */
+    private void checkNoHeaderIsSkipped(String line, String[] cells) {
+        boolean isUnits = isBelowHeader && UnitsRow.is(columns, cells);
+        boolean afterRows = hasRow || hasCopiedRow;
+        if (isStrict && !isUnits && (afterRows || header.isEmpty()) && TableChecks.mayBeHeader(Arrays.asList(cells), afterRows)) {
+            skippedHeader = Texts.shown(line);
+            throw new IllegalArgumentException("this may be a header, but its titles are not understood: " + skippedHeader + TableChecks.IMPORT);
+        }
+        if (skippedHeader != null) {
+            throw new IllegalArgumentException("the header " + skippedHeader + " was skipped, so the columns are unknown" + TableChecks.IMPORT);
+        }
     }
 
     /**
@@ -78,12 +111,16 @@ final class CsvLines {
                 separator = each;
             }
         }
+        if (!isHeader && !(line.startsWith("# ") && cells.length != COLUMNS.size())) { // a comment has commas too
+            checkNoHeaderIsSkipped(line, separator == ',' ? cells : cells(line, separator));
+        }
         if (!isHeader && REMARK.matcher(line).matches()) {
             throw new IllegalArgumentException("a remark, and no reading");
         }
         isFirst = false;
         if (isHeader) {
             isBelowHeader = true;
+            skippedHeader = null;
             List<String> names = Arrays.stream(cells).map(cell -> cell.toLowerCase(Locale.ROOT)).toList();
             header = new HashSet<>(names);
             columns = names.equals(COLUMNS) || names.equals(SHORT) ? COLUMNS : isOurs(names) ? further(names) : Arrays.asList(cells);
@@ -120,7 +157,7 @@ final class CsvLines {
             String shown = String.join(",", names);
             throw new IllegalArgumentException("number of fields is " + cells.length + " and not " + names.size() + ": "
                     + (areUsual() ? shown : Texts.shown(shown.replace(Meaning.FURTHER, "")))
-                    + (areUsual() && cells.length == 1 ? ". A value with a name is written as {\"temperature_c\":21.5}" : ""));
+                    + (areUsual() && cells.length == 1 ? ". A value with a name is written as {\"temperature_c\":21.5}, or named with --sensor-option map=value:temperature_c" : ""));
         }
         List<Field> fields = new ArrayList<>(cells.length);
         for (int i = 0; i < Math.min(cells.length, names.size()); i++) {

@@ -7,8 +7,13 @@ package sensornet.sensor.text;
  * @param name the last part of the path
  * @param text the value without surrounding blanks; empty if there is none
  * @param quoted whether it was a string in JSON. Such a value may look like a number and not be one
+ * @param series what the text was made of, if it names a series of InfluxDB; otherwise null
  */
-record Field(String path, String name, String text, boolean quoted) {
+record Field(String path, String name, String text, boolean quoted, Series series) {
+    Field(String path, String name, String text, boolean quoted) {
+        this(path, name, text, quoted, null);
+    }
+
     static Field of(String name, String text) {
         return new Field(name, name, text, false);
     }

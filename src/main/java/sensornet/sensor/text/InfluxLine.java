@@ -2,6 +2,8 @@ package sensornet.sensor.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.payload.QuantityNames;
@@ -12,36 +14,38 @@ import sensornet.payload.QuantityNames;
  */
 final class InfluxLine {
     /** A name, or the value of a tag. Each character that would end it has a backslash before it. */
-    private static final String WORD = "(?:\\\\.|[^\\s,=\"\\\\])++";
+    private static final String WORD = "(?:\\\\.|[^\\s,=\\\\])++";
     private static final String VALUE = "(?:\"(?:\\\\.|[^\"\\\\])*+\"|[^\\s,=\"\\\\]++)";
-    private static final Pattern LINE = Pattern.compile("(" + WORD + ")((?:," + WORD + "=" + WORD + ")*+) +(" + WORD + "=" + VALUE + "(?:," + WORD
-            + "=" + VALUE + ")*+)(?: +(\\d{10,19}))?");
-    private static final Pattern PAIR = Pattern.compile("(" + WORD + ")=(" + WORD + "|" + VALUE + ")");
-    /** Peers put what tells readings of one millisecond apart behind it. */
-    private static final int MS_LENGTH = 13;
-    private static final int NANOS_LENGTH = 19;
+    private static final Pattern LINE = Pattern.compile("((?:\\\\.|[^\\s,\\\\])++)((?:," + WORD + "=" + WORD + ")*+) +(" + WORD + "=" + VALUE
+            + "(?:," + WORD + "=" + VALUE + ")*+)(?: +(-?\\d++))?");
+    private static final Pattern TAG = Pattern.compile("(" + WORD + ")=(" + WORD + ")");
+    private static final Pattern PAIR = Pattern.compile("(" + WORD + ")=(" + VALUE + ")");
     private static final Pattern WHOLE = Pattern.compile("([-+]?\\d+)[iu]");
 
     private InfluxLine() {
     }
 
-    /** The line's fields, or null if it is not a line of that protocol. */
-    static List<Field> fields(String line) {
+    /**
+     * The line's fields, or null if it is not a line of that protocol.
+     *
+     * @param precision the unit of its time; null if the sender has not said it
+     */
+    static List<Field> fields(String line, TimeUnit precision) {
         Matcher parts = line.indexOf('=') < 0 ? null : LINE.matcher(line);
         if (parts == null || !parts.matches()) {
             return null;
         }
         List<Field> fields = new ArrayList<>();
         boolean ofPeer = parts.group(1).equals("sensornet");
-        StringBuilder sensor = new StringBuilder(plain(parts.group(1)));
-        for (Matcher tag = PAIR.matcher(parts.group(2)); tag.find(); ) {
+        List<Map.Entry<String, String>> tags = new ArrayList<>();
+        for (Matcher tag = TAG.matcher(parts.group(2)); tag.find(); ) {
             if (tag.group(1).equals(Meaning.SENSOR_ID)) {
                 fields.add(Field.of(Meaning.SENSOR_ID, plain(tag.group(2))));
             }
-            sensor.append('-').append(plain(tag.group(2)));
+            tags.add(Map.entry(plain(tag.group(1)), plain(tag.group(2))));
         }
         if (fields.isEmpty()) {
-            fields.add(Field.of("name", sensor.toString()));
+            fields.add(new Series(plain(parts.group(1)), tags).field());
         }
         for (Matcher field = PAIR.matcher(parts.group(3)); field.find(); ) {
             String name = plain(field.group(1));
@@ -51,7 +55,8 @@ final class InfluxLine {
             fields.add(new Field(path, path, text.matches("[tT]|[fF]") ? text.matches("[tT]") ? "1" : "0" : text, quoted));
         }
         if (parts.group(4) != null) {
-            fields.add(Field.of("timestamp", ofPeer && parts.group(4).length() == NANOS_LENGTH ? parts.group(4).substring(0, MS_LENGTH) : parts.group(4)));
+            // Peers put what tells readings of one millisecond apart behind it.
+            fields.add(Field.of("timestamp", InfluxTime.iso(parts.group(4), precision, ofPeer)));
         }
         return fields;
     }

@@ -76,10 +76,11 @@ final class JsonFields {
      */
     private static Map<?, ?> ofTelegraf(Map<?, ?> metric) {
         Map<Object, Object> members = new LinkedHashMap<>((Map<?, ?>) metric.get("fields"));
-        StringBuilder name = new StringBuilder((String) metric.get(metric.get("name") instanceof String ? "name" : "measurement"));
-        ((Map<?, ?>) metric.get("tags")).values().forEach(tag -> name.append('-').append(text(tag)));
-        members.put("name", name.toString());
-        members.put("timestamp", metric.get(metric.containsKey("timestamp") ? "timestamp" : "time"));
+        List<Map.Entry<String, String>> tags = new ArrayList<>();
+        ((Map<?, ?>) metric.get("tags")).forEach((key, tag) -> tags.add(Map.entry((String) key, text(tag))));
+        members.put("name", new Series((String) metric.get(metric.get("name") instanceof String ? "name" : "measurement"), tags));
+        Object time = metric.get(metric.containsKey("timestamp") ? "timestamp" : "time");
+        members.put("timestamp", time instanceof Digits count && count.text().matches("-?\\d{9,19}") ? InfluxTime.iso(count.text(), null, false) : time);
         return members;
     }
 
@@ -102,7 +103,9 @@ final class JsonFields {
     private static void add(String prefix, Map<?, ?> members, List<Field> fields) {
         members.forEach((key, value) -> {
             String name = (String) key;
-            if (value instanceof Map<?, ?> within && within.size() == 1 && OF_MONGO.contains(within.keySet().iterator().next())) {
+            if (value instanceof Series series) {
+                fields.add(series.field());
+            } else if (value instanceof Map<?, ?> within && within.size() == 1 && OF_MONGO.contains(within.keySet().iterator().next())) {
                 add(prefix, Collections.singletonMap(name, within.values().iterator().next()), fields);
             } else if (value instanceof Map<?, ?> within) {
                 add(prefix + name + '.', within, fields);

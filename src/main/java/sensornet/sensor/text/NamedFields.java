@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.FieldRules;
+import sensornet.sensor.source.FormerIds;
+import sensornet.sensor.source.NoValueCodes;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOptions;
 import sensornet.sensor.source.Texts;
@@ -22,6 +25,16 @@ import sensornet.sensor.source.Timestamps;
  * and counted. Not thread-safe.
  */
 final class NamedFields {
+    /** Where the fields of a line have their names from. */
+    enum Form {
+        /** {@code DATA|...} */
+        DATA,
+        /** CSV without a header. */
+        POSITIONS,
+        /** CSV below a header. */
+        TABLE
+    }
+
     /** How many names and sensors are remembered. The meaning of others is worked out each time. */
     private static final int MOST_NAMES = 2000;
     /** Longer names are not remembered, since a name can take a whole line of 16 KiB. */
@@ -46,6 +59,12 @@ final class NamedFields {
 
     /** Whether a line before had a time. */
     private boolean hadTime;
+    /** Whether a row below the last header had a time. */
+    private boolean tableHasTimes;
+    /** The id of all readings, whatever their lines say; or null. */
+    private String forced;
+    /** Standard input is often a file, whose rows are not of this moment, and no range checks its values. */
+    private final boolean isStdin;
     private final String own;
     private final Supplier<String> now;
     private final SensorOptions options;
@@ -62,12 +81,13 @@ final class NamedFields {
      * @param needsId whether a line that has a field for an id must have an id there. If so, {@code own} is also never a
      *        part of other ids
      */
-    NamedFields(String own, boolean needsId, SensorOptions options, Supplier<String> now, Remarks remarks) {
+    NamedFields(String own, boolean needsId, SensorOptions options, Supplier<String> now, Remarks remarks, FormerIds former) {
+        this.isStdin = needsId;
         this.own = own;
         this.options = options;
         this.hasRules = options.haveFieldRules();
         this.now = now;
-        this.ids = new NamedIds(own, needsId, remarks.warn());
+        this.ids = new NamedIds(own, needsId, remarks.warn(), former);
         this.omissions = new Omissions(remarks.info());
         this.quantities = new Quantities(omissions, meanings);
     }
@@ -78,19 +98,62 @@ final class NamedFields {
      *
      * @throws IllegalArgumentException with one line
      */
-    Reading recorded(List<Field> fields) {
+    Reading recorded(List<Field> fields, Form form) {
         List<NamedField> named = named(fields, rules(own));
         if (named.stream().noneMatch(each -> each.meaning().kind() == Meaning.Kind.TIME) && findTime(named, rules(own))) {
             named = named(fields, rules(own));
         }
         String given = NamedField.text(named, Meaning.Kind.ID, Meaning.SENSOR_ID);
-        String id = given.isEmpty() ? ids.of(named) : given;
+        String id = forced != null ? forced : given.isEmpty() ? ids.of(named) : given;
         List<NamedField> times = times(named);
         if (times.isEmpty() && hadTime && TOTAL.matcher(id).matches()) {
             throw new IllegalArgumentException("a row " + Texts.shown(id) + " without a time, after rows that have one, is no reading");
         }
+        if (times.isEmpty() && form == Form.TABLE && isStdin) {
+            TableChecks.checkUntimed(named, rules(id), tableHasTimes);
+        }
         hadTime |= !times.isEmpty();
-        return reading(id, times.isEmpty() ? now.get() : time(times.get(0), times, rules(id).zone()), fields, named, null);
+        tableHasTimes |= !times.isEmpty() && form != Form.DATA;
+        return reading(id, times.isEmpty() ? now.get() : time(times.get(0), times, rules(id).zone()), fields, named, null, form == Form.DATA);
+    }
+
+    /** A header has come, or a row that was copied without {@link #recorded} had a time. */
+    void tableHasTimes(boolean has) {
+        tableHasTimes = has;
+    }
+
+    boolean tableHasTimes() {
+        return tableHasTimes;
+    }
+
+    /** @param sensor the id of all following readings; null to let their lines decide */
+    void force(String sensor) {
+        forced = sensor;
+    }
+
+    /** Whether the user has said what the field of that name is. */
+    boolean isMapped(String name) {
+        return rules(forced == null ? own : forced).names().containsKey(FieldNames.of(name));
+    }
+
+    /** The record of a peer is read back as it is. The main quantities of programs are left to their ranges. */
+    private List<NamedField> withoutCodes(List<NamedField> fields) {
+        List<NamedField> values = fields;
+        for (int i = 0; i < fields.size(); i++) {
+            NamedField each = fields.get(i);
+            if (each.meaning().kind() == Meaning.Kind.QUANTITY && (isStdin || each.meaning().unit() == null)
+                    && NoValueCodes.is(each.text(), each.meaning().name()) && !isOfPeer(fields)) {
+                omissions.add(each.shown(), each.shown() + " " + each.text() + " is a code for \"no value\" and is not recorded");
+                values = values == fields ? new ArrayList<>(fields) : values;
+                values.set(i, new NamedField(new Field(each.field().path(), each.field().name(), "", false), each.meaning()));
+            }
+        }
+        return values;
+    }
+
+    private static boolean isOfPeer(List<NamedField> fields) {
+        return !NamedField.text(fields, Meaning.Kind.SEQUENCE, "sequence").isEmpty()
+                && !NamedField.text(fields, Meaning.Kind.ID, Meaning.SENSOR_ID).isEmpty();
     }
 
     /** Takes a field with an unknown name for the time if it holds one. It would be wrong to give an old reading the present time. */
@@ -127,8 +190,8 @@ final class NamedFields {
      */
     Reading live(List<Field> fields, String line) {
         List<NamedField> named = named(fields, rules(own));
-        String id = ids.of(named);
-        return reading(id, liveTime(named, rules(id).zone()), fields, named, line);
+        String id = forced != null ? forced : ids.of(named);
+        return reading(id, liveTime(named, rules(id).zone()), fields, named, line, false);
     }
 
     /** One line about everything that was not recorded; "" if there is nothing. */
@@ -156,9 +219,10 @@ final class NamedFields {
         return quantities.withoutValues();
     }
 
-    private Reading reading(String id, String time, List<Field> fields, List<NamedField> named, String line) {
+    private Reading reading(String id, String time, List<Field> fields, List<NamedField> named, String line, boolean isExact) {
         FieldRules wanted = rules(id);
-        Reading reading = quantities.reading(id, time, wanted.equals(rules(own)) ? named : named(fields, wanted), wanted, line);
+        List<NamedField> values = wanted.equals(rules(own)) ? named : named(fields, wanted);
+        Reading reading = quantities.reading(id, time, isExact ? values : withoutCodes(values), wanted, line);
         omissions.endLine();
         return reading == null || wanted.dedup() != null && repeats.isRepeat(reading, wanted.dedup()) ? null : reading;
     }

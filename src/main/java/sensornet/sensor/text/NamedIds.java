@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -11,6 +12,7 @@ import sensornet.base.Checksum;
 import sensornet.payload.Ids;
 import sensornet.payload.Numbers;
 import sensornet.sensor.source.FieldNames;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorIds;
 import sensornet.sensor.source.Texts;
 
@@ -35,6 +37,9 @@ final class NamedIds {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     private final String own;
+    /** The id of lines that name no sensor. */
+    private final String unnamed;
+    private final ContinuedIds continued;
     private final boolean needsId;
     private final Consumer<String> log;
     private final Map<String, String> names = new HashMap<>();
@@ -49,8 +54,10 @@ final class NamedIds {
      * @param needsId whether a line that has a field for an id must have an id there. If so, {@code own} is also never a
      *        part of other ids
      */
-    NamedIds(String own, boolean needsId, Consumer<String> log) {
+    NamedIds(String own, boolean needsId, Consumer<String> log, FormerIds former) {
         this.own = own;
+        this.unnamed = former.own(own);
+        this.continued = new ContinuedIds(former);
         this.needsId = needsId;
         this.log = log;
     }
@@ -77,7 +84,7 @@ final class NamedIds {
             others = others.subList(1, others.size());
         }
         if (parts.isEmpty()) {
-            return needsId && isEmpty ? "" : own;
+            return needsId && isEmpty ? "" : unnamed;
         }
         if (parts.size() == 1 && parts.containsKey("id")) {
             noteRowNumber(parts.get("id"));
@@ -85,7 +92,13 @@ final class NamedIds {
         String whole = parts.get(Meaning.SENSOR_ID);
         StringBuilder id = new StringBuilder(whole == null ? joined(parts) : whole);
         others.forEach(each -> id.append('-').append(each.text()));
-        return of(id.toString());
+        String present = of(id.toString());
+        Series series = fields.stream().map(each -> each.field().series()).filter(Objects::nonNull).findFirst().orElse(null);
+        if (series != null && whole == null && series.field().text().equals(parts.get("name"))) {
+            parts.put("name", series.name());
+            return continued.ofSeries(present, checked(joined(parts)));
+        }
+        return parts.containsKey("model") ? continued.ofRadio(present, id.toString(), parts) : present;
     }
 
     private void noteRowNumber(String id) {
@@ -174,10 +187,17 @@ final class NamedIds {
         return topic.indexOf('.') < 0 ? topic.replace('/', '.') : topic;
     }
 
+    private static String checked(String name) {
+        return SensorIds.isValid(name) && Character.isLetterOrDigit(name.charAt(name.length() - 1)) ? name : checked(name, SensorIds.safe(name));
+    }
+
+    private static String checked(String name, String safe) {
+        return safe.equals(name) ? name : safe.substring(0, Math.min(safe.length(), Ids.MAX_LENGTH - SUFFIX)) + '-' + Checksum.of(name);
+    }
+
     private String of(String name) {
         String safe = SensorIds.safe(name);
-        String id = safe.equals(name) ? name
-                : safe.substring(0, Math.min(safe.length(), Ids.MAX_LENGTH - SUFFIX)) + '-' + Checksum.of(name);
+        String id = checked(name, safe);
         String first = names.size() < MOST_NAMES && name.length() <= NamedFields.LONG_NAME ? names.putIfAbsent(safe, name) : names.get(safe);
         fresh = first == null && names.size() < MOST_NAMES && name.length() <= NamedFields.LONG_NAME ? fresh + 1 : 0;
         if (fresh == VERY_MANY) {

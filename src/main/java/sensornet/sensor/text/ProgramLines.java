@@ -3,9 +3,11 @@ package sensornet.sensor.text;
 import java.time.Clock;
 import java.util.function.Consumer;
 import sensornet.sensor.guard.Gate;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.PayloadBuffer;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOptions;
+import sensornet.sensor.source.SourceSetup;
 
 /**
  * Parses lines that a program prints: JSON objects, or the forms of {@code stdin}. A line without an id belongs to the
@@ -21,7 +23,16 @@ public final class ProgramLines implements LinePump.Lines {
      * @param info gets messages about values that are not recorded
      */
     public ProgramLines(String own, SensorOptions options, Clock clock, Gate gate, Consumer<String> warn, Consumer<String> info) {
-        this.parser = new StdinParser(own, false, options, clock, new Remarks(warn, info).of("Sensor " + own + ": "));
+        this(own, options, clock, gate, warn, info, FormerIds.NONE);
+    }
+
+    public ProgramLines(SourceSetup setup, Gate gate, Consumer<String> warn, Consumer<String> info) {
+        this(setup.sensor(), setup.options(), setup.clock(), gate, warn, info, setup.former());
+    }
+
+    public ProgramLines(String own, SensorOptions options, Clock clock, Gate gate, Consumer<String> warn, Consumer<String> info,
+                        FormerIds former) {
+        this.parser = new StdinParser(own, false, options, clock, new Remarks(warn, info).of("Sensor " + own + ": "), former);
         this.gate = gate;
     }
 

@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SortedMap;
 import sensornet.sensor.source.Reading;
+import sensornet.sensor.source.Reception;
 
 /**
  * Recognises repeats: radio sensors send the same values several times in order to be heard, and some send two kinds of message in turn.
- * Compares a reading with the last one of its sensor that had the same quantities. Compares the times in the
+ * Compares a reading with the last one of its sensor that had the same quantities, without what describes the {@link Reception}. Compares the times in the
  * readings, so that a recorded file gives the same result as the live sensor. Not thread-safe.
  */
 final class Repeats {
@@ -27,10 +29,10 @@ final class Repeats {
     private long count;
 
     boolean isRepeat(Reading reading, Duration window) {
-        String values = reading.temperature() + '|' + reading.humidity() + '|' + reading.pressure() + '|' + reading.further();
+        SortedMap<String, String> measured = Reception.measured(reading);
+        String values = String.join("|", measured.values());
         OffsetDateTime at = OffsetDateTime.parse(reading.timestamp());
-        String kind = reading.sensor() + '|' + reading.temperature().isEmpty() + reading.humidity().isEmpty() + reading.pressure().isEmpty()
-                + reading.further().keySet();
+        String kind = reading.sensor() + '|' + measured.keySet();
         Recorded before = last.get(kind);
         if (before != null && before.values.equals(values) && Duration.between(before.at, at).abs().compareTo(window) < 0) {
             count++;

@@ -6,22 +6,28 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.base.BoundedMap;
 import sensornet.payload.Ids;
 import sensornet.payload.Numbers;
 import sensornet.payload.Payload;
 import sensornet.payload.Times;
+import sensornet.sensor.source.FormerIds;
+import sensornet.sensor.source.NoValueCodes;
 import sensornet.sensor.source.PayloadBuffer;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOptions;
+import sensornet.sensor.source.Texts;
 import sensornet.sensor.source.Timestamps;
 
 /**
  * One line of input: {@code DATA|id|timestamp|t|h|p}, CSV with the columns of its header (without one:
- * {@code id,timestamp,t,h,p}), a JSON object, or a line of InfluxDB. Any number of {@code |name=value} can follow the
+ * {@code id,timestamp,t,h,p}), a JSON object, a line of InfluxDB, of a sketch or of NMEA. Any number of {@code |name=value} can follow the
  * first form.
  *
  * <p>There are two paths. The fast one checks a well-formed line and copies its bytes. A line with anything unusual
@@ -41,9 +47,15 @@ final class StdinParser implements LinePump.Lines {
     /** A topic and a number. A day such as 2024/01/04 is no topic, and neither is the path of a device. */
     private static final Pattern MESSAGE = Pattern.compile("([A-Za-z][^\\s,;|=/]*(?:/[^\\s,;|=/]+)+) ([-+]?\\d+(?:\\.\\d+)?)");
 
+    private static final Pattern STARTS_WITH_PAIR = Pattern.compile("(?i)[^\\s,=]++=(?:[-+]?(?:\\.?\\d|nan|inf|ovf))|(?:id|name|sensor|sensor_id|device)=");
+
     private final Clock clock;
     private final NamedFields fields;
-    private final CsvLines csv;
+    private final Remarks remarks;
+    private final boolean isStdin;
+    private CsvLines csv;
+    /** The names of lone values that standard input has had once. */
+    private final Map<String, Boolean> loneNames = BoundedMap.of(100);
     /** Whether every value of a line is recorded, so that it can be copied. */
     private final boolean takesAll;
     private final Payload payload = new Payload();
@@ -56,9 +68,15 @@ final class StdinParser implements LinePump.Lines {
      * @param clock gives the time for readings without one
      */
     StdinParser(String own, boolean needsId, SensorOptions options, Clock clock, Remarks remarks) {
+        this(own, needsId, options, clock, remarks, FormerIds.NONE);
+    }
+
+    StdinParser(String own, boolean needsId, SensorOptions options, Clock clock, Remarks remarks, FormerIds former) {
+        this.remarks = remarks;
+        this.isStdin = needsId;
         this.clock = clock;
-        this.fields = new NamedFields(own, needsId, options, () -> new String(now(), StandardCharsets.US_ASCII), remarks);
-        this.csv = new CsvLines(remarks);
+        this.fields = new NamedFields(own, needsId, options, () -> new String(now(), StandardCharsets.US_ASCII), remarks, former);
+        this.csv = new CsvLines(remarks, needsId);
         this.takesAll = !options.haveFieldRules();
     }
 
@@ -100,6 +118,9 @@ final class StdinParser implements LinePump.Lines {
                 || !now && !Times.exists(b, id + 1, time)) {
             return false;
         }
+        if (delimiter == ',' && !isPlainRow(b, time, temperature, humidity, to, now)) {
+            return false;
+        }
         out.next().add(DATA).add(b, from, id).add('|');
         if (now) {
             out.add(now());
@@ -109,6 +130,25 @@ final class StdinParser implements LinePump.Lines {
         out.add('|').add(b, time + 1, temperature).add('|').add(b, temperature + 1, humidity).add('|')
                 .add(b, humidity + 1, to);
         return true;
+    }
+
+    /** Whether a row can be copied: it has no code for "no value", and lacks no time that its table has. */
+    private boolean isPlainRow(byte[] b, int time, int temperature, int humidity, int to, boolean now) {
+        if (isCode(b, time + 1, temperature) || isCode(b, temperature + 1, humidity) || isCode(b, humidity + 1, to)
+                || now && fields.tableHasTimes() && csv.form() != NamedFields.Form.POSITIONS) {
+            return false;
+        }
+        if (!now) {
+            fields.tableHasTimes(true);
+        }
+        csv.noteRow();
+        return true;
+    }
+
+    /** Each code is negative, with three digits or more. */
+    private static boolean isCode(byte[] b, int from, int to) {
+        return to - from > 3 && b[from] == '-' && b[from + 2] != '.' && b[from + 3] != '.'
+                && NoValueCodes.is(new String(b, from, to - from, StandardCharsets.US_ASCII), "");
     }
 
     private static boolean is(byte delimiter, byte[] b, int at, int to) {
@@ -158,14 +198,81 @@ final class StdinParser implements LinePump.Lines {
         }
         if (text.startsWith("DATA|")) {
             List<Field> data = data(text);
-            return data == null ? null : fields.recorded(data);
+            return data == null ? null : fields.recorded(data, NamedFields.Form.DATA);
         }
-        List<Field> influx = text.startsWith("#") ? null : InfluxLine.fields(text);
-        if (influx != null) {
-            return fields.live(influx, text);
+        List<Field> named = text.startsWith("#") ? null : named(text);
+        if (named != null) {
+            return fields.live(named, text);
         }
         List<Field> row = csv.fields(line.startsWith("\uFEFF") ? line.substring(1) : line);
-        return row == null ? null : fields.recorded(row);
+        if (row == null) {
+            fields.tableHasTimes(false);
+            return null;
+        }
+        return fields.recorded(row, csv.form());
+    }
+
+    /** The fields of a line that names its values itself, or of bare numbers; null for a line of CSV. */
+    private List<Field> named(String text) {
+        List<Field> nmea = NmeaSentence.fields(text);
+        if (nmea != null) {
+            return nmea;
+        }
+        List<Field> influx = InfluxLine.fields(text, null);
+        // T1=-79.5 T2=-80.1 is also valid for InfluxDB, as the measurement "T1=-79.5".
+        if (influx != null && !STARTS_WITH_PAIR.matcher(text).lookingAt()) {
+            return influx;
+        }
+        if (fields.tableHasTimes() && csv.form() != NamedFields.Form.POSITIONS) {
+            return influx; // "Average: 21.5" below a table is not of this moment
+        }
+        List<Field> labelled = SketchLine.labelled(text);
+        if (labelled != null) {
+            checkNotAboutLogger(labelled, text);
+            return labelled;
+        }
+        return influx != null ? influx : bare(text);
+    }
+
+    /** {@code Interval: 60} above the table of a file comes once. A sketch repeats its names. */
+    private void checkNotAboutLogger(List<Field> labelled, String text) {
+        String name = labelled.get(0).name();
+        if (isStdin && labelled.size() == 1 && !SketchLine.hasMainQuantity(labelled) && !fields.isMapped(name)
+                && loneNames.put(name, true) == null) {
+            throw new IllegalArgumentException(Texts.shown(text) + " may be about a logger: it is recorded when its name comes again"
+                    + TableChecks.IMPORT);
+        }
+    }
+
+    /** Bare numbers are read only if the user has said what they are, and no header has. */
+    private List<Field> bare(String text) {
+        List<Field> numbers = fields.isMapped(SketchLine.VALUE) ? SketchLine.bare(text) : null;
+        return numbers == null || csv.hasColumns(numbers.size()) || csv.form() == NamedFields.Form.TABLE && numbers.size() > 1 ? null : numbers;
+    }
+
+    /** A line that has to be one of InfluxDB's protocol; see {@link InfluxLine#fields}. */
+    Reading influx(String line, TimeUnit precision) {
+        String text = line.strip();
+        if (text.isEmpty() || text.startsWith("#")) {
+            return null;
+        }
+        List<Field> influx = InfluxLine.fields(text, precision);
+        if (influx == null) {
+            throw new IllegalArgumentException("not MEASUREMENT[,TAG=VALUE...] FIELD=VALUE[,...] [TIME]: " + Texts.shown(text));
+        }
+        return fields.live(influx, text);
+    }
+
+    /** See {@link NamedFields#live}. */
+    Reading live(List<Field> named, String shown) {
+        return fields.live(named, shown);
+    }
+
+    /** Forgets the last header; see {@link NamedFields#force}. */
+    void beginText(String sensor) {
+        csv = new CsvLines(remarks, isStdin);
+        fields.tableHasTimes(false);
+        fields.force(sensor);
     }
 
     /** Whether this can stand in front of a message. Levels of a topic can have blanks, but a time is no topic. */

@@ -5,9 +5,11 @@ import java.io.InputStream;
 import java.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.ReadingSink;
 import sensornet.sensor.source.SensorOptions;
 import sensornet.sensor.source.SensorSource;
+import sensornet.sensor.source.SourceSetup;
 
 /**
  * Readings from standard input, one a line; see {@link LinePump}. The user is responsible for the values, so they are not
@@ -22,7 +24,15 @@ public final class StdinSource implements SensorSource {
 
     /** @param own the sensor's id, for lines that have no field for one */
     public StdinSource(InputStream in, String own, SensorOptions options, Clock clock) {
-        parser = new StdinParser(own, true, options, clock, new Remarks(LOG::warn, LOG::warn).of("stdin: "));
+        this(in, own, options, clock, FormerIds.NONE);
+    }
+
+    public StdinSource(SourceSetup setup) {
+        this(setup.stdin(), setup.sensor(), setup.options(), setup.clock(), setup.former());
+    }
+
+    private StdinSource(InputStream in, String own, SensorOptions options, Clock clock, FormerIds former) {
+        parser = new StdinParser(own, true, options, clock, new Remarks(LOG::warn, LOG::warn).of("stdin: "), former);
         pump = new LinePump("stdin", in, parser);
     }
 
@@ -31,6 +41,9 @@ public final class StdinSource implements SensorSource {
         pump.run(sink);
         LOG.info("stdin: end of input after {} lines: {} readings taken, {} bad lines skipped; the peer stays",
                 pump.lines(), pump.taken(), pump.badLines());
+        if (pump.badLines() > 0) {
+            LOG.info("stdin: each line is read on its own{}", TableChecks.IMPORT);
+        }
         if (!parser.summary().isEmpty()) {
             LOG.info("stdin: {}", parser.summary());
         }

@@ -29,11 +29,11 @@ class FurtherChannelsTest {
         sysfs.iio(0, "1-0061", "scd30", "in_concentration_co2_raw", "61234", "in_concentration_co2_scale", "0.000001", "in_temp_input",
                 "21370", "in_humidityrelative_input", "46330");
         assertEquals("21.370 46.330 {co2_ppm=612.34}", iio());
-        // SGP30: the bare signals for ethanol and hydrogen have no unit.
+        // SGP30: it gives fractions of one, and the bare signals for ethanol and hydrogen have no unit.
         sysfs = new FakeSysfs(dir.resolve("sgp30"));
         sysfs.iio(0, "1-0058", "sgp30", "in_concentration_co2_input", "0.000412", "in_concentration_voc_input", "0.000000125",
                 "in_concentration_ethanol_raw", "18500", "in_concentration_h2_raw", "13500");
-        assertEquals("  {co2_ppm=4.12, voc_ppb=1.25}", iio());
+        assertEquals("  {co2_ppm=412, voc_ppb=125}", iio());
         assertEquals(List.of("in_concentration_h2", "in_concentration_ethanol"), new IioDevices(sysfs.root, Sysfs::text).all().get(0).others());
     }
 

@@ -51,6 +51,21 @@ class ClockCheckTest {
     }
 
     @Test
+    void aLeapOfTheClockIsReportedOnceAndTimeThatPassesIsNot() throws Exception {
+        now = Instant.parse("2026-03-01T00:00:00Z");
+        long[] nanos = {0};
+        ClockCheck check = new ClockCheck((b, n) -> { }, clock, () -> nanos[0], Instant.EPOCH, log::add, log::add);
+        for (long[] step : new long[][] {{0, 0}, {3600, 3602}, {15, 7215}, {15, 15}, {15, -45}}) {
+            nanos[0] += step[0] * 1_000_000_000;
+            now = now.plusSeconds(step[1]);
+            check.put(new byte[1], 2);
+        }
+        assertEquals(2, log.size(), log.toString());
+        assertTrue(log.get(0).contains("leapt ahead by 7200 s") && log.get(0).contains("the 4 readings before"), log.get(0));
+        assertTrue(log.get(1).contains("leapt back by 60 s"), log.get(1));
+    }
+
+    @Test
     void withoutATimeOfTheBuildNothingIsSaid() throws Exception {
         check(null).put("a".getBytes(), 1);
         assertEquals(List.of("a"), put);

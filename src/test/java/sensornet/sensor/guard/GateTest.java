@@ -25,9 +25,12 @@ class GateTest {
         Gate gate = gate(Ranges.ofChip("bme280", Ranges.IIO));
         assertEquals("21.5||1013.2", pass(gate, "21.5", "100.1", "1013.2"));
         assertNull(gate.pass(new Reading("attic", TIME, "85.01", "-1", "299.9")));
-        assertEquals(List.of("WARN Sensor attic: humidity 100.1 % is outside 0..100, all that bme280 can give: not recorded",
-                "WARN Sensor attic: temperature 85.01 °C is outside -40..85, all that bme280 can give: not recorded",
-                "WARN Sensor attic: pressure 299.9 hPa is outside 300..1100, all that bme280 can give: not recorded"), log);
+        assertEquals(List.of("WARN Sensor attic: humidity 100.1 % is outside 0..100, all that bme280 can give: not recorded; if it is real,"
+                + " allow it with --sensor-option attic:humidity-range=MIN..MAX",
+                "WARN Sensor attic: temperature 85.01 °C is outside -40..85, all that bme280 can give: not recorded; if it is real,"
+                + " allow it with --sensor-option attic:temperature-range=MIN..MAX",
+                "WARN Sensor attic: pressure 299.9 hPa is outside 300..1100, all that bme280 can give: not recorded; if it is real,"
+                + " allow it with --sensor-option attic:pressure-range=MIN..MAX"), log);
         assertEquals(4, spells.total());
     }
 
@@ -53,7 +56,8 @@ class GateTest {
             pass(gate, "-300", "50", "");
         }
         assertEquals("21|50|", pass(gate, "21", "50", ""));
-        assertEquals(List.of("WARN Sensor attic: temperature -300 °C is outside -273.15..2000, all that an IIO device can give: not recorded",
+        assertEquals(List.of("WARN Sensor attic: temperature -300 °C is outside -273.15..2000, all that an IIO device can give: not recorded; if it is real,"
+                + " allow it with --sensor-option attic:temperature-range=MIN..MAX",
                 "INFO Sensor attic: temperature is good again (21) after 1000 times"), log);
         pass(gate, "-300", "50", "");
         assertEquals(3, log.size(), "another spell is said again");

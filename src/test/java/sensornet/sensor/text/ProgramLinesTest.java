@@ -77,8 +77,10 @@ class ProgramLinesTest {
     void noiseThatARadioDecodesIsNotRecorded() {
         assertEquals("DATA|radio|2026-03-01T06:00:00.000Z|9.100||", payload("{\"temperature_C\" : 9.100, \"humidity\" : 102}"));
         assertNull(payload("{\"temperature_C\" : -204.800}"));
-        assertEquals(List.of("Sensor radio: humidity 102 % is outside 0..100, all that a program can give: not recorded",
-                "Sensor radio: temperature -204.800 °C is outside -100..1000, all that a program can give: not recorded"), log);
+        assertEquals(List.of("Sensor radio: humidity 102 % is outside 0..100, all that a program can give: not recorded; if it is real,"
+                + " allow it with --sensor-option radio:humidity-range=MIN..MAX",
+                "Sensor radio: temperature -204.800 °C is outside -200..1000, all that a program can give: not recorded; if it is real,"
+                + " allow it with --sensor-option radio:temperature-range=MIN..MAX"), log);
     }
 
     private String payload(String line) {

@@ -315,7 +315,7 @@ class QuantitiesTest {
         assertEquals(2, taken("a,b\n2020-03-01T06:00:00Z,1\n2020-03-01T06:00:00Z,2", "map=timestamp:other").size());
         assertTrue(log.size() <= 2, "said once: " + log);
         assertTrue(taken("date,time,co2\n2020-03-01,06:00:00Z,612").get(0).contains("2020-03-01T06:00:00Z"));
-        assertTrue(taken("timestamp,co2,installed\n,612,2020-03-01T06:00:00Z").stream().noneMatch(row -> row.contains("2020")));
+        assertTrue(taken("sensor_id,timestamp,co2,installed\ns,,612,2020-03-01T06:00:00Z").stream().noneMatch(row -> row.contains("2020")));
     }
 
     /** Spreadsheets in German, French and English. Today's time for the readings of last year would be wrong. */
@@ -341,7 +341,7 @@ class QuantitiesTest {
     void secondsSince1970AreTheTimeIfTheirColumnSaysSo() throws Exception {
         assertTrue(taken("timestamp_ms,temperature\n1704366331250,21.5").get(0).contains("|2024-01-04T11:05:31.250Z|21.5"));
         assertTrue(taken("Unix Time (s),temperature\n1704366331,21.5").get(0).contains("|2024-01-04T11:05:31Z|21.5"));
-        assertEquals(List.of("own|21.5|||time_s=0.1"), taken("Time (s),temperature\n0.1,21.5"), "seconds since the start");
+        assertEquals(List.of("own|21.5|||uptime_s=0.1"), taken("Uptime (s),temperature\n0.1,21.5"), "seconds since the start");
         assertEquals(List.of("own|21.5|||counter=1704366331"), taken("counter,temperature\n1704366331,21.5"));
     }
 

@@ -118,6 +118,8 @@ public final class StdinFuzz {
                 "CO₂ (ppm),sensor_id,Temperature (°F),a,A\n612,s,68,1,2\n", "DATA|s||1|||b=2|a=1|A=3\nDATA|s||||2|z_9=1e5",
                 "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa,id,x\n1,2024-01-01T00:00:00Z,s,1,,,7,\n",
                 "=cmd|' /C calc'!A0,,1,2,3\ns,,=1+1,2,3\ns,,@x,2,3\n", "s,9999-12-31T23:59:59-01:00,NaN,Infinity,0x1p3\n",
+                "Humidity: 52.30%  Temperature: 19.40°C 66.92°F\nT1=-79.5 T2=nan\ntemp:22.75,hum:41.5\n21.5\n",
+                "$INMTW,17.9,C*1B\n$IIXDR,C,19.52,C,TempAir*19\nm,b=\"2,a=1 temp=1,n=2i -315619199500000000\n",
                 "s,0000-01-01T00:00Z,1,2,3\ns,2016-12-31T23:59:60Z,1,2,3\ns,10000-01-01T00:00:00Z,1,2,3\n")) {
             seeds.add(line.getBytes(UTF_8));
         }

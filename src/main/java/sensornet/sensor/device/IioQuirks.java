@@ -1,0 +1,71 @@
+package sensornet.sensor.device;
+
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import sensornet.sensor.source.Quantity;
+
+/**
+ * Where IIO drivers do not give the units that the kernel documents. Some were corrected in later kernels, so the numbers that
+ * the driver prints decide wherever they can.
+ *
+ * @param chip the driver's name for the hardware
+ */
+record IioQuirks(String chip) {
+    /** Their scale gives degrees, in all kernels or in older ones. Other drivers may have as small a scale for thousandths. */
+    private static final Pattern DEGREES = Pattern.compile("hts221|mpl3115|hp206c|hdc302.|lps(?:331ap|25h|001wp)");
+    /** Steps of these chips are at most 0.0625 of a degree or percent, and more than 1 thousandth. */
+    private static final BigDecimal LARGEST_STEP = new BigDecimal("0.1");
+    private static final BigDecimal MOST_KILOPASCALS = BigDecimal.valueOf(200);
+    private static final BigDecimal ICP10100_OFFSET = BigDecimal.valueOf(-45_000);
+
+    private static final Further CO2_FRACTION = new Further("co2", "_ppm", 6);
+    private static final Further VOC_FRACTION = new Further("voc", "_ppb", 9);
+    private static final Map<String, Further> FURTHER = Map.of(
+            "sgp40 in_concentration", new Further("voc", "_index", 0),
+            "sgp40 in_resistance", new Further("resistance", "_raw", 0), // ticks on a logarithmic scale
+            // These give fractions of one where the others give percent.
+            "sgp30 in_concentration_co2", CO2_FRACTION, "sgp30 in_concentration_voc", VOC_FRACTION,
+            "sgpc3 in_concentration_voc", VOC_FRACTION,
+            "iaq-core in_concentration_co2", CO2_FRACTION, "iaq-core in_concentration_voc", VOC_FRACTION);
+
+    /** The name and unit of a further quantity; see {@link Device.Channel#shift()}. */
+    record Further(String word, String unit, int shift) {
+    }
+
+    static IioQuirks of(String model) {
+        return new IioQuirks(model.toLowerCase(Locale.ROOT).replaceFirst("^ams-|@.*", ""));
+    }
+
+    /**
+     * Whether {@code (raw + offset) * scale} is in degrees or percent, and not in thousandths.
+     *
+     * @param scale null if it cannot be read. A wrong yes then gives values that no range admits; a wrong no would give plausible ones
+     */
+    boolean isWhole(Quantity quantity, BigDecimal scale) {
+        boolean isSmall = scale == null || scale.abs().compareTo(LARGEST_STEP) < 0;
+        return isSmall && (quantity == Quantity.HUMIDITY || quantity == Quantity.TEMPERATURE && DEGREES.matcher(chip).matches());
+    }
+
+    BigDecimal scaled(BigDecimal raw, BigDecimal offset, BigDecimal scale) {
+        boolean isOffsetScaled = chip.startsWith("icp101") && offset.compareTo(ICP10100_OFFSET) == 0;
+        return isOffsetScaled ? raw.multiply(scale).add(offset) : raw.add(offset).multiply(scale);
+    }
+
+    /** An {@code _input} in the documented unit. Older BME680 drivers print hPa, and degrees with a fraction. */
+    BigDecimal input(Quantity quantity, BigDecimal value) {
+        if (!chip.startsWith("bme68")) {
+            return value;
+        }
+        if (quantity == Quantity.PRESSURE && value.compareTo(MOST_KILOPASCALS) > 0) {
+            return value.movePointLeft(1);
+        }
+        return quantity == Quantity.TEMPERATURE && value.scale() > 0 ? value.movePointRight(3) : value;
+    }
+
+    Further further(IioChannel channel, IioType type) {
+        return FURTHER.getOrDefault(chip + ' ' + channel.name(),
+                new Further(channel.word(type.word), type.unit(channel.modifier()), type.shift(channel.modifier())));
+    }
+}

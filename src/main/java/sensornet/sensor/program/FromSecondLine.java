@@ -1,0 +1,62 @@
+package sensornet.sensor.program;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+
+/**
+ * A port's bytes without the first line, whose start may have been sent before the port was open: of {@code -79.5}, only
+ * {@code 9.5} may come. But a board that restarts when its port is opened prints its CSV header once, so a line of names that begins
+ * after a silence is kept. Not thread-safe.
+ */
+final class FromSecondLine extends FilterInputStream {
+    static final long SILENCE_NANOS = 300_000_000;
+
+    private static final int LONGEST_HEADER = 1000;
+    private static final Pattern NUMBER = Pattern.compile("(?<!\\w)\\d");
+
+    private final LongSupplier nanos;
+    private final long opened;
+    /** What is kept of the first line; null until that was read. */
+    private ByteArrayInputStream header;
+
+    FromSecondLine(InputStream in, LongSupplier nanos) {
+        super(new BufferedInputStream(in));
+        this.nanos = nanos;
+        this.opened = nanos.getAsLong();
+    }
+
+    @Override
+    public int read() throws IOException {
+        return header().available() > 0 ? header.read() : in.read();
+    }
+
+    @Override
+    public int read(byte[] buffer, int from, int length) throws IOException {
+        return header().available() > 0 ? header.read(buffer, from, length) : in.read(buffer, from, length);
+    }
+
+    private ByteArrayInputStream header() throws IOException {
+        if (header == null) {
+            int c = in.read();
+            boolean isAfterSilence = nanos.getAsLong() - opened >= SILENCE_NANOS;
+            ByteArrayOutputStream line = new ByteArrayOutputStream();
+            for (; c >= 0 && c != '\n'; c = in.read()) {
+                if (line.size() < LONGEST_HEADER) {
+                    line.write(c);
+                }
+            }
+            boolean isHeader = isAfterSilence && c >= 0 && line.size() < LONGEST_HEADER
+                    && !NUMBER.matcher(line.toString(StandardCharsets.ISO_8859_1)).find();
+            line.write('\n');
+            header = new ByteArrayInputStream(isHeader ? line.toByteArray() : new byte[0]);
+        }
+        return header;
+    }
+}

@@ -1,0 +1,38 @@
+package sensornet.sensor.program;
+
+import java.util.List;
+import sensornet.sensor.source.Texts;
+
+/** The argument of {@code serial:DEVICE[@BAUD]}. The command line reads it before logging is set up, so it has no logger. */
+public record SerialPort(String device, int baud) {
+    private static final int USUAL_BAUD = 9600;
+    /** What {@code stty} can set on Linux. */
+    private static final List<String> RATES = List.of("300", "600", "1200", "1800", "2400", "4800", "9600", "19200", "38400", "57600",
+            "115200", "230400", "460800", "500000", "576000", "921600", "1000000", "1500000", "2000000", "3000000");
+
+    /** @throws IllegalArgumentException with one line */
+    public static SerialPort parse(String argument) {
+        int at = argument.lastIndexOf('@');
+        if (at <= argument.lastIndexOf('/')) {
+            return new SerialPort(argument, USUAL_BAUD);
+        }
+        String baud = argument.substring(at + 1);
+        if (at == 0) {
+            throw new IllegalArgumentException("the source serial needs a device, such as serial:/dev/ttyUSB0@9600");
+        }
+        if (!RATES.contains(baud)) {
+            throw new IllegalArgumentException("the baud rate " + Texts.shown(baud) + " must be one of " + String.join(", ", RATES));
+        }
+        return new SerialPort(argument.substring(0, at), Integer.parseInt(baud));
+    }
+
+    /**
+     * A shell command that prints what the port receives. The peer must not open the port itself: as the leader of a session, which
+     * it is under systemd, it would get the port as its terminal, and SIGHUP when the device is unplugged. The port is opened once,
+     * since each opening restarts an Arduino. Some devices end their lines with CR alone, hence {@code icrnl}.
+     */
+    String command() {
+        return "exec <'" + device.replace("'", "'\\''") + "' && stty " + baud
+                + " raw -echo icrnl clocal cread cs8 -parenb -cstopb -crtscts && exec cat";
+    }
+}

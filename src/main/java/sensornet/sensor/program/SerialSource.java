@@ -1,0 +1,132 @@
+package sensornet.sensor.program;
+
+import java.io.File;
+import java.io.IOException;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.sensor.guard.Gate;
+import sensornet.sensor.guard.Ranges;
+import sensornet.sensor.guard.Spells;
+import sensornet.sensor.source.ReadingSink;
+import sensornet.sensor.source.SensorSource;
+import sensornet.sensor.source.SourceSetup;
+import sensornet.sensor.source.Texts;
+import sensornet.sensor.text.LinePump;
+import sensornet.sensor.text.ProgramLines;
+
+/** The source {@code serial:DEVICE[@BAUD]}: the lines of a port, which is opened again whenever its device comes back. */
+public final class SerialSource implements SensorSource {
+    private static final Logger LOG = LoggerFactory.getLogger(SerialSource.class);
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+    private static final String PORT = "its port";
+
+    private final String sensor;
+    private final SerialPort port;
+    /** How long the device may be silent; null for any time. */
+    private final Duration silence;
+    private final Spells spells;
+    private final ProgramLines lines;
+    private final SensorProgram runs;
+    private Backoff backoff = new Backoff();
+    /** Of all openings before the last. */
+    private long badLines;
+    private LinePump running;
+
+    public SerialSource(SourceSetup setup) {
+        sensor = setup.sensor();
+        port = SerialPort.parse(setup.argument());
+        silence = setup.options().timeLimit(sensor, sensor);
+        spells = new Spells(sensor, LOG::warn, LOG::info);
+        lines = new ProgramLines(setup, new Gate(sensor, sensor, () -> Ranges.PROGRAM, setup.options(), spells), LOG::warn, LOG::info);
+        runs = new SensorProgram(sensor, port.command(), Duration.ofHours(1));
+    }
+
+    @Override
+    public void run(ReadingSink sink) throws InterruptedException, IOException {
+        if (File.separatorChar == '\\') {
+            throw new IOException("serial ports cannot be read on Windows: use follow: with a program that prints the lines");
+        }
+        File device = new File(port.device());
+        while (!runs.isStopped()) {
+            Duration pause = LOOK_AGAIN;
+            if (!device.canRead()) {
+                backoff = new Backoff();
+                report(device.exists() ? "may not be read: add this user to the group dialout"
+                        : "is not there; it is opened when it appears. 'peer sensors' lists the ports");
+            } else {
+                long began = System.nanoTime();
+                // A device that was unplugged leaves no port. One that stays and fails at once is not tried twice a second for ever.
+                if (!read(sink) && device.exists()) {
+                    pause = backoff.after(Duration.ofNanos(System.nanoTime() - began));
+                }
+            }
+            Thread.sleep(pause.toMillis());
+        }
+    }
+
+    /** Reads until the port fails; returns whether a line came. */
+    private boolean read(ReadingSink sink) throws InterruptedException {
+        Program program;
+        try {
+            program = runs.start();
+        } catch (IOException e) {
+            report("cannot be opened: " + Texts.reason(e));
+            return false;
+        }
+        if (program == null) {
+            return false;
+        }
+        LOG.debug("Sensor {}: opening {} at {} baud", sensor, port.device(), port.baud());
+        // A line without its end was cut off by the unplugging, although cat may end with 0.
+        LinePump pump = new LinePump("Sensor " + sensor, new FromSecondLine(program.stdout(), System::nanoTime), lines, () -> false);
+        count(pump);
+        Thread watch = silence == null ? null : FollowSource.watch(sensor, port.device(), silence, program, pump);
+        try {
+            String ending = FollowSource.follow(program, pump, (payloads, count) -> {
+                spells.good(PORT, "readings come");
+                sink.put(payloads, count);
+            });
+            report("was unplugged or cannot be read (" + ending + "); it is opened again");
+        } finally {
+            if (watch != null) {
+                watch.interrupt();
+            }
+        }
+        return pump.lines() > 0;
+    }
+
+    /** The same trouble counts once, however long it lasts. */
+    private void report(String trouble) {
+        String message = port.device() + " " + trouble;
+        if (!message.equals(spells.latest())) {
+            spells.bad(PORT, message);
+        }
+    }
+
+    private synchronized void count(LinePump next) {
+        badLines += running == null ? 0 : running.badLines();
+        running = next;
+    }
+
+    @Override
+    public synchronized long omitted() {
+        return lines.omitted() + spells.total() + badLines + (running == null ? 0 : running.badLines());
+    }
+
+    @Override
+    public synchronized String trouble() {
+        boolean isGarbled = running != null && running.badLines() > 0 && running.taken() == 0;
+        return isGarbled ? "no line of " + port.device() + " is a reading: does the device send at " + port.baud()
+                + " baud? The log has the lines" : spells.latest();
+    }
+
+    @Override
+    public void stop() {
+        spells.end();
+        runs.stop();
+        if (!lines.summary().isEmpty()) {
+            LOG.info("Sensor {}: {}", sensor, lines.summary());
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package sensornet.sensor.source;
+
+import java.util.function.Predicate;
+
+/**
+ * Lets a sensor continue the file that an earlier release gave it under another id.
+ *
+ * @param recorded whether the record has a sensor
+ * @param first the source's id if it is the first of several and has no name of its own, otherwise null. Release 0.1.0 put
+ *        {@code -1} behind it
+ */
+public record FormerIds(Predicate<String> recorded, String first) {
+    /** For a source without a record. */
+    public static final FormerIds NONE = new FormerIds(id -> false, null);
+
+    /** The former id if only that has a file. A sensor that already has a file under its present id keeps it. */
+    public String continued(String id, String former) {
+        return !former.equals(id) && SensorIds.isValid(former) && recorded.test(former) && !recorded.test(id) ? former : id;
+    }
+
+    /** @param id the source's own id, or that of one of its devices, which begins with it */
+    public String own(String id) {
+        return first == null || !id.startsWith(first) ? id : continued(id, first + "-1" + id.substring(first.length()));
+    }
+}

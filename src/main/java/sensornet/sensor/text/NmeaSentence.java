@@ -1,0 +1,125 @@
+package sensornet.sensor.text;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import sensornet.sensor.source.Quantity;
+import sensornet.sensor.source.Texts;
+
+/** Reads the weather sentences of NMEA 0183: {@code MDA}, {@code MTW} and {@code XDR}. */
+final class NmeaSentence {
+    private static final Pattern START = Pattern.compile("[$!][A-Z][A-Z0-9]{3,5}[,*]");
+    private static final Pattern WHOLE = Pattern.compile(".([^*]*+)\\*(\\p{XDigit}{2})");
+    private static final Pattern NUMBER = Pattern.compile("[-+]?(?:\\d{1,12}(?:\\.\\d{0,12})?|\\.\\d{1,12})");
+    private static final int TALKER = 2;
+    private static final int XDR_CELLS = 4;
+    /** Transducers of the air. Those of engines, tanks and the sea keep their names. */
+    private static final Pattern AIR = Pattern.compile("(?i)(?:env|outside|out|air|atmos|ambient|barometer|baro|temperature|temp"
+            + "|pressure|press?|humidity|hum|rh|[thp01_ ])*+");
+    /** The ends of names, by the type and unit of a transducer. */
+    private static final Map<String, String> UNITS = Map.of("AD", "_deg", "UV", "_v", "IA", "_a", "DM", "_m", "FH", "_hz", "TR", "_rpm",
+            "VP", "_pct", "EP", "_pct", "VM", "_m3", "HP", "_pct");
+
+    private final List<String> cells;
+    private final List<Field> fields = new ArrayList<>();
+
+    private NmeaSentence(List<String> cells) {
+        this.cells = cells;
+    }
+
+    /**
+     * The line's fields, none for a sentence of another kind, or null if the line is no sentence.
+     *
+     * @throws IllegalArgumentException if the checksum is missing or wrong
+     */
+    static List<Field> fields(String line) {
+        if (!START.matcher(line).lookingAt()) {
+            return null;
+        }
+        Matcher whole = WHOLE.matcher(line);
+        if (!whole.matches()) {
+            throw new IllegalArgumentException("an NMEA sentence without its checksum may be cut off: " + Texts.shown(line));
+        }
+        if (whole.group(1).chars().reduce(0, (sum, c) -> sum ^ c) != Integer.parseInt(whole.group(2), 16)) {
+            throw new IllegalArgumentException("an NMEA sentence with a wrong checksum: " + Texts.shown(line));
+        }
+        NmeaSentence sentence = new NmeaSentence(List.of(whole.group(1).split(",", -1)));
+        switch (line.charAt(1) == 'P' ? "" : sentence.cell(0).substring(TALKER)) { // P begins a maker's own sentence
+            case "MDA" -> sentence.weather();
+            case "MTW" -> sentence.add("water_temperature_c", sentence.celsius(1));
+            case "XDR" -> sentence.transducers();
+            default -> { }
+        }
+        return sentence.fields;
+    }
+
+    private void weather() {
+        // Instruments give the pressure twice, and some round the bars to 10 hPa.
+        String bars = cell(3);
+        boolean isFine = bars.indexOf('.') >= 0 && bars.length() - bars.indexOf('.') > 3;
+        if (isFine || cell(1).isEmpty()) {
+            add(Quantity.PRESSURE.column, shifted(3, 3));
+        } else {
+            add("pressure_inhg", shifted(1, 0));
+        }
+        add(Quantity.TEMPERATURE.column, celsius(5));
+        add("water_temperature_c", celsius(7));
+        add(Quantity.HUMIDITY.column, shifted(9, 0));
+        add("absolute_humidity", shifted(10, 0));
+        add("dew_point_c", celsius(11));
+        add("wind_direction_deg", shifted(13, 0));
+        add("wind_direction_magnetic_deg", shifted(15, 0));
+        add("wind_speed_kn", shifted(17, 0));
+        add("wind_speed_m_s", shifted(19, 0));
+    }
+
+    /** Any number of: type, value, unit, name. */
+    private void transducers() {
+        for (int i = 1; i + 1 < cells.size(); i += XDR_CELLS) {
+            String type = cell(i);
+            String unit = cell(i + 2);
+            String name = cell(i + 3);
+            boolean isAir = AIR.matcher(name).matches();
+            if (type.equals("C")) {
+                add(isAir ? Quantity.TEMPERATURE.column : Meaning.FURTHER + name + "_c", celsius(i + 1));
+            } else if (type.equals("P") && (unit.equals("B") || unit.equals("P"))) {
+                add(isAir ? Quantity.PRESSURE.column : Meaning.FURTHER + name + "_hpa", shifted(i + 1, unit.equals("B") ? 3 : -2));
+            } else if (type.equals("H") && isAir) {
+                add(Quantity.HUMIDITY.column, shifted(i + 1, 0));
+            } else {
+                add(Meaning.FURTHER + (name.isEmpty() ? "xdr_" + type : name) + UNITS.getOrDefault(type + unit, '_' + unit),
+                        shifted(i + 1, 0));
+            }
+        }
+    }
+
+    private String cell(int index) {
+        return index < cells.size() ? cells.get(index).strip() : "";
+    }
+
+    /** The number without leading zeros and with its point moved to the right; the cell itself if it is no number. */
+    private String shifted(int index, int places) {
+        String cell = cell(index);
+        return NUMBER.matcher(cell).matches() ? new BigDecimal(cell).movePointRight(places).toPlainString() : cell;
+    }
+
+    /** The unit is in the next cell. With an unknown one the result is no number, and so is left out and reported. */
+    private String celsius(int index) {
+        String number = shifted(index, 0);
+        Unit unit = Unit.of(Quantity.TEMPERATURE, cell(index + 1).toLowerCase(Locale.ROOT));
+        if (!NUMBER.matcher(number).matches()) {
+            return number;
+        }
+        return unit == null ? number + " (" + cell(index + 1) + "?)" : unit.convert(number);
+    }
+
+    private void add(String name, String value) {
+        if (value != null && !value.isEmpty()) {
+            fields.add(Field.of(name, value));
+        }
+    }
+}

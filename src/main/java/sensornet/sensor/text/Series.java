@@ -1,0 +1,27 @@
+package sensornet.sensor.text;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A measurement and its tags, which together name a sensor in InfluxDB and Telegraf.
+ *
+ * @param tags in the order in which they were written
+ */
+record Series(String measurement, List<Map.Entry<String, String>> tags) {
+    /** The same for any order of the tags. */
+    Series sorted() {
+        return new Series(measurement, tags.stream().sorted(Map.Entry.comparingByKey()).toList());
+    }
+
+    String name() {
+        StringBuilder name = new StringBuilder(measurement);
+        tags.forEach(tag -> name.append('-').append(tag.getValue()));
+        return name.toString();
+    }
+
+    /** The field that names the sensor. */
+    Field field() {
+        return new Field("name", "name", sorted().name(), false, this);
+    }
+}

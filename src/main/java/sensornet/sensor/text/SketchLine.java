@@ -1,0 +1,116 @@
+package sensornet.sensor.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import sensornet.sensor.source.FieldNames;
+
+/**
+ * Reads what a first Arduino sketch prints: {@code Humidity: 52.30%  Temperature: 19.40°C}, {@code temp:22.75,hum:41.5},
+ * {@code T1=-79.5 T2=-80.1}, or bare numbers. The whole line has to fit, since boards also print their boot log and their address.
+ */
+final class SketchLine {
+    /** The name of a bare number, for {@code map}. Further ones in its line are {@code value2} and so on. */
+    static final String VALUE = "value";
+
+    private static final String NUMBER = "[-+\u2212]?(?:\\d++(?:\\.\\d++|,\\d{1,2}+(?![\\d.]))?|\\.\\d++)(?:[eE][-+]?\\d++)?";
+    private static final String DEGREES = "(?:[\u00b0\u00ba*'\ufffd]|\u00c2\u00b0|(?i:deg(?:rees?)?))";
+    private static final String CELSIUS = "(?:" + DEGREES + " ?)?(?i:celsius|c)|\u2103";
+    private static final String FAHRENHEIT = "(?:" + DEGREES + " ?)?(?i:fahrenheit|f)|\u2109";
+    /** Before another name only these count as units: any other word there is the start of that name. */
+    private static final String UNIT = "(?:" + CELSIUS + "|" + FAHRENHEIT + "|" + DEGREES + "|% ?(?i:rh)|%|K|[mk]?[VAW]|k?Wh|k?Hz|m/s|km/h"
+            + "|[\u00b5\u03bcu]g/m[3\u00b3]|[m\u00b5\u03bcu]S/cm|(?i:[hk]?pa|mbar|mb|bar|psi|inhg|mmhg|pp[mb]|lu?x|dbm?|rpm|k?ohms?|mph)"
+            + "|[cmk]?m|k?g|m?s)(?![\\p{L}\\d/]| *[:=])";
+    private static final String LAST_WORD = "[\\p{L}%\u00b0][\\p{L}\\d/^%\u00b2\u00b3]{0,11}+(?= *(?:[,;|\\t]|$))";
+    private static final String END = "(?:[\\s,;|]++|$)";
+    private static final Pattern PAIR = Pattern.compile("(?<name>\\p{L}[^:=,;|\\t\"{}]{0,59}+)[:=]\\s*+(?:(?<number>" + NUMBER
+            + "|(?i:-?nan|-?inf|ovf))(?:(?: *+(?<unit>" + UNIT + ")| ++(?<word>" + LAST_WORD + "))?)"
+            // The usual DHT example repeats each temperature in the other unit.
+            + "(?:[ /]++" + NUMBER + " ?(?:" + CELSIUS + "|" + FAHRENHEIT + ")(?![\\p{L}\\d]| *[:=]))?"
+            + "|(?<text>[\\p{L}\\d][\\p{L}\\d_-]{0,63}+|[-+.:\\dTZ]{10,40}+))" + END);
+    private static final Pattern CLOCK = Pattern.compile(".*(?:\\s|\\dT)\\d\\d?:[0-5]\\d(?![\\d.]).*");
+    private static final Pattern BARE = Pattern.compile("[-+]?\\d++(?:\\.\\d++)?(?:[eE][-+]?\\d++)?|(?i:nan)");
+    private static final Pattern WITH_UNIT = Pattern.compile("(" + NUMBER + ") ?(" + UNIT + ")");
+    private static final Pattern SEPARATORS = Pattern.compile("\\s*[,;]\\s*|\\s+");
+    private static final Pattern IS_CELSIUS = Pattern.compile(CELSIUS);
+    private static final Pattern IS_FAHRENHEIT = Pattern.compile(FAHRENHEIT);
+    private static final Pattern IS_DEGREES = Pattern.compile(DEGREES);
+    /** A letter says too little alone, and enough with its unit. */
+    private static final Map<String, String> LETTERS = Map.of("t \u00b0c", "temperature", "t \u00b0f", "temperature", "h %", "humidity",
+            "p hpa", "pressure");
+
+    private SketchLine() {
+    }
+
+    /** The fields of a line of names and values, or null if it is none. */
+    static List<Field> labelled(String line) {
+        if (line.indexOf(':') < 0 && line.indexOf('=') < 0) {
+            return null;
+        }
+        List<Field> fields = new ArrayList<>();
+        Matcher pair = PAIR.matcher(line);
+        for (int at = 0; at < line.length(); at = pair.end()) {
+            if (!pair.region(at, line.length()).lookingAt() || pair.group("text") == null && CLOCK.matcher(pair.group()).matches()) {
+                return null;
+            }
+            String name = pair.group("name").strip();
+            fields.add(pair.group("text") != null ? new Field(name, name, pair.group("text"), true)
+                    : field(name, pair.group("number"), pair.group("unit") != null ? pair.group("unit") : pair.group("word")));
+        }
+        if (hasMainQuantity(fields)) {
+            return fields;
+        }
+        // Without a temperature or the like beside it, "mode:DIO" is chatter, and "sensor = 512" is a value and not an id.
+        boolean isChatter = fields.stream().allMatch(Field::quoted)
+                || fields.stream().anyMatch(field -> field.quoted() && meaning(field).kind() == Meaning.Kind.QUANTITY);
+        return isChatter ? null : fields.stream().map(field -> field.quoted() || meaning(field).kind() != Meaning.Kind.OTHER_ID ? field
+                : Field.of(Meaning.FURTHER + field.name(), field.text())).toList();
+    }
+
+    /** The fields of a line of nothing but numbers, or of one number with its unit; null if it is neither. */
+    static List<Field> bare(String line) {
+        Matcher one = WITH_UNIT.matcher(line);
+        if (one.matches()) {
+            return List.of(Field.of(VALUE, one.group(1) + ' ' + plain(one.group(2))));
+        }
+        List<Field> fields = new ArrayList<>();
+        for (String number : SEPARATORS.split(line)) {
+            if (!BARE.matcher(number).matches()) {
+                return null;
+            }
+            fields.add(Field.of(fields.isEmpty() ? VALUE : VALUE + (fields.size() + 1), number));
+        }
+        return fields.isEmpty() ? null : fields;
+    }
+
+    static boolean hasMainQuantity(List<Field> fields) {
+        return fields.stream().anyMatch(field -> !field.quoted() && meaning(field).unit() != null);
+    }
+
+    private static Meaning meaning(Field field) {
+        return Meaning.of(field.path(), field.name());
+    }
+
+    private static Field field(String label, String digits, String written) {
+        String number = digits.replace(',', '.');
+        String unit = written == null || !Character.isDigit(number.charAt(number.length() - 1)) ? "" : plain(written);
+        String name = LETTERS.getOrDefault((label + ' ' + unit).toLowerCase(Locale.ROOT), label);
+        Field both = Field.of(name, number + ' ' + unit);
+        if (unit.isEmpty()) {
+            return Field.of(name, number);
+        }
+        if (meaning(both).unit() != null || WrittenUnit.moved(both, true) != both) {
+            return both; // the unit is converted, or moves into the name, after map= has had its say
+        }
+        return Field.of(FieldNames.of(name).endsWith('_' + FieldNames.of(unit)) ? name : name + " (" + unit + ")", number);
+    }
+
+    /** Sketches write the degree sign in many ways. Degrees of no scale say nothing. */
+    private static String plain(String unit) {
+        return IS_CELSIUS.matcher(unit).matches() ? "\u00b0C" : IS_FAHRENHEIT.matcher(unit).matches() ? "\u00b0F"
+                : IS_DEGREES.matcher(unit).matches() ? "" : unit;
+    }
+}

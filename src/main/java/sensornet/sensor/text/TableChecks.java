@@ -1,0 +1,60 @@
+package sensornet.sensor.text;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import sensornet.payload.Numbers;
+import sensornet.sensor.source.FieldRules;
+import sensornet.sensor.source.Texts;
+
+/** Recognises tables that cannot be read line by line without a guess. {@code peer import} sees the whole file, and reads them. */
+final class TableChecks {
+    static final String IMPORT = "; for the file of a logger or a spreadsheet, use peer import";
+
+    /** Rows without a header have five cells. The header may lack the title of a row number. */
+    private static final int LEAST_TITLES = 4;
+    private static final Pattern TITLE = Pattern.compile("#?|(?!\\d+[-./:]\\d|(?i:nan|null)$).*\\p{L}.*|%");
+    private static final Pattern UNIT = Pattern.compile(".*(?:[\u00b0\u00ba][CF]|[(\\[]%|[\u2103\u2109]).*");
+    private static final Pattern UNIT_VALUE = Pattern.compile("[-+]?\\d+(?:[.,]\\d+)? ?[\u00b0\u00ba%].*");
+    private static final Pattern TIME_TITLE = Pattern.compile("(?:date|datum|fecha|timestamp|datetime|zeitstempel|uhrzeit)(?:_.*)?"
+            + "|(?:time|zeit|elapsed|elapsed_time)(?:_(?:s|sec|secs|seconds|min|h|hours|d|days|local|of_day|stamp))?"
+            + "|year|yyyy|yr|jahr|doy|day_of_year|julian_day|mess_datum");
+    private static final Pattern CLOCK = Pattern.compile("(?:.*[ T])?[0-2]?\\d:[0-5]\\d(?::[0-5]\\d(?:[.,]\\d+)?)?(?: ?[AaPp][Mm])?"
+            + "|\\d{1,2}/\\d{1,2}/\\d\\d");
+
+    private TableChecks() {
+    }
+
+    /**
+     * Whether cells that were not taken for a header may be one all the same.
+     *
+     * @param afterRows there a line of words is more likely a bad row, and has to name a unit
+     */
+    static boolean mayBeHeader(List<String> cells, boolean afterRows) {
+        boolean areTitles = cells.stream().allMatch(cell -> TITLE.matcher(cell).matches() && !Numbers.isNumber(cell)
+                && !UNIT_VALUE.matcher(cell).matches());
+        long titles = cells.stream().filter(cell -> !cell.isEmpty()).count();
+        return areTitles && (afterRows ? titles > 1 && cells.stream().anyMatch(cell -> UNIT.matcher(cell).matches())
+                : titles >= LEAST_TITLES);
+    }
+
+    /**
+     * Refuses a row in which no time was found, if its table has times.
+     *
+     * @param hadTime whether an earlier row of the table had a time
+     */
+    static void checkUntimed(List<NamedField> row, FieldRules wanted, boolean hadTime) {
+        // With the columns of a peer, an empty time has always meant now.
+        boolean isOurs = row.stream().map(cell -> cell.meaning().name()).toList().containsAll(List.of(Meaning.SENSOR_ID, "timestamp"));
+        if (hadTime || !isOurs && row.stream().anyMatch(cell -> cell.meaning().kind() == Meaning.Kind.TIME)) {
+            throw new IllegalArgumentException("a row without a time, in a table with times, is no reading" + IMPORT);
+        }
+        for (NamedField cell : row) {
+            String name = cell.meaning().name();
+            if (cell.meaning().kind() == Meaning.Kind.QUANTITY && wanted.takes(name) && !cell.field().path().startsWith(Meaning.FURTHER)
+                    && (TIME_TITLE.matcher(name).matches() || CLOCK.matcher(cell.text()).matches())) {
+                throw new IllegalArgumentException(cell.shown() + " " + Texts.shown(cell.text()) + " is not a whole time. If the row is of"
+                        + " this moment, add --sensor-option drop=" + name + IMPORT);
+            }
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package sensornet.sensor.program;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.sensor.Logged;
+import sensornet.sensor.Measuring;
+import sensornet.sensor.Pty;
+import sensornet.sensor.SensorSpec;
+
+class SerialSourceTest {
+    @TempDir
+    Path dir;
+
+    @Test
+    void aDeviceMayComeLateAndBeUnpluggedAndNoHalfLineIsRecorded() throws Exception {
+        Path port = dir.resolve("usb-O'Board $x");
+        try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("serial:" + port + "@115200"))) {
+            log.await("is not there");
+            try (Pty device = new Pty(port)) {
+                device.send("emp:9.5\r\ntemp:-79.5\r\ntemp:-7");
+                measuring.await("p|-79.5||");
+            }
+            log.await("its end is missing");
+            try (Pty device = new Pty(port)) {
+                device.send("p:1\rtemp:-80.1\r");
+                measuring.await("p|-80.1||");
+            }
+            assertEquals(List.of("p|-79.5||", "p|-80.1||"), measuring.taken());
+        }
+    }
+
+    @Test
+    void theFirstLineIsKeptOnlyIfItIsAWholeHeader() throws IOException {
+        assertEquals("temp,co2\n1,2\n", fromSecondLine("temp,co2\n1,2\n", FromSecondLine.SILENCE_NANOS));
+        assertEquals("1,2\n", fromSecondLine("emp,co2\n1,2\n", 0));
+        assertEquals("1,2\n", fromSecondLine("9.5,2\n1,2\n", FromSecondLine.SILENCE_NANOS));
+        assertEquals("", fromSecondLine("temp", FromSecondLine.SILENCE_NANOS));
+    }
+
+    @Test
+    void aWrongRateIsBadUsage() {
+        assertEquals(new SerialPort("/dev/a@b/c", 9600), SerialPort.parse("/dev/a@b/c"));
+        for (String source : List.of("serial:/dev/x@fast", "serial:/dev/x@", "serial:/dev/x@9601", "serial:@9600", "serial")) {
+            String message = assertThrows(IllegalArgumentException.class, () -> SensorSpec.parse(source, "p")).getMessage();
+            assertTrue(message.contains("115200") || message.contains("needs"), message);
+        }
+    }
+
+    private static String fromSecondLine(String text, long silence) throws IOException {
+        AtomicLong nanos = new AtomicLong();
+        try (InputStream in = new FromSecondLine(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+                () -> nanos.getAndAdd(silence))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}
