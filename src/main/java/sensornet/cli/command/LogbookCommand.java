@@ -1,0 +1,117 @@
+package sensornet.cli.command;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.StringJoiner;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.cli.PeerCommand;
+import sensornet.cli.PeerOptions;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.client.HttpText;
+import sensornet.http.LogbookHandler;
+
+/** {@code logbook}: prints every change and alarm event that a peer holds. */
+public final class LogbookCommand implements Subcommand {
+    /** With a filter, a peer reads its whole file before it may send anything. */
+    private static final int WAIT_MS = 120_000;
+    /** Above the longest event, with every character escaped. */
+    private static final int MAX_LINE = 128 * 1_024;
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("logbook");
+        PeerOptions.addTo(spec);
+        spec.addOption(OptionSpec.builder("--kind").type(List.class).auxiliaryTypes(String.class).paramLabel("KIND")
+                .description("Only events of this kind, as the third column shows it. Repeatable.").build());
+        spec.addOption(OptionSpec.builder("--last").type(Integer.class).paramLabel("N")
+                .description("Only the last N events, at most " + LogbookHandler.MAX_LAST + ".").build());
+        spec.addOption(Format.option("text", "json"));
+        spec.usageMessage().header("Prints every change and alarm event: when, who, and what.", "",
+                        "  java -jar peer.jar logbook --last 20", "")
+                .footer("", "Events come in the order in which the asked peer got them, each with the time of the host that wrote it.",
+                        "Exit codes: 0 done, 1 no peer answers or the answer is incomplete, 2 bad usage.");
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        boolean json = Format.of(line, "text", "json").equals("json");
+        String path = path(line);
+        HttpText client = PeerOptions.client(line);
+        try (HttpText.Stream answer = open(client, PeerOptions.find(line), path)) {
+            long events = print(new BufferedInputStream(answer.body()), json, ZoneId.systemDefault(), out);
+            if (events == 0 && !json) {
+                err.println(line.hasMatchedOption("--kind") ? "The logbook has no event of that kind." : "The logbook is empty.");
+            }
+        }
+        return PeerCommand.OK;
+    }
+
+    private static String path(ParseResult line) throws UsageException {
+        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        for (String kind : line.matchedOptionValue("--kind", List.<String>of())) {
+            query.add("kind=" + URLEncoder.encode(kind, StandardCharsets.UTF_8));
+        }
+        if (line.hasMatchedOption("--last")) {
+            int last = line.matchedOptionValue("--last", 0);
+            if (last < 1 || last > LogbookHandler.MAX_LAST) {
+                throw new UsageException("--last " + last + " must be a whole number from 1 to " + LogbookHandler.MAX_LAST);
+            }
+            query.add("last=" + last);
+        }
+        return LogbookHandler.PATH + query;
+    }
+
+    /** The first peer that has a logbook: one of an earlier release has none. */
+    private static HttpText.Stream open(HttpText client, List<String> peers, String path) throws IOException {
+        IOException failure = null;
+        for (String peer : peers) {
+            try {
+                return client.open(peer, path, WAIT_MS);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        throw new IOException("no peer gives its logbook, which release 0.2.0 and earlier do not have"
+                + (failure == null ? "" : ": " + failure.getMessage()), failure);
+    }
+
+    /** Prints an answer of {@code /logbook} in UTF-8, and returns how many events it had. */
+    static long print(InputStream answer, boolean json, ZoneId zone, PrintStream out) throws IOException {
+        long events = 0;
+        String line;
+        do {
+            line = nextLine(answer);
+            boolean isEvent = !line.equals("[") && !line.equals("]");
+            if (isEvent) {
+                events++;
+            }
+            if (json || isEvent) {
+                String shown = json ? LogbookText.escaped(line) : LogbookText.of(line.replaceFirst(",$", ""), zone);
+                out.writeBytes((shown + "\n").getBytes(StandardCharsets.UTF_8));
+            }
+        } while (!line.equals("]") && !out.checkError()); // the reader of a pipe may have gone
+        return events;
+    }
+
+    private static String nextLine(InputStream in) throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        for (int b = in.read(); b != '\n'; b = in.read()) {
+            if (b < 0 || line.size() == MAX_LINE) {
+                throw new IOException("the peer's logbook is incomplete: see its log, and ask again");
+            }
+            line.write(b);
+        }
+        return line.toString(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,62 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import sensornet.json.JsonReader;
+import sensornet.logbook.Edit;
+
+/** An event of the logbook as one line for a terminal: when, who, kind, what. It needs no knowledge of the kind. */
+final class LogbookText {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx", Locale.ROOT);
+
+    private LogbookText() {
+    }
+
+    /** @throws IOException the JSON is not an event */
+    static String of(String json, ZoneId zone) throws IOException {
+        try {
+            if (JsonReader.read(json) instanceof Map<?, ?> event && event.get("fields") instanceof Map<?, ?> fields) {
+                String time = TIME.format(Instant.parse(text(event, "time")).atZone(zone));
+                String who = text(event, "author").isEmpty() ? text(event, "host") : text(event, "author");
+                return escaped(String.format(Locale.ROOT, "%s  %-16s  %-8s  %s", time, who, text(event, "kind"), what(event, fields)));
+            }
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new IOException("the answer is not a logbook: is that a peer's page?", e);
+        }
+        throw new IOException("the answer is not a logbook: is that a peer's page?");
+    }
+
+    private static String what(Map<?, ?> event, Map<?, ?> fields) {
+        if (!text(fields, Edit.SUMMARY).isEmpty()) {
+            return text(fields, Edit.SUMMARY);
+        }
+        StringJoiner details = new StringJoiner(", ", ": ", "").setEmptyValue("");
+        fields.forEach((name, value) -> details.add(name + " \"" + value + "\""));
+        return text(event, "key") + (text(event, "action").equals("remove") ? " removed" : "") + details;
+    }
+
+    private static String text(Map<?, ?> object, String name) {
+        return object.get(name) instanceof String text ? text : "";
+    }
+
+    /** With JSON's escapes in place of what would steer a terminal, begin another line, or reverse the text that follows. */
+    static String escaped(String text) {
+        StringBuilder out = new StringBuilder(text.length());
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (Character.isISOControl(c) || c >= 0x2028 && c <= 0x202e || c >= 0x2066 && c <= 0x2069) {
+                out.append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                out.append(c);
+            }
+        }
+        return out.toString();
+    }
+}
