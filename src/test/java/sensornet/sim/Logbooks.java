@@ -1,6 +1,7 @@
 package sensornet.sim;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import sensornet.logbook.Edit;
 import sensornet.logbook.EventId;
+import sensornet.logbook.EventText;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
@@ -19,6 +21,7 @@ import sensornet.model.View;
 import sensornet.model.ViewId;
 import sensornet.model.WireVersion;
 import sensornet.store.MemoryDisk;
+import sensornet.store.logbook.LogbookFile;
 import sensornet.wire.Message;
 
 /**
@@ -107,6 +110,23 @@ final class Logbooks {
         return disks.get(host);
     }
 
+    /** Restarts that host with these events of long ago at the end of its file. */
+    void plant(SimHost host, List<String> texts) {
+        host.crash(Fault.CRASH);
+        try (LogbookFile file = new LogbookFile(disks.get(host))) {
+            file.open(event -> true);
+            file.append(texts);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        texts.stream().map(EventText::decode).forEach(event -> {
+            numbers.put(event.id(), events.size());
+            events.add(event);
+            seen.add(new BitSet());
+        });
+        host.start();
+    }
+
     // ---- people
 
     void begin() {
@@ -156,7 +176,7 @@ final class Logbooks {
 
     int numberOf(LogbookEvent event) {
         Integer number = numbers.get(event.id());
-        check(number != null && events.get(number).equals(event), "logbook-unchanged", "nobody wrote " + event);
+        check(number != null && events.get(number).equals(event), "logbook-unchanged", "an event that nobody wrote");
         return number;
     }
 

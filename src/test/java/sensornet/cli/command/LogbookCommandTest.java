@@ -1,0 +1,100 @@
+package sensornet.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import sensornet.base.Counters;
+import sensornet.client.HttpText;
+import sensornet.http.HttpFront;
+import sensornet.http.LogbookHandler;
+import sensornet.json.JsonReader;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.MemoryLogbooks;
+
+/** The route and the command together. */
+class LogbookCommandTest {
+    private final Logbook logbook = new MemoryLogbooks(() -> 1_767_236_400_000L).host("attic");
+    private HttpFront front;
+
+    @BeforeEach
+    void serve() throws IOException {
+        front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
+        front.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
+        front.start();
+    }
+
+    @AfterEach
+    void stop() {
+        front.close();
+    }
+
+    private String get(String query) throws IOException {
+        return new HttpText(null).get(front.address(), "/logbook" + query, 30_000, 1 << 20);
+    }
+
+    private static String print(String answer, boolean json) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        LogbookCommand.print(new ByteArrayInputStream(answer.getBytes(UTF_8)), json, ZoneId.of("Europe/Berlin"),
+                new PrintStream(out, true, UTF_8));
+        return out.toString(UTF_8);
+    }
+
+    private void threeEvents() {
+        logbook.append("anna@lab", Edit.put("name", "s1", Map.of("name", "Freezer 1", "room", "2.14")));
+        logbook.append("", Edit.log("alarm", "x", Map.of(Edit.SUMMARY, "Freezer 1 is at -12.5 °C", "value", "-12.5")));
+        logbook.append("anna@lab", Edit.remove("name", "s1"));
+    }
+
+    @Test
+    void anyKindOfEventReadsAsOneLine() throws IOException {
+        threeEvents();
+        assertEquals("""
+                2026-01-01 04:00:00+01:00  anna@lab          name      s1: name "Freezer 1", room "2.14"
+                2026-01-01 04:00:00+01:00  attic             alarm     Freezer 1 is at -12.5 °C
+                2026-01-01 04:00:00+01:00  anna@lab          name      s1 removed
+                """, print(get(""), false));
+    }
+
+    @Test
+    void theJsonIsOneArrayAlsoWhenEmptyOrSelected() throws IOException {
+        assertEquals(List.of(), JsonReader.read(print(get(""), true)));
+        threeEvents();
+        assertEquals(3, ((List<?>) JsonReader.read(print(get(""), true))).size());
+        assertEquals(2, ((List<?>) JsonReader.read(get("?last=2"))).size());
+        assertEquals(List.of(Map.of("id", "1-3", "time", "2026-01-01T03:00:00Z", "host", "attic", "author", "anna@lab", "action", "remove",
+                "kind", "name", "key", "s1", "fields", Map.of())), JsonReader.read(get("?kind=name&last=1")));
+        assertTrue(assertThrows(IOException.class, () -> get("?last=501")).getMessage().contains("at most 500"));
+    }
+
+    @Test
+    void textCannotSteerATerminalOrPoseAsAnotherEvent() throws IOException {
+        String odd = "a\n]\n\u001b[2J\u009b\u202e\r%s";
+        logbook.append(odd, Edit.put("note", odd, Map.of("text", odd)));
+        assertEquals(1, print(get(""), false).lines().count());
+        assertFalse((print(get(""), false) + print(get(""), true)).matches("(?s).*[\u001b\u009b\u202e\r].*"));
+        assertEquals(odd, ((Map<?, ?>) ((List<?>) JsonReader.read(print(get(""), true))).get(0)).get("key"));
+    }
+
+    @Test
+    void anAnswerThatIsCutOrNoLogbookIsAnError() throws IOException {
+        threeEvents();
+        String cut = get("").replace("]\n", "");
+        assertTrue(assertThrows(IOException.class, () -> print(cut, true)).getMessage().contains("incomplete"));
+        assertTrue(assertThrows(IOException.class, () -> print("<html>\n", false)).getMessage().contains("not a logbook"));
+    }
+}

@@ -1,0 +1,141 @@
+package sensornet.store.logbook;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.logbook.Events.churnTexts;
+import static sensornet.store.logbook.LogbookFile.NAME;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import sensornet.logbook.EventLog;
+import sensornet.logbook.EventText;
+import sensornet.store.MemoryDisk;
+
+class LogbookFileTest {
+    private final MemoryDisk disk = new MemoryDisk();
+    private final List<String> found = new ArrayList<>();
+
+    private LogbookFile open() throws IOException {
+        found.clear();
+        EventLog log = new EventLog();
+        LogbookFile file = new LogbookFile(disk);
+        file.open(event -> log.recover(event) && found.add(EventText.encode(event)));
+        return file;
+    }
+
+    private byte[] withEvents(int count) throws IOException {
+        open().append(churnTexts(1, 1, count));
+        return disk.content(NAME);
+    }
+
+    @Test
+    void theFormatIsPinned() throws IOException {
+        assertEquals("""
+                d8e9d60d logbook 1
+                f5ab0c17 1-1|1|1700000000001|attic||put|example|freezer-1||summary=freezer-1+is+at+-12.5+%C2%B0C
+                """, new String(withEvents(1), US_ASCII));
+    }
+
+    @Test
+    void aPeerWithoutEventsHasNoFile() throws IOException {
+        open().close();
+        assertEquals(List.of(), disk.list());
+    }
+
+    @Test
+    void itIsReadFromAnyPositionInPiecesThatFitAMessage() throws IOException {
+        List<String> all = churnTexts(1, 1, 2_000);
+        open().append(all.subList(0, 100));
+        LogbookFile file = open();
+        file.append(all.subList(100, 2_000));
+        for (int from : List.of(0, 1, 63, 64, 65, 100, 1_999)) {
+            List<String> piece = file.read(from);
+            assertEquals(all.subList(from, from + piece.size()), piece);
+            assertTrue(!piece.isEmpty() && String.join(",", piece).length() < 50_000);
+        }
+    }
+
+    @Test
+    void aTailThatIsTornAtAnyByteCostsOnlyItself() throws IOException {
+        byte[] whole = withEvents(3);
+        for (int length = 0; length < whole.length; length++) {
+            byte[] torn = Arrays.copyOf(whole, length);
+            disk.put(NAME, torn);
+            open().append(churnTexts(2, 1, 1));
+            open();
+            List<String> expected = churnTexts(1, 1, new String(torn, US_ASCII).chars().filter(c -> c == '\n').count() - 1);
+            expected.addAll(churnTexts(2, 1, 1));
+            assertEquals(expected, found);
+            assertEquals(List.of(NAME), disk.list());
+        }
+    }
+
+    @Test
+    void whatWasAppendedSurvivesAPowerCutAtAnyStep() throws IOException {
+        Random random = new Random(1);
+        for (int round = 0; round < 200; round++) {
+            disk.crash(random, MemoryDisk.Loss.ALL);
+            LogbookFile file = open();
+            disk.stopAfter(round % 8);
+            assertThrows(IOException.class, () -> {
+                for (int n = 1; n < 20; n += 2) {
+                    file.append(churnTexts(1, n, n + 1));
+                }
+            });
+            disk.crash(random, MemoryDisk.Loss.UNFORCED);
+            open();
+            assertTrue(found.containsAll(churnTexts(1, 1, file.count())), "round " + round);
+        }
+    }
+
+    @Test
+    void aWriteThatFailedOnAFullDiskCanBeRepeated() throws IOException {
+        LogbookFile file = open();
+        file.append(churnTexts(1, 1, 1));
+        disk.fillUp(100);
+        assertThrows(IOException.class, () -> file.append(churnTexts(1, 2, 4)));
+        assertEquals(1, file.count());
+        disk.fillUp(Long.MAX_VALUE);
+        file.append(churnTexts(1, 2, 4));
+        open();
+        assertEquals(churnTexts(1, 1, 4), found);
+        assertEquals(List.of(NAME), disk.list());
+    }
+
+    @Test
+    void aDamagedLineIsFoundAndPutAsideAndTheRestStays() throws IOException {
+        String text = new String(withEvents(200), US_ASCII);
+        disk.put(NAME, text.replace("|freezer-1||", "|freezer-7||").getBytes(US_ASCII));
+        assertEquals(new LogbookScan(199, 1, text.indexOf('\n') + 1), LogbookScan.of(disk.open(NAME), event -> true));
+        LogbookFile file = open();
+        assertEquals(churnTexts(1, 2, 200), found);
+        assertEquals(churnTexts(1, 151, 200), file.read(149));
+        assertTrue(new String(disk.content(LogbookFile.DAMAGED), US_ASCII).contains("|freezer-7||"));
+        assertEquals(new LogbookScan(199, 0, -1), LogbookScan.of(disk.open(NAME), event -> true));
+    }
+
+    @Test
+    void aFileOfALaterVersionIsRefusedAndNotChanged() {
+        byte[] later = LogbookLines.line("logbook 2");
+        disk.put(NAME, later);
+        assertTrue(assertThrows(IOException.class, this::open).getMessage().contains("later version"));
+        assertArrayEquals(later, disk.content(NAME));
+    }
+
+    @Test
+    void aFileThatSomebodyRemovesIsWrittenAgain() throws IOException {
+        LogbookFile file = open();
+        file.append(churnTexts(1, 1, 2));
+        disk.remove(NAME);
+        file.append(churnTexts(1, 3, 3));
+        open();
+        assertEquals(churnTexts(1, 1, 3), found);
+    }
+}

@@ -1,0 +1,42 @@
+package sensornet.store.logbook;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import sensornet.logbook.Events;
+import sensornet.store.MemoryDisk;
+
+class LogbookThreadTest {
+    private final MemoryDisk disk = new MemoryDisk();
+    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+
+    private String next() throws InterruptedException {
+        return heard.poll(30, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void neitherAFullDiskNorAFaultyListenerLosesAnEvent() throws IOException, InterruptedException {
+        disk.fillUp(10);
+        try (LogbookThread thread = new LogbookThread(new LogbookFile(disk))) {
+            thread.announce(() -> {
+                throw new IllegalStateException("a listener's fault");
+            });
+            thread.write(Events.churnTexts(1, 1, 1).get(0));
+            thread.announce(() -> thread.announce(() -> heard.add(thread.trouble()))); // after the first try
+            thread.start(count -> heard.add("stored " + count), Consumer::accept);
+            assertTrue(next().startsWith("the logbook cannot be written"));
+            assertNull(heard.peek());
+            thread.announce(() -> disk.fillUp(Long.MAX_VALUE));
+            assertEquals("stored 1", next());
+            assertNull(thread.trouble());
+        }
+        assertEquals(new LogbookScan(1, 0, -1), LogbookScan.of(disk.open(LogbookFile.NAME), event -> true));
+    }
+}
