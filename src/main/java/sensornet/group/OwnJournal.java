@@ -8,6 +8,7 @@ import sensornet.journal.StoreOp;
 import sensornet.model.Base;
 import sensornet.model.Entries;
 import sensornet.model.ViewMark;
+import sensornet.model.WireVersion;
 
 /**
  * The journal of this peer. Its numbers count a change at once; the change itself is on its way to the disk then, and this class
@@ -19,7 +20,7 @@ public final class OwnJournal extends JournalState {
     private final Effects effects;
     private final LongSupplier now;
     private final StoreProgress disk;
-    private volatile boolean further;
+    private volatile int version;
 
     /** @param keepsFor whether there is a {@code --keep-for}: peers of version 1 know nothing of it */
     OwnJournal(Recovered recovered, boolean keepsFor, Effects effects, LongSupplier now) {
@@ -27,7 +28,7 @@ public final class OwnJournal extends JournalState {
         this.effects = effects;
         this.now = now;
         this.disk = new StoreProgress(recovered.log().last());
-        this.further = recovered.further() || recovered.log().trimmed() > 0 || keepsFor;
+        this.version = recovered.further() || recovered.log().trimmed() > 0 || keepsFor ? WireVersion.FURTHER : WireVersion.FIRST;
     }
 
     /** Hands an operation to the disk; the ticket can be asked with {@link #isStored}. */
@@ -67,8 +68,8 @@ public final class OwnJournal extends JournalState {
     public void append(Entries entries) {
         noCutUnderWay();
         super.append(entries);
-        if (!further && entries.run().hasFurther()) {
-            further = true;
+        if (version < WireVersion.FURTHER && entries.run().hasFurther()) {
+            version = WireVersion.FURTHER;
         }
         disk.appended(store(new StoreOp.Append(entries)), entries.last());
     }
@@ -81,11 +82,16 @@ public final class OwnJournal extends JournalState {
     }
 
     /**
-     * Whether this peer's record has held a reading with further quantities, or began later than with entry 1. It stays so: what was cut from the journal is kept,
+     * The lowest {@link WireVersion} in which this peer's record can be read. It never goes down: what was cut from the journal is kept,
      * and comes back. Any thread.
      */
+    public int version() {
+        return version;
+    }
+
+    /** Whether the record has held a reading with further quantities, or began later than with entry 1. Any thread. */
     public boolean holdsFurther() {
-        return further;
+        return version >= WireVersion.FURTHER;
     }
 
     /** Raises the commit mark and has the rows put into the CSV files; false if it is there already. */
@@ -126,7 +132,7 @@ public final class OwnJournal extends JournalState {
         disk.cutDone(result.last());
         reset(result);
         if (result.trimmed() > 0) {
-            further = true;
+            version = Math.max(version, WireVersion.FURTHER);
         }
     }
 

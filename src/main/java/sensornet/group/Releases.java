@@ -10,12 +10,12 @@ import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.Run;
 import sensornet.model.View;
-import sensornet.wire.Message;
+import sensornet.model.WireVersion;
 
 /**
  * Lets peers of different releases work together. Peers of version 1 cannot read further quantities. While one of them is in the
  * view, this peer submits its readings without them. Once its record holds one, this peer is in no view with such a peer.
- * Everything follows from the member list: {@link Identity#readsFurther}.
+ * Everything follows from the member list: {@link Identity#version}.
  *
  * <p>See "Versions" in docs/protocol.md.
  */
@@ -38,7 +38,7 @@ public final class Releases implements ViewListener {
     Releases(GroupView group) {
         this.group = group;
         Identity lastLeader = group.journal().tag().leader();
-        if (!lastLeader.id().equals(group.self().id()) && !group.journal().tag().isNone() && !lastLeader.readsFurther()) {
+        if (!lastLeader.id().equals(group.self().id()) && !group.journal().tag().isNone() && !lastLeader.reads(WireVersion.FURTHER)) {
             limited.put(lastLeader.id(), Long.MAX_VALUE); // if the upgrade begins here, and this peer is alone for a moment
         }
         group.addListener(this);
@@ -46,12 +46,12 @@ public final class Releases implements ViewListener {
 
     /** The lowest version of the wire format in which this peer's record can be read. */
     int version() {
-        return group.journal().holdsFurther() ? Message.WITH_FURTHER : Message.VERSION;
+        return group.journal().version();
     }
 
     /** Whether that peer could not read what this one sends: then neither listens to the other. */
     public boolean cannotRead(Identity other) {
-        return group.journal().holdsFurther() && !other.readsFurther();
+        return !other.reads(version());
     }
 
     /** Whether this peer would have to leave that view at once: another member could not read its record. */
@@ -65,7 +65,7 @@ public final class Releases implements ViewListener {
      * @param version the lowest in which the other one's record can be read
      */
     boolean keepApart(Member other, int version) {
-        boolean unreadable = version > Message.VERSION && !limitedMembers().isEmpty();
+        boolean unreadable = version > WireVersion.FIRST && !limitedMembers().isEmpty();
         if (!unreadable && !cannotRead(other.identity())) {
             return false;
         }
@@ -79,7 +79,7 @@ public final class Releases implements ViewListener {
     }
 
     private List<String> limitedMembers() {
-        return group.others().stream().filter(m -> !m.identity().readsFurther()).map(Member::id).toList();
+        return group.others().stream().filter(m -> !m.identity().reads(WireVersion.FURTHER)).map(Member::id).toList();
     }
 
     /** Whether every member takes a reading whose predecessor is lost. */
@@ -112,7 +112,7 @@ public final class Releases implements ViewListener {
 
     /** Not if the record holds further quantities already: then such a peer is not let in, and there is nothing to wait for. */
     private boolean isHeldBack() {
-        if (limited.isEmpty() || group.journal().holdsFurther()) {
+        if (limited.isEmpty() || version() >= WireVersion.FURTHER) {
             return false;
         }
         limited.values().removeIf(until -> group.now() >= until);
@@ -124,7 +124,7 @@ public final class Releases implements ViewListener {
         limited.replaceAll((id, until) -> Math.min(until, group.now() + RETURNS_WITHIN_MS));
         for (Member m : group.others()) {
             limited.remove(m.id());
-            if (!m.identity().readsFurther()) {
+            if (!m.identity().reads(WireVersion.FURTHER)) {
                 limited.put(m.id(), Long.MAX_VALUE);
             }
         }

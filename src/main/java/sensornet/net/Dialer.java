@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.util.Locale;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,19 +36,17 @@ final class Dialer {
     private final Transport transport;
     private final RateLimitedLog limitedLog = new RateLimitedLog(LOG);
     private final DialGate gate = new DialGate(System::nanoTime);
-    private final BooleanSupplier holdsFurther;
-    private final byte[] hello;
-    private final byte[] helloWithFurther;
+    private final String group;
+    private final IntSupplier recordVersion;
 
-    /** @param holdsFurther whether this peer's record has further quantities: then HELLO says that only some can read it */
-    Dialer(InetAddress local, Member self, String group, Counters counters, Transport transport, BooleanSupplier holdsFurther) {
+    /** @param recordVersion the lowest version in which this peer's record can be read; HELLO says it */
+    Dialer(InetAddress local, Member self, String group, Counters counters, Transport transport, IntSupplier recordVersion) {
         this.local = local;
         this.self = self;
         this.counters = counters;
         this.transport = transport;
-        this.holdsFurther = holdsFurther;
-        this.hello = Codec.framed(new Message.Hello(Message.VERSION, group, self));
-        this.helloWithFurther = Codec.framed(new Message.Hello(Message.WITH_FURTHER, group, self));
+        this.group = group;
+        this.recordVersion = recordVersion;
     }
 
     Member self() {
@@ -66,7 +64,7 @@ final class Dialer {
 
     /** The HELLO line. Sent again on an open link, it asks for a sign of life. */
     byte[] hello() {
-        return holdsFurther.getAsBoolean() ? helloWithFurther : hello;
+        return Codec.framed(new Message.Hello(recordVersion.getAsInt(), group, self));
     }
 
     /**

@@ -176,7 +176,7 @@ final class Inbound {
         if (hello.version() < Message.VERSION || hello.version() > Message.WITH_FURTHER) {
             return owner.self.id() + SPEAKS + ", you speak version " + hello.version() + ": run the same release everywhere";
         }
-        if (owner.holdsFurther.getAsBoolean() && !hello.from().identity().readsFurther()) {
+        if (!hello.from().identity().reads(owner.recordVersion.getAsInt())) {
             return owner.self.id() + " has recorded quantities that your release cannot read: run the same release everywhere";
         }
         if (!hello.group().equals(owner.group)) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
@@ -64,7 +65,7 @@ final class Listener implements AutoCloseable {
     Member self;
     PeerEvents events;
     BooleanSupplier healthy;
-    BooleanSupplier holdsFurther;
+    IntSupplier recordVersion;
 
     /** Binds at once; connections wait in the backlog until {@link #start}. */
     Listener(InetAddress bind, int port, String group, Limits limits, Counters counters, Transport transport)
@@ -108,13 +109,13 @@ final class Listener implements AutoCloseable {
 
     /**
      * @param healthy while false no handshake is answered: a peer whose disk hangs must not look alive (attack F18)
-     * @param holdsFurther while true peers that cannot read further quantities are refused
+     * @param recordVersion peers that cannot read this version are refused
      */
-    void start(Member self, PeerEvents events, BooleanSupplier healthy, BooleanSupplier holdsFurther) {
+    void start(Member self, PeerEvents events, BooleanSupplier healthy, IntSupplier recordVersion) {
         this.self = self;
         this.events = events;
         this.healthy = healthy;
-        this.holdsFurther = holdsFurther;
+        this.recordVersion = recordVersion;
         acceptor = Threads.start("accept", this::accept);
     }
 

@@ -17,6 +17,7 @@ import sensornet.model.View;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
 import sensornet.model.ViewSpan;
+import sensornet.model.WireVersion;
 
 /**
  * All messages between peers. Each is a line of UTF-8 text, and its word is in the comment of the record. Ordering
@@ -27,12 +28,12 @@ public sealed interface Message {
      * The version of the wire format that every release reads. HELLO and NEW_PEER_REQUEST say the lowest version in which the
      * sender's record can be read; {@link sensornet.model.Identity} says the highest that the sender can read itself.
      */
-    int VERSION = 1;
+    int VERSION = WireVersion.FIRST;
     /**
      * The same messages with further quantities in the payloads. This is the lowest version for a peer whose record has
      * any.
      */
-    int WITH_FURTHER = 2;
+    int WITH_FURTHER = WireVersion.FURTHER;
 
     // ---- handshake, on every new connection; the only message that is answered on the same connection
 

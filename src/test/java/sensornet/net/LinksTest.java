@@ -24,6 +24,7 @@ import sensornet.base.Counters;
 import sensornet.base.Threads;
 import sensornet.model.Identity;
 import sensornet.model.Member;
+import sensornet.model.WireVersion;
 import sensornet.wire.Message;
 
 class LinksTest {
@@ -304,7 +305,7 @@ class LinksTest {
         Counters counters = new Counters();
         Recorder seen = new Recorder();
         Member self = new Member(new Identity("a", 1), "127.0.0.1", 9);
-        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a"), () -> false), seen,
+        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a"), () -> WireVersion.FIRST), seen,
                 new SendSpace(4 << 20), 30_000);
         open.add(() -> links.close(0));
         CountDownLatch goOn = new CountDownLatch(1);
@@ -419,7 +420,7 @@ class LinksTest {
         Recorder seen = new Recorder();
         Counters counters = new Counters();
         Member self = new Member(new Identity("a", 1), "127.0.0.1", 9);
-        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a"), () -> false), seen,
+        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a"), () -> WireVersion.FIRST), seen,
                 SendSpace.ofHeap(), 500);
         open.add(() -> links.close(0));
         links.send(b.self(), Loopback.number(1));
@@ -451,7 +452,7 @@ class LinksTest {
 
     private Links links(Recorder seen, Counters counters, Transport transport, long idleMs) {
         Member self = new Member(new Identity("a", 1), "127.0.0.1", 9);
-        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, transport, () -> false), seen, SendSpace.ofHeap(), idleMs);
+        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, transport, () -> WireVersion.FIRST), seen, SendSpace.ofHeap(), idleMs);
         open.add(() -> links.close(0));
         return links;
     }
@@ -485,7 +486,7 @@ class LinksTest {
         SendSpace space = new SendSpace(1 << 20);
         Counters counters = new Counters();
         Member self = new Member(new Identity("a", 1), "127.0.0.1", 9);
-        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a"), () -> false), new Recorder(), space,
+        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a"), () -> WireVersion.FIRST), new Recorder(), space,
                 30_000, thread -> {
                     throw new OutOfMemoryError("unable to create native thread (thrown by the test)");
                 });

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import sensornet.base.Counters;
 import sensornet.model.Identity;
 import sensornet.model.Member;
+import sensornet.model.WireVersion;
 import sensornet.wire.Message;
 
 class ListenerTest {
@@ -39,7 +40,7 @@ class ListenerTest {
     private Listener listener(Listener.Limits limits) throws Exception {
         Listener listener = new Listener(Loopback.HOST, 0, "sensors", limits, counters, new PlainTransport());
         open.add(listener);
-        listener.start(new Member(new Identity("me", 1), "127.0.0.1", listener.port()), seen, () -> healthy, () -> holdsFurther);
+        listener.start(new Member(new Identity("me", 1), "127.0.0.1", listener.port()), seen, () -> healthy, () -> holdsFurther ? WireVersion.FURTHER : WireVersion.FIRST);
         return listener;
     }
 
@@ -321,7 +322,7 @@ class ListenerTest {
         Listener listener = new Listener(Loopback.HOST, 0, "sensors", new Listener.Limits(8, 2, 60_000), counters, new PlainTransport());
         open.add(listener);
         listener.start(new Member(new Identity("me", 1), "127.0.0.1", listener.port()), seen, () -> !asking.add(Thread.currentThread()) && healthy,
-                () -> false);
+                () -> WireVersion.FIRST);
         healthy = false;
         for (int i = 1; i <= 10; i++) {
             client(listener).say(RawClient.hello("a" + i, 1));

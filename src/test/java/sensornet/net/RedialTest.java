@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import sensornet.base.Counters;
 import sensornet.model.Identity;
 import sensornet.model.Member;
+import sensornet.model.WireVersion;
 
 /** Two signs prove that a peer was killed: see "Who is dead" in docs/protocol.md. */
 class RedialTest {
@@ -19,7 +20,7 @@ class RedialTest {
         Member peer = new Member(new Identity("b", 1), "127.0.0.1", gone.getLocalPort());
         gone.close();
         Member self = new Member(new Identity("a", 1), "127.0.0.1", 9);
-        redial = new Redial(new Dialer(Loopback.HOST, self, "sensors", new Counters(), new PlainTransport(), () -> false), peer);
+        redial = new Redial(new Dialer(Loopback.HOST, self, "sensors", new Counters(), new PlainTransport(), () -> WireVersion.FIRST), peer);
     }
 
     private Redial.Attempt attempt() throws Exception {

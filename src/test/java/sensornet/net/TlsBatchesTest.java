@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import sensornet.base.Counters;
 import sensornet.model.Identity;
 import sensornet.model.Member;
+import sensornet.model.WireVersion;
 import sensornet.tls.TestCa;
 import sensornet.tls.Tls;
 import sensornet.wire.Codec;
@@ -45,7 +46,7 @@ class TlsBatchesTest {
     void connect() throws Exception {
         seen.onBatch = batch -> batches.add(batch.size());
         listener = new Listener(Loopback.HOST, 0, "sensors", new Listener.Limits(8, 8, 60_000), new Counters(), new TlsTransport(CA.tls("me")));
-        listener.start(new Member(new Identity("me", 1), "127.0.0.1", listener.port()), seen, () -> true, () -> false);
+        listener.start(new Member(new Identity("me", 1), "127.0.0.1", listener.port()), seen, () -> true, () -> WireVersion.FIRST);
         socket = new Socket(Loopback.HOST, listener.port());
         socket.setSoTimeout(60_000);
         Sockets.tune(socket);

@@ -42,6 +42,7 @@ import sensornet.base.Counters;
 import sensornet.base.Threads;
 import sensornet.model.Identity;
 import sensornet.model.Member;
+import sensornet.model.WireVersion;
 import sensornet.tls.Impostor;
 import sensornet.tls.TestCa;
 import sensornet.tls.Tls;
@@ -69,7 +70,7 @@ class TlsTest {
     private Listener listener(String id, Listener.Limits limits, Transport transport) throws Exception {
         Listener listener = new Listener(Loopback.HOST, 0, "sensors", limits, counters, transport);
         open.add(listener);
-        listener.start(new Member(new Identity(id, 1), "127.0.0.1", listener.port()), seen, () -> true, () -> false);
+        listener.start(new Member(new Identity(id, 1), "127.0.0.1", listener.port()), seen, () -> true, () -> WireVersion.FIRST);
         return listener;
     }
 
@@ -85,7 +86,7 @@ class TlsTest {
     }
 
     private static Dialer dialer(String id, Counters counters, Transport transport) {
-        return new Dialer(Loopback.HOST, new Member(new Identity(id, 1), "127.0.0.1", 9), "sensors", counters, transport, () -> false);
+        return new Dialer(Loopback.HOST, new Member(new Identity(id, 1), "127.0.0.1", 9), "sensors", counters, transport, () -> WireVersion.FIRST);
     }
 
     private DialResult dial(Dialer dialer, int port, Identity expected) {
