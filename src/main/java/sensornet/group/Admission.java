@@ -238,7 +238,7 @@ final class Admission implements ViewListener {
         long waited = group.now() - firstReadyAt;
         if (!ready.isEmpty() && waited >= (ready.size() == joiners.size() ? GATHER_MS : GATHER_MAX_MS)
                 && (pause.isOver(group.now()) || !group.view().quorate())) {
-            round.startWith(ready, "to admit " + ready);
+            round.startWith(ready, new PhaseReason(PhaseReason.Kind.ADMISSION, "", "to admit " + ready));
             pause.onRound(group.promised(), ready, group.now());
         }
     }

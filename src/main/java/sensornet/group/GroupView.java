@@ -200,6 +200,10 @@ public final class GroupView {
 
     /** The one way to a new phase. */
     void enter(Phase next, String reason) {
+        enter(next, PhaseReason.other(reason));
+    }
+
+    void enter(Phase next, PhaseReason reason) {
         if (phase == Phase.LEFT) {
             return;
         }
@@ -281,9 +285,16 @@ public final class GroupView {
         listeners.forEach(ViewListener::onInstalled);
     }
 
-    /** The line that people grep, once per failure. */
-    void logFailed(Identity peer, String reason) {
-        viewLog.failed(peer, reason);
+    /**
+     * The line that people grep, once per failure. A member that leaves tells only its leader. So another member that sees its
+     * process end learns from the next view which of the two it was.
+     */
+    void logFailed(Identity peer, Failure reason) {
+        if (view.leader().equals(me()) || view.leader().equals(peer)) {
+            viewLog.failed(peer, reason);
+        } else {
+            viewLog.failedUnlessLeft(peer, reason);
+        }
     }
 
     /**
@@ -297,6 +308,7 @@ public final class GroupView {
     // ---- effects
 
     public void send(Member to, Message message) {
+        ElectionLog.sent(to, message);
         effects.send(to, message);
     }
 

@@ -109,9 +109,9 @@ public final class HeartbeatMonitor implements ViewListener {
                 journal[1] = group.now();
             }
             if (group.now() - heardAt.get(m.identity()) > timeout) {
-                giveUp(m, "silent for " + timeout + "ms");
+                giveUp(m, Failure.silent(timeout));
             } else if (outstanding && group.now() - journal[1] > timeout) {
-                giveUp(m, "its journal stands still for " + timeout + "ms");
+                giveUp(m, Failure.stuck("its journal stands still for " + timeout + "ms"));
             }
             if (!group.leading()) {
                 return; // the suspicion has started a round
@@ -123,7 +123,7 @@ public final class HeartbeatMonitor implements ViewListener {
      * A member that never acknowledged anything may come back under any name, so its host counts too, unless others of the
      * view live there. Below the quorum there is no stream that a silent member holds up.
      */
-    private void giveUp(Member member, String reason) {
+    private void giveUp(Member member, Failure reason) {
         long firstMs = group.settings().heartbeatTimeoutMs() / 4;
         if (group.view().quorate()) {
             hung.add(member.id(), firstMs, group.now());
@@ -143,9 +143,9 @@ public final class HeartbeatMonitor implements ViewListener {
             commitMovedAt = group.now();
         }
         if (group.now() - leaderHeardAt > timeout) {
-            lostMembers.suspect(group.view().leader(), "silent for " + timeout + "ms");
+            lostMembers.suspect(group.view().leader(), Failure.silent(timeout));
         } else if (group.view().quorate() && group.now() - commitMovedAt > 2 * timeout) {
-            lostMembers.suspect(group.view().leader(), "commits nothing for " + 2 * timeout + "ms");
+            lostMembers.suspect(group.view().leader(), Failure.stuck("commits nothing for " + 2 * timeout + "ms"));
         }
     }
 }

@@ -29,10 +29,10 @@ final class LostMembers {
     }
 
     /** That member of the view was killed, or hangs. Others are ignored. */
-    void suspect(Identity peer, String reason) {
+    void suspect(Identity peer, Failure reason) {
         View view = group.view();
         if (suspicions.add(peer, reason)) {
-            goOnWithout(peer, reason, view);
+            goOnWithout(peer, reason.text(), view);
         }
     }
 
@@ -78,7 +78,7 @@ final class LostMembers {
         boolean electing = election.answerElectors(alive);
         participant.onLeaderProbed(alive);
         if (!alive && electing) {
-            suspect(peer, result == ProbeResult.KILLED ? "its address refuses" : "suspected by others and silent");
+            suspect(peer, result == ProbeResult.KILLED ? Failure.REFUSES : Failure.SUSPECTED);
         }
     }
 }

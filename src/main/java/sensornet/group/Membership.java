@@ -69,7 +69,7 @@ public final class Membership {
     }
 
     public void start() {
-        newcomer.search("start");
+        newcomer.search(PhaseReason.START);
     }
 
     /** Each looks at deadlines of its own. */
@@ -140,6 +140,7 @@ public final class Membership {
     }
 
     private void onElectionMessage(Member from, Message message) {
+        ElectionLog.received(from, message);
         if (message instanceof Message.Election m && m.round() == Message.Election.ENOUGH_FOLLOW) {
             belowQuorum.onCandidate(from.identity());
         } else if (message instanceof Message.Election m) {
@@ -164,7 +165,7 @@ public final class Membership {
             staleViews.onStale(from, m);
         } else if (message instanceof Message.Leave) {
             lostMembers.onDeparted(from, "left");
-            onGone(from.identity(), "left");
+            onGone(from.identity(), new Failure(Failure.Kind.OTHER, 0, "left"));
         } else {
             group.count("unexpected_" + message.getClass().getSimpleName());
         }
@@ -238,7 +239,8 @@ public final class Membership {
      * That incarnation is gone for certain. First, the classes that would still wait for it or serve it forget it, and a transfer
      * from it ends. The suspicion comes last: it may start an election or a round, which has to find all that done.
      */
-    public void onGone(Identity peer, String reason) {
+    public void onGone(Identity peer, Failure failure) {
+        String reason = failure.text();
         admission.onGone(peer);
         fetchServer.onGone(peer);
         merge.onGone(peer);
@@ -248,8 +250,13 @@ public final class Membership {
         }
         participant.onGone(peer, reason);
         round.onGone(peer);
-        lostMembers.suspect(peer, reason);
+        lostMembers.suspect(peer, failure);
         lostMembers.onProbe(peer, ProbeResult.KILLED); // a coordinator need not wait until a probe has proved it again
+    }
+
+    /** As in release 0.2.0, with the reason as text. */
+    public void onGone(Identity peer, String reason) {
+        onGone(peer, Failure.ofText(reason));
     }
 
     public void onLinkRestored(Identity peer) {

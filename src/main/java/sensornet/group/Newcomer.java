@@ -58,6 +58,10 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
 
     /** Gives up whatever view or offer there was and looks for a group. */
     void search(String reason) {
+        search(PhaseReason.other(reason));
+    }
+
+    void search(PhaseReason reason) {
         long patience = group.settings().joinTimeoutMs();
         aloneAt = group.now() + patience + group.randomPart(patience / 8 + 1);
         hintsCountUntil = group.now() + 3 * patience;
@@ -67,7 +71,7 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
     }
 
     /** Looks on, and the time after which this peer leads alone runs on. */
-    private void searchOn(String reason) {
+    private void searchOn(PhaseReason reason) {
         group.dissolve();
         catchUp.cancel();
         target = null;
@@ -90,7 +94,7 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
                             + "not reach it (a firewall on that host?)");
         }
         aloneAt = Math.max(aloneAt, group.now() + 2 * ASK_EVERY_MS + group.randomPart(ASK_EVERY_MS));
-        searchOn("no answer of " + leader.id() + " to JOIN");
+        searchOn(PhaseReason.other("no answer of " + leader.id() + " to JOIN"));
     }
 
     boolean isJoining(Identity leader) {
@@ -275,7 +279,7 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
         answered = false;
         toldToWait = false;
         request++;
-        group.enter(Phase.JOINING, "offer of " + offer.leader());
+        group.enter(Phase.JOINING, new PhaseReason(PhaseReason.Kind.OFFER, offer.leader().id(), "offer of " + offer.leader()));
         joinDeadline = group.now() + group.settings().electionTimeoutMs();
         sayJoin();
     }

@@ -95,6 +95,10 @@ final class Round implements CatchUp.Listener, ViewListener {
 
     /** Starts a round with all members of the view that are not suspected, and with these. */
     void startWith(List<Member> joiners, String reason) {
+        startWith(joiners, PhaseReason.other(reason));
+    }
+
+    void startWith(List<Member> joiners, PhaseReason reason) {
         joining = joiners.stream().map(Member::identity).collect(Collectors.toUnmodifiableSet());
         start(nextMembers.with(joiners), reason);
     }
@@ -105,11 +109,11 @@ final class Round implements CatchUp.Listener, ViewListener {
         suspicions.clear();
         nextMembers.clear();
         reset();
-        start(others, reason);
+        start(others, PhaseReason.other(reason));
     }
 
     /** The coordinator promises first to itself, which stops its sequencing. */
-    private void start(Collection<Member> others, String reason) {
+    private void start(Collection<Member> others, PhaseReason reason) {
         proposed = new ViewId(group.highestEpoch() + 1, group.me());
         LOG.debug("round {} with {}: {}", proposed, others, reason);
         againAt = NEVER;

@@ -41,7 +41,7 @@ final class Suspicions implements ViewListener {
      *
      * @return false if there is nothing new in it: no other member of the view, or suspected already
      */
-    boolean add(Identity peer, String reason) {
+    boolean add(Identity peer, Failure reason) {
         if (group.view() == null || !group.view().contains(peer) || peer.equals(group.me()) || !suspects.add(peer)) {
             return false;
         }
@@ -58,7 +58,7 @@ final class Suspicions implements ViewListener {
             return false;
         }
         departed.add(member.id());
-        return add(member.identity(), reason);
+        return add(member.identity(), new Failure(Failure.Kind.OTHER, 0, reason));
     }
 
     /** It is asked for its promise all the same; if it does not get into the next view, it did not fail. */

@@ -72,7 +72,7 @@ final class TakenIds {
         if (result == ProbeResult.ALIVE) {
             refuse(newcomer, group.view().member(peer));
         } else if (result == ProbeResult.KILLED) {
-            lostMembers.suspect(peer, "its id came back");
+            lostMembers.suspect(peer, Failure.RESTARTED);
         }
     }
 }

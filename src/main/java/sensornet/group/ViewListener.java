@@ -16,10 +16,24 @@ public interface ViewListener {
     }
 
     /** The peer is in another phase now, for this reason. */
+    default void onPhase(Phase phase, PhaseReason reason) {
+        onPhase(phase, reason.text());
+    }
+
+    /** For a listener that needs only the text. */
     default void onPhase(Phase phase, String reason) {
     }
 
     /** A member of the view is taken for failed; once for each failure. */
+    default void onFailed(Identity peer, Failure failure) {
+        onFailed(peer, failure.text());
+    }
+
+    /** For a listener that needs only the text. */
     default void onFailed(Identity peer, String reason) {
+    }
+
+    /** The view that is being installed lacks that member, and nothing is wrong with it, even if it was taken for failed. */
+    default void onLeft(Identity peer) {
     }
 }

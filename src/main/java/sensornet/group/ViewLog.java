@@ -1,6 +1,8 @@
 package sensornet.group;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -17,6 +19,8 @@ final class ViewLog {
     /** The members of the last view. They outlive it: what is told is the change from one view to the next. */
     private List<Member> members = List.of();
     private final Set<String> failed = new TreeSet<>();
+    /** Members of which only the next view says whether they failed or left. */
+    private final Map<Identity, Failure> gone = new LinkedHashMap<>();
 
     /** @param listeners of the GroupView, which may still become more */
     ViewLog(List<ViewListener> listeners) {
@@ -29,6 +33,12 @@ final class ViewLog {
      * @param quorum told to people if the view is below it
      */
     void installed(View view, String became, List<String> leftIds, int quorum) {
+        gone.forEach((peer, failure) -> {
+            if (!view.contains(peer) && !leftIds.contains(peer.id())) {
+                failed(peer, failure);
+            }
+        });
+        gone.clear();
         for (Member m : view.members()) {
             if (members.stream().noneMatch(o -> o.identity().equals(m.identity()))) {
                 LOG.info("Peer {} is now part of the network", m.id());
@@ -38,8 +48,9 @@ final class ViewLog {
             if (!view.contains(m.identity())) {
                 if (leftIds.contains(m.id())) {
                     LOG.info("Peer {} left the network", m.id());
+                    listeners.forEach(l -> l.onLeft(m.identity()));
                 } else {
-                    failed(m.identity(), "not in the new view");
+                    failed(m.identity(), Failure.NOT_IN_VIEW);
                 }
             }
         }
@@ -54,7 +65,12 @@ final class ViewLog {
         failed.clear();
     }
 
-    void failed(Identity peer, String reason) {
+    /** As {@link #failed}, once the next view shows that the peer did not leave. */
+    void failedUnlessLeft(Identity peer, Failure reason) {
+        gone.putIfAbsent(peer, reason);
+    }
+
+    void failed(Identity peer, Failure reason) {
         if (failed.add(peer.toString())) {
             LOG.info("Peer {} failed", peer.id());
             LOG.debug("{} failed: {}", peer, reason);

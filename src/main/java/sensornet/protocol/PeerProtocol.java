@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.group.Departure;
 import sensornet.group.Effects;
+import sensornet.group.Failure;
 import sensornet.group.GroupView;
 import sensornet.group.Membership;
 import sensornet.group.PeerEvents;
@@ -311,7 +312,7 @@ public final class PeerProtocol implements PeerEvents {
 
     @Override
     public void onKilled(Identity peer) {
-        event(() -> membership.onGone(peer, "killed"));
+        event(() -> membership.onGone(peer, Failure.KILLED));
     }
 
     @Override

@@ -10,8 +10,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import sensornet.group.Failure;
 import sensornet.group.GroupView;
 import sensornet.group.Phase;
+import sensornet.group.PhaseReason;
 import sensornet.group.ViewListener;
 import sensornet.model.Identity;
 import sensornet.model.Member;
@@ -24,7 +26,6 @@ import sensornet.model.View;
 public final class Timeline implements ViewListener {
     private static final int MAX_EVENTS = 200;
     private static final int MAX_MISSING = 256;
-    private static final String GIVEN_UP_BY_OTHERS = "not in the new view";
 
     /**
      * One thing that happened.
@@ -59,6 +60,11 @@ public final class Timeline implements ViewListener {
 
     @Override
     public void onPhase(Phase next, String reason) {
+        onPhase(next, PhaseReason.ofText(reason));
+    }
+
+    @Override
+    public void onPhase(Phase next, PhaseReason reason) {
         Phase before = phase;
         phase = next;
         boolean hadView = before == Phase.MEMBER || before == Phase.LEADER;
@@ -67,18 +73,17 @@ public final class Timeline implements ViewListener {
         }
         switch (next) {
             case SEARCHING -> {
-                if (hadView || reason.equals("start")) {
+                if (hadView || reason.kind() == PhaseReason.Kind.START) {
                     add(hadView ? "search" : "start", hadView ? "This host has lost the others and looks for them." : "This host started.");
                 }
             }
             case JOINING -> {
                 if (hadView) {
-                    add("merge", "Another part of the group was found, led by " + reason.replaceAll("^offer of |/.*", "")
-                            + ". The two records become one.");
+                    add("merge", "Another part of the group was found, led by " + reason.leader() + ". The two records become one.");
                 }
             }
             case ELECTING, COORDINATING -> {
-                boolean admits = next == Phase.COORDINATING && before == Phase.LEADER && reason.startsWith("to admit");
+                boolean admits = next == Phase.COORDINATING && before == Phase.LEADER && reason.kind() == PhaseReason.Kind.ADMISSION;
                 elections += admits || before == Phase.ELECTING ? 0 : 1; // to admit a newcomer, nobody is elected
             }
             case LEFT -> add("left", "This host left the group.");
@@ -93,26 +98,36 @@ public final class Timeline implements ViewListener {
     }
 
     @Override
-    public void onFailed(Identity peer, String reason) {
+    public void onFailed(Identity peer, Failure reason) {
         Instant now = clock.instant();
         if (missing.size() < MAX_MISSING) {
             missing.putIfAbsent(peer.id(), now);
         }
         // A row needs every member, so the last one came when the silence began.
-        waitedElsewhere |= reason.equals(GIVEN_UP_BY_OTHERS);
-        waitSince(reason.matches("silent for \\d{1,9}ms") ? now.minusMillis(Long.parseLong(reason.replaceAll("\\D", ""))) : now);
+        waitedElsewhere |= reason.kind() == Failure.Kind.DROPPED;
+        waitSince(now.minusMillis(reason.silentMs()));
         add("failed", peer.id() + " was lost: " + cause(reason) + ".");
     }
 
-    /** The protocol's reasons are short, since they also go to its log. */
-    private static String cause(String reason) {
-        return switch (reason) {
-            case "killed", "its address refuses" -> "its process ended";
-            case "its id came back" -> "it was started again";
-            case GIVEN_UP_BY_OTHERS -> "the others do not reach it";
-            default -> reason.contains("silent") ? "it does not answer"
-                    : reason.startsWith("commits nothing") ? "it stores no readings any more" : reason;
+    @Override
+    public void onFailed(Identity peer, String reason) {
+        onFailed(peer, Failure.ofText(reason));
+    }
+
+    private static String cause(Failure failure) {
+        return switch (failure.kind()) {
+            case ENDED -> "its process ended";
+            case RESTARTED -> "it was started again";
+            case SILENT -> "it does not answer";
+            case STUCK -> "it stores no readings any more";
+            case DROPPED -> "the others do not reach it";
+            case OTHER -> failure.text();
         };
+    }
+
+    @Override
+    public void onLeft(Identity peer) {
+        missing.remove(peer.id());
     }
 
     @Override

@@ -48,8 +48,8 @@ class ViewLogTest {
         assertEquals(List.of("Peer a is now part of the network", "Peer b is now part of the network", "Peer c is now part of the network",
                 "Peer a became the Group Leader via election", "Updated group view: view_id=1 leader=a members=[a, b, c]"),
                 installed("a", List.of(), A, B, C));
-        log.failed(B.identity(), "killed");
-        log.failed(B.identity(), "killed");
+        log.failed(B.identity(), Failure.KILLED);
+        log.failed(B.identity(), Failure.KILLED);
         assertEquals("Peer b failed", lines.all().get(5));
         assertEquals(6, lines.all().size());
         assertEquals(List.of(B.identity()), failed);
@@ -95,6 +95,37 @@ class ViewLogTest {
         a.hears(B, new Message.Leave(a.group.view().id()));
         a.diskIsDone();
         assertEquals(List.of("Peer b left the network", "Updated group view: view_id=2 leader=a members=[a]"), lines.all());
+    }
+
+    /** LEAVE goes to the leader only, and the process may have ended before the next view is there. */
+    @Test
+    void whoLeavesHasNotFailedForAMemberThatSeesItsProcessEnd() {
+        PeerFixture b = new PeerFixture(B).in(A, A, B, C);
+        lines.clear();
+        b.membership.onGone(C.identity(), "killed");
+        View next = new View(b.next(A), List.of(A, B), true);
+        b.group.promise(next.id());
+        b.group.install(next, 1, List.of("c"));
+        assertEquals(List.of("Peer c left the network", "Updated group view: view_id=2 leader=a members=[a, b]"), lines.all());
+    }
+
+    @Test
+    void aMemberTellsWhyAnotherFailedOnceTheNextViewLacksIt() {
+        PeerFixture b = new PeerFixture(B).in(A, A, B, C);
+        List<Failure> told = new ArrayList<>();
+        b.group.addListener(new ViewListener() {
+            @Override
+            public void onInstalled() {
+            }
+
+            @Override
+            public void onFailed(Identity peer, Failure failure) {
+                told.add(failure);
+            }
+        });
+        b.membership.onGone(C.identity(), Failure.KILLED);
+        b.in(A, A, B);
+        assertEquals(List.of(Failure.KILLED), told);
     }
 
     @Test

@@ -101,6 +101,15 @@ class TimelineTest {
     }
 
     @Test
+    void whoWasTakenForFailedAndHasLeftIsNotMissing() {
+        install(true, "a", "b");
+        fail("b", "killed");
+        story.onLeft(new Identity("b", 1));
+        install(true, "a");
+        assertEquals(Map.of(), story.missing());
+    }
+
+    @Test
     void itIsBounded() {
         for (int i = 0; i < 10_000; i++) {
             fail("p" + i, "killed");

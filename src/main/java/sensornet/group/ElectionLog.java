@@ -1,0 +1,58 @@
+package sensornet.group;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.model.Member;
+import sensornet.wire.Message;
+
+/** Logs each message of an election and of its round with what it means, at level DEBUG. {@code --show-election} turns that on. */
+public final class ElectionLog {
+    private static final Logger LOG = LoggerFactory.getLogger(ElectionLog.class);
+
+    private ElectionLog() {
+    }
+
+    static void sent(Member to, Message message) {
+        log("Sent {} to {}: {}", to, message);
+    }
+
+    static void received(Member from, Message message) {
+        log("Received {} from {}: {}", from, message);
+    }
+
+    private record Explained(String word, String meaning) {
+    }
+
+    private static void log(String format, Member other, Message message) {
+        Explained explained = LOG.isDebugEnabled() ? explain(message) : null;
+        if (explained != null) {
+            LOG.debug(format, explained.word(), other.id(), explained.meaning());
+        }
+    }
+
+    /** In the words of the sender; null for a message that is no part of an election. */
+    private static Explained explain(Message message) {
+        if (message instanceof Message.Election m) {
+            return new Explained("ELECTION", m.round() == Message.Election.ENOUGH_FOLLOW ? "enough peers for a quorum would follow me"
+                    : "I have lost the leader, and you outrank me; do you take over?");
+        } else if (message instanceof Message.Ok) {
+            return new Explained("OK", "I outrank you and take over");
+        } else if (message instanceof Message.LeaderAlive) {
+            return new Explained("LEADER_ALIVE", "the leader lives, so there is no election");
+        } else if (message instanceof Message.Coordinator m) {
+            return new Explained("COORDINATOR", "I propose view " + m.proposed().epoch() + ", with me as its leader");
+        } else if (message instanceof Message.Promise m) {
+            return new Explained("PROMISE", "I accept view " + m.proposed().epoch() + " and no older one; my journal ends at "
+                    + m.report().standing().last());
+        } else if (message instanceof Message.Refuse m) {
+            return new Explained("REFUSE", "I do not accept view " + m.proposed().epoch() + " (" + m.reason() + ")");
+        } else if (message instanceof Message.Level m) {
+            return new Explained("LEVEL", "make your journal equal to mine, which ends at " + m.standing().last());
+        } else if (message instanceof Message.Levelled) {
+            return new Explained("LEVELLED", "my journal is equal to yours");
+        } else if (message instanceof Message.ViewChange m) {
+            return new Explained("VIEW_CHANGE", "view " + m.view().id().epoch() + " begins, with " + m.view().ids());
+        }
+        return null;
+    }
+}
