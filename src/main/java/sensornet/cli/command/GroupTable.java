@@ -18,6 +18,7 @@ final class GroupTable {
 
     private final List<Map<?, ?>> peers;
     private final List<String> troubles = new ArrayList<>();
+    private String alarms = "";
 
     /** @param peers at least one */
     GroupTable(List<Map<?, ?>> peers) {
@@ -56,6 +57,11 @@ final class GroupTable {
         }
     }
 
+    /** These lines come first. */
+    void showAlarms(String lines) {
+        alarms = lines;
+    }
+
     boolean isWell() {
         return troubles.isEmpty();
     }
@@ -82,7 +88,7 @@ final class GroupTable {
         if (at(best, "log", "first") instanceof Long first) { // a peer of an earlier version does not say
             text.append(", readings from ").append(first).append(" on");
         }
-        text.append('\n');
+        text.append('\n').append(alarms);
         troubles.forEach(t -> text.append(Format.bad("! " + Table.printable(t))).append('\n'));
         text.append('\n').append(peers(best, last)).append('\n');
         lastElection(text);

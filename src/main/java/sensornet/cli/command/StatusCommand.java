@@ -20,7 +20,7 @@ import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
 import sensornet.json.JsonReader;
 
-/** {@code status}: the leader, the peers and their progress, and the last values of the sensors. */
+/** {@code status}: the leader, the alarms, the peers and their progress, and the last values of the sensors. */
 public final class StatusCommand implements Subcommand {
     static final int NOT_WELL = 3;
     /** Clears a terminal. */
@@ -32,6 +32,9 @@ public final class StatusCommand implements Subcommand {
     /** The most bytes that one sensor takes in an answer: it can have 250 quantities. */
     private static final int MOST_SENSOR = 20 * 1024;
     private static final int MOST_IN_ALL = 64 * 1024 * 1024;
+    /** Peers that are asked for the alarms, one after the other, until one answers. */
+    private static final int MOST_ASKED = 3;
+    private static final String BEFORE_ALARMS = "0\\.[12]\\..*";
 
     @Override
     public CommandSpec spec() {
@@ -48,7 +51,8 @@ public final class StatusCommand implements Subcommand {
                         "  java -jar peer.jar status --peer 127.0.0.1:8080 --format json", "      one peer, for programs", "")
                 .footer("", "Exit codes: 0 all well: the peers are in one view that accepts readings, 1 no peer answers, 2 bad usage,",
                         "3 a peer is missing, the group is below its quorum, the peers are not in one view, a sensor has never",
-                        "given a value, or a peer warns, such as of a disk that is nearly full.");
+                        "given a value, a peer warns, such as of a disk that is nearly full, an alarm is raised and not",
+                        "acknowledged, or a channel is broken.");
         return spec;
     }
 
@@ -61,7 +65,7 @@ public final class StatusCommand implements Subcommand {
         }
         HttpText asker = PeerOptions.asker(line);
         if (!line.hasMatchedOption("--watch")) {
-            return show(said(line, asker, sensors), json, out, err);
+            return show(said(line, asker, sensors), peers -> alarms(asker, peers), json, out, err);
         }
         long every = every(line.matchedOptionValue("--watch", "2s"));
         for (boolean first = true; ; first = false) {
@@ -70,7 +74,7 @@ public final class StatusCommand implements Subcommand {
                 out.println(OffsetDateTime.now().truncatedTo(ChronoUnit.SECONDS));
             }
             try {
-                show(said(line, asker, sensors), json, out, err);
+                show(said(line, asker, sensors), peers -> alarms(asker, peers), json, out, err);
             } catch (IOException e) {
                 out.println(e.getMessage()); // the group may come back
             }
@@ -110,14 +114,38 @@ public final class StatusCommand implements Subcommand {
         }
     }
 
+    /** Null if the peers run a release without alarms. */
+    private static String alarms(HttpText asker, List<String> peers) throws IOException {
+        try {
+            return AlarmClient.get(asker, peers.subList(0, Math.min(MOST_ASKED, peers.size())), "/alarms", ASK_MS);
+        } catch (AlarmClient.TooOld | UsageException e) {
+            return null;
+        }
+    }
+
+    /** Gives the answer of {@code /alarms} from one of these peers, or null if they have none. */
+    @FunctionalInterface
+    interface AlarmSource {
+        String of(List<String> peers) throws IOException;
+    }
+
     static int show(List<HttpText.Said> all, boolean json, PrintStream out, PrintStream err) throws IOException {
+        return show(all, peers -> null, json, out, err);
+    }
+
+    static int show(List<HttpText.Said> all, AlarmSource source, boolean json, PrintStream out, PrintStream err) throws IOException {
+        List<String> withAlarms = new ArrayList<>();
         List<String> answers = new ArrayList<>();
         List<Map<?, ?>> peers = new ArrayList<>();
         IOException failure = null;
         HttpText.TokenNeeded hidden = null;
         for (HttpText.Said said : all) {
             try {
-                peers.add(read(said));
+                Map<?, ?> peer = read(said);
+                peers.add(peer);
+                if (!String.valueOf(((Map<?, ?>) peer.get("peer")).get("version")).matches(BEFORE_ALARMS)) {
+                    withAlarms.add(peer.get("view") == null ? withAlarms.size() : 0, said.peer()); // a newcomer may not know them yet
+                }
                 answers.add(said.text().strip());
             } catch (HttpText.TokenNeeded e) {
                 hidden = e; // nothing is wrong with that peer: the others know how it is
@@ -136,8 +164,22 @@ public final class StatusCommand implements Subcommand {
             throw failure == null ? new IOException("no peer answers") : new IOException("none of the peers answers", failure);
         }
         GroupTable table = new GroupTable(peers);
-        out.print(json ? "{\"peers\":[" + String.join(",", answers) + "]}\n" : table.toString());
-        return failure == null && table.isWell() ? PeerCommand.OK : NOT_WELL;
+        String alarms = null;
+        boolean isCalm = true;
+        try {
+            String answer = source.of(withAlarms);
+            if (answer != null) {
+                table.showAlarms(AlarmClient.read(answer, AlarmTables::status));
+                isCalm = AlarmClient.read(answer, AlarmTables::isWell);
+                alarms = answer.strip();
+            }
+        } catch (IOException e) {
+            err.println("peer: " + e.getMessage());
+            failure = e;
+        }
+        out.print(json ? "{\"peers\":[" + String.join(",", answers) + "]" + (alarms == null ? "" : ",\"alarms\":" + alarms) + "}\n"
+                : table.toString());
+        return failure == null && isCalm && table.isWell() ? PeerCommand.OK : NOT_WELL;
     }
 
     /** One answer that is none must not hide the others. */

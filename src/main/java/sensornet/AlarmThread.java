@@ -1,0 +1,136 @@
+package sensornet;
+
+import java.io.UncheckedIOException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.alarm.Now;
+import sensornet.alarm.Watcher;
+import sensornet.base.RateLimitedLog;
+import sensornet.base.Threads;
+import sensornet.feed.Arrival;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.Follower;
+import sensornet.logbook.LogbookFullException;
+
+/**
+ * Runs the {@link Watcher} on the thread {@code alarm}, which sleeps until a deadline, a reading that matters, or a change of the logbook.
+ * The watcher's own monitor guards it; that may be held while files are read, so the protocol never waits for it.
+ */
+final class AlarmThread implements Follower, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AlarmThread.class);
+    private static final long RETRY_MS = 2_000;
+    /** After a step it rests so many times as long as that took, so that thousands of changes a second cannot take the processor. */
+    private static final int REST_FACTOR = 10;
+    private static final long MOST_REST_MS = 100;
+    private static final long MOST_SLEEP_MS = 3_600_000;
+
+    private final RateLimitedLog limited = new RateLimitedLog(LOG);
+    private final Watcher watcher;
+    private final Runnable afterStep;
+    private final long origin = System.nanoTime();
+    /** The steady time of the next step. */
+    private final AtomicLong wakeAt = new AtomicLong();
+    private volatile Thread thread;
+    private volatile boolean isClosed;
+    /** Null, or why the last step failed. */
+    private volatile String trouble;
+    /** Of the feed's present pass; only its thread uses these two. */
+    private Now passTime;
+    private long passWake = Long.MAX_VALUE;
+
+    AlarmThread(Watcher watcher, Runnable afterStep) {
+        this.watcher = watcher;
+        this.afterStep = afterStep;
+    }
+
+    Now now() {
+        return new Now((System.nanoTime() - origin) / 1_000_000, System.currentTimeMillis());
+    }
+
+    void start() {
+        thread = Threads.start("alarm", this::run);
+    }
+
+    /** Asks for a step by that steady time. Any thread; never blocks. */
+    void wake(long at) {
+        if (at < wakeAt.getAndAccumulate(Math.max(0, at), Math::min)) {
+            LockSupport.unpark(thread);
+        }
+    }
+
+    String trouble() {
+        return trouble;
+    }
+
+    @Override
+    public void reading(CommittedReading reading, Arrival arrival) {
+        if (passTime == null || arrival.heard() > passTime.wall()) {
+            passTime = now();
+        }
+        synchronized (watcher) {
+            passWake = Math.min(passWake, watcher.onReading(reading, arrival, passTime));
+        }
+    }
+
+    @Override
+    public void caughtUp() {
+        wake(passWake);
+        passTime = null;
+        passWake = Long.MAX_VALUE;
+    }
+
+    @Override
+    public void rewoundTo(long sequence) {
+        synchronized (watcher) {
+            watcher.onRewound(sequence);
+        }
+    }
+
+    @Override
+    public void expiredUpTo(long sequence) {
+        // An alarm does not end because its readings have expired.
+    }
+
+    private void run() {
+        while (!isClosed) {
+            long began = now().steady();
+            long wait = wakeAt.get() - began;
+            if (wait > 0) {
+                LockSupport.parkNanos(Math.min(wait, MOST_SLEEP_MS) * 1_000_000);
+            } else {
+                wakeAt.set(Long.MAX_VALUE);
+                wake(step());
+                afterStep.run();
+                Threads.sleep(Math.min(MOST_REST_MS, 1 + REST_FACTOR * (now().steady() - began)));
+            }
+        }
+    }
+
+    /** Whatever fails, the thread goes on: the other members count on this one while it is the watcher. */
+    private long step() {
+        try {
+            synchronized (watcher) {
+                long next = watcher.step(now());
+                trouble = null;
+                return next;
+            }
+        } catch (UncheckedIOException e) {
+            trouble = "alarms are delayed, because the record cannot be read: " + e.getCause();
+        } catch (LogbookFullException e) {
+            trouble = "alarms are delayed: " + e.getMessage();
+        } catch (RuntimeException e) {
+            LOG.debug("a step of the watcher failed", e);
+            trouble = "alarms are delayed by an internal error: " + e;
+        }
+        limited.warn("step", "On this host, " + trouble);
+        return now().steady() + RETRY_MS;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        LockSupport.unpark(thread);
+    }
+}

@@ -1,0 +1,212 @@
+package sensornet;
+
+import java.io.IOException;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.alarm.AlarmBoard;
+import sensornet.alarm.AlarmDesk;
+import sensornet.alarm.AlarmRecords;
+import sensornet.alarm.Lookback;
+import sensornet.alarm.OwnHost;
+import sensornet.alarm.Rule;
+import sensornet.alarm.RuleException;
+import sensornet.alarm.RuleTrial;
+import sensornet.alarm.Watcher;
+import sensornet.base.Threads;
+import sensornet.feed.Follower;
+import sensornet.http.AlarmService;
+import sensornet.http.ChangeRefused;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.logbook.LogbookFullException;
+import sensornet.logbook.Roster;
+import sensornet.notify.ChannelHealth;
+import sensornet.notify.Notice;
+import sensornet.notify.Notifier;
+import sensornet.notify.NotifySettings;
+import sensornet.notify.Receipt;
+
+/** Joins a peer's watcher to its logbook, its feed, its channels and its routes. */
+final class PeerAlarms implements AlarmService, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerAlarms.class);
+    /** The logbook itself gives up after 30 s. */
+    private static final long CONFIRM_MS = 35_000;
+    private static final long TEST_MS = 25_000;
+    private static final long CATCH_UP_MS = 5_000;
+    private static final long LOOK_MS = 50;
+
+    private final Logbook logbook;
+    private final Lookback lookback;
+    private final Notifier notifier;
+    private final Watcher watcher;
+    private final AlarmThread thread;
+
+    /** @param link the address of this peer's page, or empty if other machines cannot reach it */
+    PeerAlarms(Logbook logbook, Lookback lookback, OwnHost own, NotifySettings channels, Supplier<String> link) {
+        this.logbook = logbook;
+        this.lookback = lookback;
+        watcher = new Watcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());
+        notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::hearsSensors);
+        thread = new AlarmThread(watcher, notifier::wake);
+    }
+
+    /** For the feed. */
+    Follower follower() {
+        return thread;
+    }
+
+    void start() {
+        logbook.addListener(new Logbook.Listener() {
+            private long names = lookback.names().version();
+
+            @Override
+            public void onEvent(LogbookEvent event) {
+                long before = names;
+                names = lookback.names().version();
+                if (Watcher.dependsOn(event.kind()) || names != before) {
+                    thread.wake(0);
+                }
+                if (event.host().equals(logbook.roster().self())) {
+                    Notice.of(event).filter(notice -> event.action() == Edit.Action.PUT)
+                            .ifPresent(notice -> LOG.info("Alarm {}: {}", notice.state().word(), notice.text()));
+                }
+            }
+
+            @Override
+            public void onRoster(Roster roster) {
+                thread.wake(0);
+            }
+        });
+        notifier.start();
+        thread.start();
+    }
+
+    private Set<String> channelNames() {
+        return notifier.channelNames();
+    }
+
+    private boolean hearsSensors() {
+        synchronized (watcher) {
+            return watcher.hearsSensors(thread.now());
+        }
+    }
+
+    boolean isRetired(String host) {
+        return AlarmRecords.isRetired(logbook, host);
+    }
+
+    @Override
+    public AlarmBoard board() {
+        AlarmBoard board;
+        synchronized (watcher) {
+            board = watcher.board(thread.now());
+        }
+        String trouble = thread.trouble();
+        if (trouble == null) {
+            return board;
+        }
+        List<String> troubles = new ArrayList<>(board.troubles());
+        troubles.add(logbook.roster().self() + ": " + trouble);
+        return new AlarmBoard(board.rules(), board.alarms(), board.snoozes(), board.quiet(), board.retired(), troubles);
+    }
+
+    @Override
+    public List<ChannelHealth> channels() {
+        return notifier.channels();
+    }
+
+    @Override
+    public Map<String, List<Rule>> limits(List<String> sensors) {
+        List<Rule> rules = AlarmRecords.rules(logbook);
+        Map<String, List<Rule>> limits = new LinkedHashMap<>();
+        sensors.forEach(id -> limits.put(id, rules.stream().filter(rule -> lookback.names().selects(rule.subject(), id)).toList()));
+        return limits;
+    }
+
+    @Override
+    public List<AlarmRecords.PastAlarm> history(String sensor, int most) {
+        List<String> ids = sensor == null ? List.of() : lookback.names().ids(sensor);
+        return AlarmRecords.history(logbook, alarm -> sensor == null || ids.contains(alarm.source().sensor()), most);
+    }
+
+    @Override
+    public RuleTrial.Result trial(Rule rule, long from) throws RuleException {
+        return RuleTrial.run(rule, from, lookback, thread.now());
+    }
+
+    @Override
+    public String change(String author, Request request) throws IOException {
+        awaitCatchUp();
+        CompletableFuture<Logbook.Outcome> outcome = new CompletableFuture<>();
+        String text;
+        try {
+            synchronized (watcher) {
+                AlarmDesk.Accepted accepted = request.put(new AlarmDesk(watcher), thread.now());
+                text = accepted.text();
+                if (accepted.edits().isEmpty()) {
+                    return text;
+                }
+                logbook.append(author, accepted.edits(), outcome::complete);
+            }
+            if (outcome.get(CONFIRM_MS, TimeUnit.MILLISECONDS) == Logbook.Outcome.CONFIRMED) {
+                return text;
+            }
+        } catch (RuleException | IllegalArgumentException e) {
+            throw new ChangeRefused(400, e.getMessage());
+        } catch (LogbookFullException e) {
+            throw new ChangeRefused(503, e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("a change was not confirmed", e);
+        }
+        throw new ChangeRefused(503, "this host has the change, but not every member has confirmed it: it still spreads; look at status");
+    }
+
+    /** A peer that has just started would refuse what the group knows well, such as a rule to remove. */
+    private void awaitCatchUp() {
+        long deadline = thread.now().steady() + CATCH_UP_MS;
+        boolean goesOn = true;
+        while (goesOn && !logbook.roster().caughtUp() && thread.now().steady() < deadline) {
+            goesOn = Threads.sleep(LOOK_MS);
+        }
+    }
+
+    @Override
+    public List<Receipt> test(String author) throws IOException {
+        awaitCatchUp();
+        if (channelNames().isEmpty()) {
+            throw new ChangeRefused(409, "no host of the group has a channel: start the peers with --notify URL");
+        }
+        Notice notice = Notice.test(UUID.randomUUID().toString(), System.currentTimeMillis(),
+                "This is a test by " + author + ". Alarms will reach you this way.");
+        change(author, (desk, now) -> new AlarmDesk.Accepted(List.of(notice.edit()), ""));
+        long deadline = thread.now().steady() + TEST_MS;
+        List<Receipt> receipts = List.of();
+        while ((receipts.isEmpty() || receipts.stream().anyMatch(receipt -> receipt.status() == Receipt.Status.WAITING))
+                && thread.now().steady() < deadline && Threads.sleep(LOOK_MS)) {
+            receipts = notifier.receipts(notice.key());
+        }
+        return receipts;
+    }
+
+    /** Call it while the logbook still works, so that messages under way are recorded as sent. */
+    @Override
+    public void close() {
+        thread.close();
+        notifier.close();
+    }
+}

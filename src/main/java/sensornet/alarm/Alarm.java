@@ -1,0 +1,101 @@
+package sensornet.alarm;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookEvent;
+
+/**
+ * One alarm at one moment of its life, as the logbook keeps it.
+ *
+ * @param id follows from what began it, so every member that raises it finds the same one
+ * @param since when the trouble began, in milliseconds since 1970
+ * @param lastedMs how long it had lasted at that moment; no difference between the clocks of hosts spoils it
+ * @param text the sentence for people
+ */
+public record Alarm(String id, Source source, long since, long lastedMs, Evidence evidence, String text) {
+
+    /** What is wrong. The first four come from rules, the others are built in. */
+    public enum Kind {
+        LIMIT, UNCHANGED, SILENT, MISSING, QUIET, HOST, DISK, QUORUM, IDLE;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        boolean hasRule() {
+            return compareTo(MISSING) <= 0;
+        }
+    }
+
+    /**
+     * What an alarm is about. Each text is empty where it does not apply.
+     *
+     * @param rule for a built-in alarm, a description in the style of a rule
+     * @param sensor an id
+     * @param channel the only channel that is told
+     */
+    public record Source(Kind kind, String rule, String sensor, String quantity, String host, String channel) {
+        static Source builtIn(Kind kind, String rule, String host) {
+            return new Source(kind, rule, "", "", host, "");
+        }
+    }
+
+    /** A reading's place: by the sensor's own clock, and by number among those of one time. */
+    public record Mark(long time, long sequence) {
+        static final Comparator<Mark> ORDER = Comparator.comparingLong(Mark::time).thenComparingLong(Mark::sequence);
+    }
+
+    /**
+     * The readings behind a decision.
+     *
+     * @param value the newest; NaN if there is none
+     * @param worst NaN if there is none
+     * @param from the time of the first bad reading, on the sensor's clock
+     */
+    public record Evidence(double value, double worst, long from, Mark newest) {
+        static final Evidence NONE = new Evidence(Double.NaN, Double.NaN, 0, new Mark(0, 0));
+    }
+
+    Map<String, String> fields() {
+        Map<String, String> fields = new HashMap<>(Map.of("alarm", id, "type", source.kind.word(), "rule", source.rule,
+                "sensor", source.sensor, "quantity", source.quantity, "host", source.host, "to", source.channel, Edit.SUMMARY, text));
+        fields.putAll(Map.of("since", Long.toString(since), "lasted", Long.toString(lastedMs)));
+        if (!source.sensor.isEmpty()) {
+            fields.putAll(Map.of("value", Double.toString(evidence.value), "worst", Double.toString(evidence.worst),
+                    "from", Long.toString(evidence.from), "time", Long.toString(evidence.newest.time),
+                    "sequence", Long.toString(evidence.newest.sequence)));
+        }
+        fields.values().removeIf(String::isEmpty);
+        return fields;
+    }
+
+    /** Empty for an event that this release cannot read, which is then left alone. */
+    static Optional<Alarm> of(LogbookEvent event) {
+        Evidence evidence = new Evidence(number(event, "value"), number(event, "worst"), whole(event, "from"),
+                new Mark(whole(event, "time"), whole(event, "sequence")));
+        return Arrays.stream(Kind.values()).filter(kind -> kind.word().equals(event.field("type"))).findAny()
+                .map(kind -> new Source(kind, event.field("rule"), event.field("sensor"), event.field("quantity"), event.field("host"),
+                        event.field("to")))
+                .map(source -> new Alarm(event.field("alarm"), source, whole(event, "since"), whole(event, "lasted"), evidence,
+                        event.field(Edit.SUMMARY)));
+    }
+
+    /** 0 if the field is no whole number. Fifteen digits leave room for sums. */
+    static long whole(LogbookEvent event, String field) {
+        return event.field(field).matches("-?\\d{1,15}") ? Long.parseLong(event.field(field)) : 0;
+    }
+
+    private static double number(LogbookEvent event, String field) {
+        try {
+            double number = Double.parseDouble(event.field(field));
+            return Double.isFinite(number) ? number : Double.NaN;
+        } catch (NumberFormatException e) {
+            return Double.NaN;
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package sensornet.alarm;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Rules and alarms at one moment, for people. Times are milliseconds since 1970, on this host's clock where it matters.
+ *
+ * @param rules in the order in which {@code alarm list} numbers them
+ * @param alarms those that have not cleared, the oldest first
+ * @param troubles why alarms may be missed, one line each
+ */
+public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> snoozes, List<QuietSensor> quiet, Set<String> retired,
+        List<String> troubles) {
+
+    /** @param sensors how many sensors it watches now; -1 for a rule about hosts */
+    public record Listed(Rule rule, String author, long added, int sensors) {
+    }
+
+    /**
+     * @param alarm with the newest value and sentence
+     * @param name of its sensor; empty without one
+     * @param acknowledgement null if there is none
+     * @param heldUntil 0, or when its next message may go out: it is snoozed, or its sensor is flapping
+     */
+    public record Open(Alarm alarm, String name, Acknowledgement acknowledgement, boolean isSnoozed, long heldUntil) {
+    }
+
+    /** Somebody has taken an alarm on. */
+    public record Acknowledgement(String author, long time, String comment) {
+    }
+
+    /** @param subject a sensor, a host or a pattern */
+    public record Snooze(String subject, long until, String author) {
+    }
+
+    /** A watched sensor that has missed three readings, whether or not that is an alarm yet. */
+    public record QuietSensor(String id, String name, long since) {
+    }
+}

@@ -1,0 +1,85 @@
+package sensornet.alarm;
+
+import java.util.List;
+import java.util.Optional;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+
+/** What the logbook says about alarms. Things that different hosts may write at once have registers of their own. */
+final class AlarmBook {
+    static final String RULE = "rule";
+    static final String RAISED = "alarm.raised";
+    static final String CLEARED = "alarm.cleared";
+    static final String REMINDER = "alarm.reminder";
+    static final String ACK = "alarm.ack";
+    static final String SNOOZE = "alarm.snooze";
+    static final String RETIRED = "retire";
+    /** Each host says under its id which channels it has. */
+    static final String CHANNELS = "channels";
+
+    /** By their text. */
+    final Register<Rule> rules = new Register<>(RULE, AlarmBook::rule);
+    /** The open alarms, by id. */
+    final Register<Alarm> raised = new Register<>(RAISED, Alarm::of);
+    /** The alarms that have cleared lately, by id: they hold back a flapping sensor's next messages. */
+    final Register<Alarm> cleared = new Register<>(CLEARED, Alarm::of);
+    /** The number of the last reminder, by alarm. */
+    final Register<Long> reminders = new Register<>(REMINDER, e -> Optional.of(Alarm.whole(e, "number")));
+    /** The comment, by alarm. */
+    final Register<String> acks = new Register<>(ACK, e -> Optional.of(e.field("comment")));
+    /** The length, by the text of a selector. */
+    final Register<Long> snoozes = new Register<>(SNOOZE, e -> Optional.of(Alarm.whole(e, "length")));
+    /** The hosts that run with {@code --keep-data}, and so are meant to stay. */
+    final Register<String> permanent = hosts("host.permanent");
+    /** For how long the host had been gone when this was written. */
+    final Register<Long> gone = new Register<>("host.gone", e -> Optional.of(Alarm.whole(e, "lasted")));
+    final Register<String> retired = hosts(RETIRED);
+    /** The warning, by host. */
+    final Register<String> disks = new Register<>("host.disk", e -> Optional.of(e.field("warning")));
+
+    private static Register<String> hosts(String kind) {
+        return new Register<>(kind, e -> Optional.of(e.key()));
+    }
+
+    static Optional<Rule> rule(LogbookEvent event) {
+        try {
+            return Optional.of(RuleParser.parse(event.key())).filter(rule -> rule.text().equals(event.key()));
+        } catch (RuleException e) {
+            return Optional.empty(); // of a later release
+        }
+    }
+
+    void read(Logbook logbook, Now now, boolean isWitness) {
+        for (Register<?> register : List.of(rules, raised, cleared, reminders, acks, snoozes, permanent, gone, retired, disks)) {
+            register.read(logbook, now, isWitness);
+        }
+    }
+
+    List<Rule> ruleList() {
+        return rules.all().stream().map(Stamped::value).toList();
+    }
+
+    /** Differs when the same rule is added again, or in another group. */
+    String identity(Rule rule) {
+        return rules.get(rule.text()).event().id().toString();
+    }
+
+    /** The steady time at which the last snooze for that sensor or host ends; it may have passed. */
+    long snoozedUntil(Alarm.Source source, SensorNames names, Now now) {
+        long until = Now.LONG_AGO;
+        for (Stamped<Long> snooze : snoozes.all()) {
+            if (concerns(new Selector(snooze.event().key()), source, names)) {
+                until = Math.max(until, snooze.at(now) + snooze.value());
+            }
+        }
+        return until;
+    }
+
+    /** An alarm about the whole group answers to the word {@code group}. */
+    static boolean concerns(Selector selector, Alarm.Source source, SensorNames names) {
+        if (source.sensor().isEmpty()) {
+            return selector.matches(source.host().isEmpty() ? "group" : source.host());
+        }
+        return selector.matches(names.name(source.sensor())) || names.ids(source.sensor()).stream().anyMatch(selector::matches);
+    }
+}

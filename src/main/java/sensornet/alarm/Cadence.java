@@ -1,0 +1,49 @@
+package sensornet.alarm;
+
+import java.util.Arrays;
+
+/** How often a sensor reports, and so how long a silence is too long if no rule says. */
+final class Cadence {
+    /** A host that loses power stops all readings until it is given up, 20 s by default. That must not ring for every sensor. */
+    static final long LEAST_SILENCE_MS = Spans.MINUTE;
+    /** The readings that it takes to fill it. */
+    static final int READINGS = 9;
+    private static final long UNKNOWN_SILENCE_MS = Spans.HOUR;
+    private static final long LEAST_QUIET_MS = 5_000;
+    private static final int MISSED_READINGS = 3;
+
+    private final int[] intervals = new int[READINGS - 1];
+    private int count;
+    private int next;
+    private long last = Long.MAX_VALUE;
+
+    /** @param time on the sensor's clock */
+    void take(long time) {
+        if (time > last) {
+            intervals[next] = (int) Math.min(Integer.MAX_VALUE, time - last);
+            next = (next + 1) % intervals.length;
+            count = Math.min(count + 1, intervals.length);
+        }
+        last = time;
+    }
+
+    /** Three usual intervals, as the page counts them: one outage does not lengthen the usual interval, but the last one counts. */
+    long quietMs() {
+        if (count == 0) {
+            return UNKNOWN_SILENCE_MS;
+        }
+        int[] sorted = Arrays.copyOf(intervals, count);
+        Arrays.sort(sorted);
+        long usual = Math.max(intervals[Math.floorMod(next - 1, intervals.length)], sorted[count - 1 - count / 5]);
+        return Math.max(LEAST_QUIET_MS, MISSED_READINGS * usual);
+    }
+
+    long silenceMs() {
+        return Math.max(LEAST_SILENCE_MS, quietMs());
+    }
+
+    /** How long a sensor is given to report after a start, before a silence that began earlier counts. */
+    long graceMs() {
+        return count == 0 ? LEAST_QUIET_MS : quietMs();
+    }
+}

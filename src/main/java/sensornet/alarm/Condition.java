@@ -1,0 +1,39 @@
+package sensornet.alarm;
+
+/** What a rule calls bad. */
+public sealed interface Condition {
+    /**
+     * A value outside {@code low..high} is bad, and one inside {@code goodLow..goodHigh} is good. A value between the two neither starts
+     * nor clears an alarm. An open side is infinite.
+     */
+    record Limits(double low, double high, double goodLow, double goodHigh) implements Condition {
+        public boolean isBad(double value) {
+            return value < low || value > high;
+        }
+
+        public boolean isGood(double value) {
+            return value >= goodLow && value <= goodHigh;
+        }
+
+        /** The one of two values that is further out; NaN stands for no value. */
+        public double worse(double a, double b) {
+            return Double.isNaN(a) || excess(b) > excess(a) ? b : a;
+        }
+
+        private double excess(double value) {
+            return Math.max(low - value, value - high);
+        }
+    }
+
+    /** The value repeats: a probe is stuck. */
+    record Unchanged() implements Condition {
+    }
+
+    /** No reading comes. */
+    record Silent() implements Condition {
+    }
+
+    /** A host is not in the view. */
+    record Missing() implements Condition {
+    }
+}

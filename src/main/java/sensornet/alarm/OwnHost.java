@@ -1,0 +1,48 @@
+package sensornet.alarm;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import sensornet.logbook.Edit;
+
+/** What only this host knows about itself, and tells the watcher through the logbook. */
+public final class OwnHost {
+    private static final long LOOK_MS = 15_000;
+    /** A peer needs some minutes after a start to know how fast its disk fills. Until then, no warning is no all-clear. */
+    private static final long LEARNING_MS = 5 * Spans.MINUTE;
+
+    private final boolean keepsData;
+    private final Supplier<String> diskWarning;
+    private long started = Now.LONG_AGO;
+    private boolean hasWarned;
+
+    /** @param diskWarning gives null while the disk has room; must not block */
+    public OwnHost(boolean keepsData, Supplier<String> diskWarning) {
+        this.keepsData = keepsData;
+        this.diskWarning = diskWarning;
+    }
+
+    List<Edit> edits(String self, AlarmBook book, Now now) {
+        started = started == Now.LONG_AGO ? now.steady() : started;
+        List<Edit> edits = new ArrayList<>();
+        if (keepsData != book.permanent.has(self)) {
+            edits.add(keepsData ? book.permanent.put(self,
+                    Map.of(Edit.SUMMARY, "Host " + self + " keeps its data, and is missed if it goes"))
+                    : book.permanent.remove(self, "Host " + self + " runs without --keep-data now"));
+        }
+        String warning = diskWarning.get();
+        hasWarned |= warning != null;
+        if (warning != null && !book.disks.has(self)) {
+            edits.add(book.disks.put(self, Map.of("warning", warning, Edit.SUMMARY, "On host " + self + ", " + warning)));
+        } else if (warning == null && book.disks.has(self) && (hasWarned || now.steady() - started >= LEARNING_MS)) {
+            edits.add(book.disks.remove(self, "The disk of host " + self + " has room again"));
+        }
+        return edits;
+    }
+
+    /** The steady time at which {@link #edits} should be asked again. */
+    long nextLook(Now now) {
+        return now.steady() + LOOK_MS;
+    }
+}

@@ -1,0 +1,110 @@
+package sensornet.alarm;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import sensornet.logbook.Roster;
+
+/** Which hosts are there and since when, as this member has seen it and as the logbook remembers it. All times are steady. */
+final class Presence {
+    /** Hosts without a fixed id come back under a new one each time. */
+    private static final int MAX_HOSTS = 1_024;
+    /** After a start, the others get this long to come, however long they have been gone. */
+    private static final long START_GRACE_MS = 30_000;
+
+    private final AlarmBook book;
+    /** When each host last came or went. */
+    private final Map<String, Long> changed = new LinkedHashMap<>();
+    private Set<String> members = Set.of();
+    private long started = Now.LONG_AGO;
+    private boolean isRecording;
+    private long recordingChanged;
+
+    Presence(AlarmBook book) {
+        this.book = book;
+    }
+
+    void see(Roster roster, Now now) {
+        if (started == Now.LONG_AGO) {
+            restart(now);
+        }
+        if (isRecording != roster.recording()) {
+            isRecording = roster.recording();
+            recordingChanged = now.steady();
+        }
+        if (roster.members().isEmpty()) {
+            return; // without a view it knows nothing of the others
+        }
+        Set<String> next = new HashSet<>(roster.members());
+        for (String host : new TreeSet<>(members)) {
+            if (!next.contains(host)) {
+                changed.put(host, now.steady());
+            }
+        }
+        roster.members().stream().filter(host -> !members.contains(host)).forEach(host -> changed.put(host, now.steady()));
+        members = next;
+        changed.keySet().removeAll(changed.keySet().stream().filter(host -> !next.contains(host))
+                .limit(Math.max(0, changed.size() - MAX_HOSTS)).toList());
+    }
+
+    /** This member has just started, or has been paused: that it heard nothing meanwhile proves nothing. */
+    void restart(Now now) {
+        started = now.steady();
+        recordingChanged = now.steady();
+    }
+
+    boolean isRecording() {
+        return isRecording;
+    }
+
+    /** Since when the group records, or does not. */
+    long recordingChanged() {
+        return recordingChanged;
+    }
+
+    boolean isMember(String host) {
+        return members.contains(host);
+    }
+
+    /** Whether it has been in a view with this member since that started. */
+    boolean hasSeen(String host) {
+        return changed.containsKey(host);
+    }
+
+    /** When a member came. */
+    long came(String host) {
+        return changed.getOrDefault(host, started);
+    }
+
+    /** When a host that is no member went. */
+    long went(String host, Now now) {
+        Stamped<Long> gone = book.gone.get(host);
+        if (changed.containsKey(host) || gone == null) {
+            return changed.getOrDefault(host, started);
+        }
+        return gone.at(now) - gone.value();
+    }
+
+    /** When a host that is no member has been missing for that long. */
+    long missingFor(String host, long ms, Now now) {
+        return Math.max(went(host, now) + ms, started + Math.min(ms, START_GRACE_MS));
+    }
+
+    /** Every host that is known to have been in the group, or that a rule names. */
+    Set<String> known() {
+        Set<String> known = new TreeSet<>(changed.keySet());
+        known.addAll(book.permanent.keys());
+        known.addAll(book.gone.keys());
+        known.addAll(book.retired.keys());
+        book.ruleList().stream().filter(rule -> rule.isAboutHosts() && !rule.subject().isPattern())
+                .forEach(rule -> known.add(rule.subject().text()));
+        return known;
+    }
+
+    List<String> absent() {
+        return members.isEmpty() ? List.of() : known().stream().filter(host -> !members.contains(host)).toList();
+    }
+}

@@ -1,0 +1,87 @@
+package sensornet.alarm;
+
+/** Finds out that the group records nothing: it is below its quorum, or no sensor reports. */
+final class RecordingCheck {
+    private static final long LEAST_MS = 2 * Spans.MINUTE;
+    private static final String RULE = "group records nothing";
+
+    private final Presence presence;
+    private final Lookback lookback;
+    private String lastSensor;
+    /** Steady time. */
+    private long lastHeard = Now.LONG_AGO;
+    private long lastSequence;
+    /** The silence that is usual for {@link #lastSensor}; 0 until it is needed. */
+    private long usualMs;
+    private boolean isAwaited;
+
+    RecordingCheck(Presence presence, Lookback lookback) {
+        this.presence = presence;
+        this.lookback = lookback;
+    }
+
+    /** @return whether this reading may end an alarm */
+    boolean take(String sensor, long sequence, long heard) {
+        if (heard < lastHeard) {
+            return false;
+        }
+        lastSensor = sensor;
+        lastHeard = heard;
+        lastSequence = sequence;
+        usualMs = 0;
+        return isAwaited;
+    }
+
+    /** @param explainedFrom the last steady time at which a host went or a watched sensor was heard: those have alarms of their own */
+    void run(Assessment result, boolean hasChannel, long explainedFrom) {
+        long changed = presence.recordingChanged();
+        if (hasChannel && !presence.isRecording() && result.isDue(changed + LEAST_MS)) {
+            found(result, Alarm.Kind.QUORUM, changed, "too few hosts are running for its --quorum");
+        }
+        long from = Math.max(lastHeard, changed);
+        if (hasChannel && presence.isRecording() && result.isDue(from + LEAST_MS) && result.isDue(from + usualMs(result.now))
+                && (explainedFrom == Now.LONG_AGO || explainedFrom < lastHeard - usualMs(result.now))) {
+            found(result, Alarm.Kind.IDLE, lastSensor == null ? changed : lastHeard, "no sensor reports");
+        }
+        if (hasChannel) {
+            result.isDue(result.now.steady() + LEAST_MS); // readings may come and stop again, and none of them wakes the watcher
+        }
+        for (Stamped<Alarm> open : result.open(Alarm.Kind.QUORUM)) {
+            if (presence.isRecording()) {
+                recovered(result, open, Math.max(changed, result.since(open)));
+            }
+        }
+        isAwaited = false;
+        for (Stamped<Alarm> open : result.open(Alarm.Kind.IDLE)) {
+            if (lastHeard > open.at(result.now)) {
+                recovered(result, open, lastHeard);
+            } else {
+                isAwaited = true;
+            }
+        }
+    }
+
+    boolean isIdle(Now now) {
+        long silence = now.steady() - Math.max(lastHeard, presence.recordingChanged());
+        return silence >= LEAST_MS && silence >= usualMs(now);
+    }
+
+    private long usualMs(Now now) {
+        if (usualMs == 0 && lastSensor != null) {
+            Cadence cadence = new Cadence();
+            lookback.recent(lastSensor, now).forEach(reading -> cadence.take(reading.millis()));
+            usualMs = cadence.silenceMs();
+        }
+        return usualMs;
+    }
+
+    /** The time tells apart outages with no reading between them, and is coarse so that members agree on it. */
+    private void found(Assessment result, Alarm.Kind kind, long since, String why) {
+        result.found(result.alarm(Alarm.Source.builtIn(kind, RULE, ""), lastSequence + " " + result.now.toWall(since) / LEAST_MS, since,
+                Alarm.Evidence.NONE, "The group has recorded nothing since " + result.clock(since) + ": " + why), true);
+    }
+
+    private static void recovered(Assessment result, Stamped<Alarm> open, long at) {
+        result.recovered(open, at, Alarm.Evidence.NONE, "The group records again after " + result.lasted(open, at));
+    }
+}

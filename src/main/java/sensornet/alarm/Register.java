@@ -1,0 +1,67 @@
+package sensornet.alarm;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+
+/** The values in force of one kind of logbook event, each parsed and dated once. In the logbook's order. */
+final class Register<T> {
+    private final String kind;
+    private final Function<LogbookEvent, Optional<T>> parser;
+    private Map<String, Stamped<T>> values = new LinkedHashMap<>();
+
+    Register(String kind, Function<LogbookEvent, Optional<T>> parser) {
+        this.kind = kind;
+        this.parser = parser;
+    }
+
+    /** @param isWitness whether this host has been in step with its view since the last call */
+    void read(Logbook logbook, Now now, boolean isWitness) {
+        Map<String, Stamped<T>> next = new LinkedHashMap<>();
+        for (LogbookEvent event : logbook.all(kind)) {
+            Stamped<T> known = values.get(event.key());
+            if (known != null && known.event().id().equals(event.id())) {
+                next.put(event.key(), known);
+            } else {
+                parser.apply(event).ifPresent(value -> next.put(event.key(), new Stamped<>(value, event, now.steady(), isWitness)));
+            }
+        }
+        values = next;
+    }
+
+    /** Null if there is none. */
+    Stamped<T> get(String key) {
+        return values.get(key);
+    }
+
+    boolean has(String key) {
+        return values.containsKey(key);
+    }
+
+    Set<String> keys() {
+        return values.keySet();
+    }
+
+    Collection<Stamped<T>> all() {
+        return values.values();
+    }
+
+    Edit put(String key, Map<String, String> fields) {
+        return Edit.put(kind, key, fields);
+    }
+
+    Edit remove(String key, String summary) {
+        return Edit.remove(kind, key, Map.of(Edit.SUMMARY, summary));
+    }
+
+    /** Frees a value that is of no more use. It has no sentence, since nothing happened that people care about. */
+    Edit forget(String key) {
+        return Edit.remove(kind, key);
+    }
+}

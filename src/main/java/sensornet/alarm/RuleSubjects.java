@@ -1,0 +1,49 @@
+package sensornet.alarm;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds the sensors that a new rule would watch. A slip of the finger must not make a rule that looks like protection and is none. */
+final class RuleSubjects {
+    private final Lookback lookback;
+    private final SensorNames names;
+
+    RuleSubjects(Lookback lookback) {
+        this.lookback = lookback;
+        this.names = lookback.names();
+    }
+
+    static RuleException unknown(String what, Selector selector, Collection<String> known) {
+        return new RuleException("no " + what + " matches " + selector + ": "
+                + Nearest.of(selector.text(), known).map(name -> "did you mean " + new Selector(name) + "?").orElse("there is none yet"));
+    }
+
+    /**
+     * The ids that the rule names; at least one of them has its quantity.
+     *
+     * @throws RuleException with the nearest name
+     */
+    List<String> of(Rule rule, Now now) throws RuleException {
+        List<String> all = lookback.sensors();
+        List<String> ids = all.stream().filter(id -> names.selects(rule.subject(), id)).toList();
+        if (ids.isEmpty()) {
+            List<String> known = new ArrayList<>();
+            all.stream().filter(id -> !names.isHidden(id)).forEach(id -> known.addAll(List.of(id, names.name(id))));
+            throw unknown("sensor", rule.subject(), known);
+        }
+        Set<String> quantities = new TreeSet<>();
+        for (String id : ids) {
+            lookback.recentRows(id, now).forEach(reading -> quantities.addAll(names.quantities(reading)));
+            if (rule.quantity().isEmpty() || quantities.contains(rule.quantity())) {
+                return ids;
+            }
+        }
+        throw new RuleException((rule.subject().isPattern() ? "no sensor that matches " + rule.subject() + " has "
+                : rule.subject() + " has no ")
+                + rule.quantity() + ": " + Nearest.of(rule.quantity(), quantities).map(name -> "did you mean " + name + "?"
+                + (quantities.size() > 1 ? " There are " + Sentences.some(List.copyOf(quantities)) : "")).orElse("it reports no values"));
+    }
+}

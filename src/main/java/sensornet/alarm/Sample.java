@@ -1,0 +1,22 @@
+package sensornet.alarm;
+
+/**
+ * One value of one quantity.
+ *
+ * @param time on the sensor's clock, which may be wrong
+ * @param heard when it was measured, in steady time
+ * @param arrived when this host got it, in steady time
+ * @param isLive false for a backlog or a row from the past: a newer one may follow at once, and {@code heard} trusts the sensor's clock
+ */
+record Sample(long sequence, long time, double value, long heard, long arrived, boolean isLive) {
+    /** How long a reading that is not live must stay the newest before it counts. */
+    private static final long SETTLE_MS = 3_000;
+
+    long countsFrom() {
+        return isLive ? Now.LONG_AGO : arrived + SETTLE_MS;
+    }
+
+    Alarm.Mark mark() {
+        return new Alarm.Mark(time, sequence);
+    }
+}

@@ -1,0 +1,45 @@
+package sensornet.alarm;
+
+import java.util.List;
+import sensornet.feed.CommittedReading;
+
+/** What people have said about sensors, as far as rules depend on it. By default a sensor is its id. Any thread; must not block. */
+public interface SensorNames {
+    SensorNames IDS = new SensorNames() {
+    };
+
+    /** What people call it. Ids with the same name are one sensor. */
+    default String name(String id) {
+        return id;
+    }
+
+    /** All ids of the sensor that has this one. */
+    default List<String> ids(String id) {
+        return List.of(id);
+    }
+
+    /** A hidden sensor matches no pattern; a rule that names it still applies. */
+    default boolean isHidden(String id) {
+        return false;
+    }
+
+    /** The value of a measured or derived quantity; NaN if the reading does not give it. Called for every watched reading. */
+    default double value(CommittedReading reading, String quantity) {
+        return reading.number(quantity);
+    }
+
+    /** The quantities for which {@link #value} has a number. */
+    default List<String> quantities(CommittedReading reading) {
+        return reading.values().stream().map(CommittedReading.Value::quantity).toList();
+    }
+
+    /** Changes whenever an answer of the other methods does. It is asked after each logbook event. */
+    default long version() {
+        return 0;
+    }
+
+    /** Whether the selector means the sensor with that id, by its name or any of its ids. */
+    default boolean selects(Selector selector, String id) {
+        return (selector.matches(name(id)) || ids(id).stream().anyMatch(selector::matches)) && !(selector.isPattern() && isHidden(id));
+    }
+}

@@ -1,0 +1,245 @@
+package sensornet.alarm;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.feed.Arrival;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.SensorClock;
+
+/** Follows the readings of the sensors that rules name. Every member does, so that each can take over at once. */
+final class Tracker {
+    /** Bounds memory when many rules meet many bad sensors. */
+    static final int MAX_STREAKS = 50_000;
+    private static final WatchedSensor UNWATCHED = new WatchedSensor("", "", 0);
+
+    private final Lookback lookback;
+    private final SensorNames names;
+    private final Map<String, WatchedSensor> byId = new HashMap<>();
+    private final Map<List<Rule>, List<RuleSet>> sharedSets = new HashMap<>();
+    private Map<String, WatchedSensor> byName = new LinkedHashMap<>();
+    private List<Rule> rules = List.of();
+    private long namesVersion;
+    private int streaks;
+
+    Tracker(Lookback lookback) {
+        this.lookback = lookback;
+        this.names = lookback.names();
+    }
+
+    /** Makes these the rules. Running timers go on; what is new is looked up in the record. */
+    void watch(List<Rule> all, Now now) {
+        List<Rule> next = all.stream().filter(rule -> !rule.isAboutHosts()).toList();
+        long version = names.version();
+        if (next.equals(rules) && version == namesVersion) {
+            return;
+        }
+        List<String> ids = new ArrayList<>(next.isEmpty() ? List.of() : lookback.sensors());
+        byName.values().forEach(sensor -> ids.add(sensor.id));
+        Map<String, WatchedSensor> before = byName;
+        rules = next;
+        namesVersion = version;
+        byName = new LinkedHashMap<>();
+        byId.clear();
+        sharedSets.clear();
+        streaks = 0;
+        boolean isComplete = false;
+        try {
+            for (String id : ids) {
+                resolve(id, before.get(names.name(id)), Long.MAX_VALUE, now);
+            }
+            isComplete = true;
+        } finally {
+            namesVersion = isComplete ? version : version - 1; // the record could not be read: the next call tries again
+        }
+    }
+
+    /** @param upTo the record is read up to this number */
+    private WatchedSensor resolve(String id, WatchedSensor before, long upTo, Now now) {
+        String name = names.name(id);
+        WatchedSensor sensor = byName.get(name);
+        if (sensor == null) {
+            List<Rule> own = rules.stream().filter(rule -> names.selects(rule.subject(), id)).toList();
+            sensor = own.isEmpty() ? UNWATCHED : before != null ? before : new WatchedSensor(name, id, now.steady());
+            if (sensor != UNWATCHED) {
+                equip(sensor, sharedSets.computeIfAbsent(own, Tracker::byQuantity), upTo, now);
+                byName.put(name, sensor);
+            }
+        }
+        byId.put(id, sensor);
+        return sensor;
+    }
+
+    private static List<RuleSet> byQuantity(List<Rule> rules) {
+        return rules.stream().collect(Collectors.groupingBy(Rule::quantity, LinkedHashMap::new, Collectors.toList())).values().stream()
+                .map(RuleSet::of).toList();
+    }
+
+    private void equip(WatchedSensor sensor, List<RuleSet> sets, long upTo, Now now) {
+        List<Track> tracks = new ArrayList<>(sets.size());
+        List<Track> fresh = new ArrayList<>();
+        for (RuleSet set : sets) {
+            Track track = sensor.track(set.quantity());
+            if (track == null) {
+                track = new Track(set);
+                fresh.add(track);
+            }
+            track.rules = set;
+            track.streaks.removeIf(streak -> !set.onValues().contains(streak.rule));
+            streaks += track.streaks.size();
+            tracks.add(track);
+        }
+        if (!fresh.isEmpty() && upTo > 0) {
+            fill(sensor, fresh, sensor.tracks.isEmpty() ? upTo : sensor.sequence, now);
+        }
+        sensor.tracks = tracks;
+        for (Track track : tracks) {
+            for (Rule rule : track.rules.onValues()) {
+                if (track.newest != null && streaks < MAX_STREAKS && track.needsStreak(rule)) {
+                    add(track, lookback.streak(sensor.id, rule, track.newest, Long.MAX_VALUE));
+                }
+            }
+        }
+    }
+
+    private void fill(WatchedSensor sensor, List<Track> tracks, long upTo, Now now) {
+        List<CommittedReading> rows = names.ids(sensor.id).stream().map(id -> lookback.recent(id, now)).filter(some -> !some.isEmpty())
+                .max(Comparator.comparingLong(some -> some.get(some.size() - 1).sequence())).orElse(List.of());
+        for (CommittedReading row : rows) {
+            if (row.sequence() > upTo) {
+                continue;
+            }
+            long time = row.millis();
+            sensor.id = row.sensor();
+            sensor.sequence = Math.max(sensor.sequence, row.sequence());
+            for (Track track : tracks) {
+                double value = lookback.value(row, track.rules.quantity());
+                if (!Double.isNaN(value)) {
+                    track.cadence.take(time);
+                    track.newest = new Sample(row.sequence(), time, value, now.toSteady(Math.min(time, now.wall())), now.steady(),
+                            Math.abs(now.wall() - time) <= SensorClock.PUNCTUAL_MS);
+                }
+            }
+        }
+    }
+
+    /** @return the earliest steady time at which this reading can lead to a decision */
+    long take(CommittedReading reading, Arrival arrival, Now now) {
+        if (rules.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        WatchedSensor sensor = byId.get(reading.sensor());
+        if (sensor == null) {
+            sensor = resolve(reading.sensor(), null, 0, now);
+        }
+        if (sensor == UNWATCHED) {
+            return Long.MAX_VALUE;
+        }
+        if (!reading.origin().isEmpty()) {
+            sensor.origin = reading.origin();
+        }
+        if (reading.sequence() <= sensor.sequence && reading.sensor().equals(sensor.id)) {
+            return Long.MAX_VALUE;
+        }
+        long heard = now.toSteady(arrival.heard());
+        if (!reading.sensor().equals(sensor.id)) {
+            if (sensor.tracks.stream().anyMatch(track -> track.newest != null && track.newest.heard() > heard)) {
+                return Long.MAX_VALUE; // a backlog of an id that the sensor had before
+            }
+            sensor.id = reading.sensor();
+        }
+        sensor.sequence = reading.sequence();
+        long time = reading.millis();
+        long next = Long.MAX_VALUE;
+        for (Track track : sensor.tracks) {
+            double value = lookback.value(reading, track.rules.quantity());
+            if (!Double.isNaN(value)) {
+                next = Math.min(next, take(track, new Sample(reading.sequence(), time == CommittedReading.NO_TIME ? arrival.heard() : time,
+                        value, heard, now.steady(), arrival.kind() == Arrival.Kind.LIVE)));
+            }
+        }
+        return next;
+    }
+
+    private long take(Track track, Sample sample) {
+        track.newest = sample;
+        track.cadence.take(sample.time());
+        long next = track.isAwaited ? sample.arrived() : sample.heard() + track.rules.leastSilenceMs();
+        track.isAwaited = false;
+        if (!track.rules.isCalm(sample.value())) {
+            for (Rule rule : track.rules.onValues()) {
+                if (streaks < MAX_STREAKS && track.needsStreak(rule)) {
+                    add(track, new Streak(rule));
+                }
+            }
+        }
+        for (int i = 0; i < track.streaks.size(); i++) {
+            Streak streak = track.streaks.get(i);
+            streak.take(sample);
+            next = Math.min(next, streak.nextDecision());
+        }
+        tidy(track);
+        return next;
+    }
+
+    private void add(Track track, Streak streak) {
+        track.streaks.add(streak);
+        streaks++;
+    }
+
+    void tidy(Track track) {
+        if (!track.streaks.isEmpty()) {
+            streaks -= track.streaks.size();
+            track.streaks.removeIf(Streak::isIdle);
+            streaks += track.streaks.size();
+        }
+    }
+
+    /** The streak for an open alarm. If this member did not see the alarm begin, it reads what has happened since. */
+    Streak streakOf(Alarm alarm, WatchedSensor sensor, Track track, Rule rule) {
+        Streak streak = track.streak(rule);
+        if (streak == null || !streak.covers(alarm.evidence().from())) {
+            Streak replayed = lookback.streak(sensor.id, rule, track.newest, alarm.evidence().from());
+            streaks -= track.streaks.remove(streak) ? 1 : 0;
+            add(track, replayed);
+            return replayed;
+        }
+        return streak;
+    }
+
+    /** A merge gives the readings after that number new ones. */
+    void rewoundTo(long sequence) {
+        byName.values().forEach(sensor -> sensor.sequence = Math.min(sensor.sequence, sequence));
+    }
+
+    Collection<WatchedSensor> sensors() {
+        return byName.values();
+    }
+
+    /** Null if no rule names it, or it has no readings. */
+    WatchedSensor sensor(String id) {
+        return byName.get(names.name(id));
+    }
+
+    /** By the text of a rule, how many sensors it watches that give its quantity. */
+    Map<String, Integer> counts() {
+        Map<RuleSet, Integer> users = new IdentityHashMap<>();
+        byName.values().forEach(sensor -> sensor.tracks.forEach(track -> users.merge(track.rules, track.newest == null ? 0 : 1,
+                Integer::sum)));
+        Map<String, Integer> counts = new HashMap<>();
+        users.forEach((set, n) -> Stream.concat(set.onValues().stream(), set.onSilence().stream())
+                .forEach(rule -> counts.merge(rule.text(), n, Integer::sum)));
+        return counts;
+    }
+
+    boolean isFull() {
+        return streaks >= MAX_STREAKS;
+    }
+}

@@ -1,0 +1,172 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.alarm.RuleException;
+import sensornet.alarm.RuleParser;
+import sensornet.alarm.Spans;
+import sensornet.cli.ChangeOptions;
+import sensornet.cli.PeerCommand;
+import sensornet.cli.PeerOptions;
+import sensornet.cli.Subcommand;
+import sensornet.cli.Table;
+import sensornet.cli.UsageException;
+import sensornet.json.JsonWriter;
+
+/** {@code alarm}: the group's rules, and its alarms. */
+public final class AlarmCommand implements Subcommand {
+    static final int ASK_MS = 10_000;
+    /** The peer reads its record or its logbook for the answer. */
+    private static final int READ_MS = 300_000;
+    private static final String WORDS = "add, remove, list, history, ack, snooze, try and test";
+    private static final String SUBJECT = "An id, a name or a pattern with *; also a host, or \"group\".";
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("alarm");
+        spec.usageMessage().header("Keeps the group's alarm rules, and shows and acknowledges its alarms.", "",
+                "  java -jar peer.jar alarm add 'freezer* above -15 for 20m'",
+                        "  java -jar peer.jar alarm ack freezer1 --comment 'door was open'",
+                "").footer(grammar());
+        add(spec, changing("add", "Adds a rule, and prints it in words."), "RULE", "In quotes.").usageMessage().footer(grammar());
+        add(spec, changing("remove", "Removes a rule, and ends its alarms."), "RULE|N", "The rule, or its number in the list.");
+        add(spec, reading("list", "Shows the rules and the alarms that have not cleared."));
+        add(spec, reading("history", "Shows past alarms, and who acknowledged them.").addOption(OptionSpec.builder("--last")
+                .type(Integer.class).paramLabel("N").description("How many alarms to show. Default: 100.").build()));
+        add(spec, changing("ack", "Says that somebody is on it: reminders and escalations stop.").addOption(OptionSpec.builder("--comment")
+                .type(String.class).paramLabel("TEXT").description("Kept with the alarm.").build()), "SENSOR", SUBJECT);
+        add(spec, changing("snooze", "Sends no alarm and no reminder for a while."), "SENSOR", SUBJECT)
+                .addPositional(parameter(1, "D", "Such as 30m or 2d; 0 ends the snooze."));
+        add(spec, reading("try", "Says when a rule would have rung in the record.").addOption(OptionSpec.builder("--since")
+                .type(String.class).paramLabel("D").description("How far back. Default: 30d.").build()), "RULE", "In quotes.")
+                .usageMessage().footer(grammar());
+        add(spec, changing("test", "Sends a message through every channel, and says which got it."));
+        return spec;
+    }
+
+    private static String[] grammar() {
+        return new String[] {"", "RULE = SENSOR [QUANTITY] (above N | below N | outside N..M | unchanged | silent)",
+            "         [for D] [until N] [during HH:MM-HH:MM ZONE] [to CHANNEL]", "     | host HOST missing [for D] [to CHANNEL]", "",
+            "SENSOR and HOST are an id, a \"name in quotes\", or a pattern with *. Without QUANTITY it is the temperature."};
+    }
+
+    private static CommandSpec changing(String name, String purpose) {
+        CommandSpec spec = CommandSpec.create().name(name);
+        spec.usageMessage().header(purpose);
+        ChangeOptions.addTo(spec);
+        return spec;
+    }
+
+    /** It takes the options of a change too, so that one set of options serves all of these commands. */
+    private static CommandSpec reading(String name, String purpose) {
+        return changing(name, purpose).addOption(Format.option("table", "json"));
+    }
+
+    private static void add(CommandSpec parent, CommandSpec spec) {
+        parent.addSubcommand(spec.name(), spec);
+    }
+
+    /** A rule may come as several words, since people forget its quotes. */
+    private static CommandSpec add(CommandSpec parent, CommandSpec spec, String label, String description) {
+        add(parent, spec.addPositional(!label.startsWith("RULE") ? parameter(0, label, description)
+                : PositionalParamSpec.builder().index("0..*").arity("1..*").required(true).type(List.class).auxiliaryTypes(String.class)
+                        .paramLabel(label).hideParamSyntax(true).description(description).build()));
+        return spec;
+    }
+
+    static PositionalParamSpec parameter(int index, String label, String description) {
+        return PositionalParamSpec.builder().index(Integer.toString(index)).arity("1").required(true).type(String.class).paramLabel(label)
+                .description(description).build();
+    }
+
+    @Override
+    public int run(ParseResult all, PrintStream out, PrintStream err) throws UsageException, IOException {
+        if (!all.hasSubcommand()) {
+            throw new UsageException("alarm needs one more word: there are " + WORDS + "; see alarm --help");
+        }
+        ParseResult line = all.subcommand();
+        try {
+            return run(line.commandSpec().name(), line, out);
+        } catch (RuleException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    private static int run(String word, ParseResult line, PrintStream out) throws UsageException, IOException, RuleException {
+        JsonWriter body = new JsonWriter().beginObject();
+        switch (word) {
+            case "add" -> body.member("rule", RuleParser.parse(rule(line)).text());
+            case "remove" -> body.member("rule", rule(line));
+            case "ack" -> body.member("sensor", line.matchedPositionalValue(0, "")).member("comment",
+                    line.matchedOptionValue("--comment", ""));
+            case "snooze" -> body.member("sensor", line.matchedPositionalValue(0, "")).member("for",
+                    span(line.matchedPositionalValue(1, "")));
+            case "list" -> {
+                return show(line, "/alarms", AlarmTables::list, out);
+            }
+            case "history" -> {
+                return show(line, "/alarms/history?limit=" + last(line), AlarmTables::history, out);
+            }
+            case "try" -> {
+                return show(line, "/alarms/try?since=" + span(line.matchedOptionValue("--since", "30d")) + "&rule="
+                        + URLEncoder.encode(RuleParser.parse(rule(line)).text(), StandardCharsets.UTF_8), AlarmTables::trial, out);
+            }
+            default -> {
+                return test(line, out);
+            }
+        }
+        return change(line, "/alarms/" + word, body, out);
+    }
+
+    private static String rule(ParseResult line) {
+        return String.join(" ", line.matchedPositionalValue(0, List.<String>of()));
+    }
+
+    private static String span(String text) throws RuleException {
+        Spans.parse(text); // bad usage is refused without a peer
+        return text;
+    }
+
+    private static int last(ParseResult line) throws UsageException {
+        int last = line.matchedOptionValue("--last", 100);
+        if (last < 1 || last > 10_000) {
+            throw new UsageException("--last " + last + " must be a whole number from 1 to 10000");
+        }
+        return last;
+    }
+
+    /** Posts the object that {@code body} has begun, and prints the answer's lines. */
+    static int change(ParseResult line, String path, JsonWriter body, PrintStream out) throws UsageException, IOException {
+        String answer = ChangeOptions.target(line).post(path, body.endObject().toString());
+        AlarmClient.read(answer, object -> ((String) object.get("text")).lines()).map(Table::printable).forEach(out::println);
+        return PeerCommand.OK;
+    }
+
+    private static int show(ParseResult line, String path, Function<Map<?, ?>, String> table, PrintStream out)
+            throws UsageException, IOException {
+        boolean json = Format.of(line, "table", "json").equals("json");
+        String answer = AlarmClient.get(PeerOptions.client(line), PeerOptions.find(line), path, path.equals("/alarms") ? ASK_MS : READ_MS);
+        String text = AlarmClient.read(answer, table);
+        out.print(json ? answer.strip() + "\n" : text);
+        return PeerCommand.OK;
+    }
+
+    private static int test(ParseResult line, PrintStream out) throws UsageException, IOException {
+        String answer = ChangeOptions.target(line).post("/alarms/test", "{}");
+        out.print(AlarmClient.read(answer, AlarmTables::receipts));
+        List<Map<?, ?>> receipts = AlarmClient.read(answer, object -> AlarmTables.objects(object, "receipts"));
+        if (receipts.isEmpty() || receipts.stream().anyMatch(receipt -> !"sent".equals(receipt.get("status")))) {
+            throw new IOException("not every channel has got the test message: check its --notify on the hosts that have it");
+        }
+        return PeerCommand.OK;
+    }
+}

@@ -1,0 +1,128 @@
+package sensornet.cli.command;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import sensornet.alarm.Sentences;
+import sensornet.alarm.Spans;
+import sensornet.cli.Table;
+
+/** Shows the answers about alarms as text, with times in this host's zone. Each method throws a RuntimeException for a strange answer. */
+final class AlarmTables {
+    private static final int MOST_IN_STATUS = 20;
+    private static final int MOST_QUIET = 5;
+
+    private AlarmTables() {
+    }
+
+    static List<Map<?, ?>> objects(Map<?, ?> answer, String name) {
+        return answer.get(name) instanceof List<?> all ? all.stream().<Map<?, ?>>map(one -> (Map<?, ?>) one).toList() : List.of();
+    }
+
+    /** No alarm waits for somebody, and nothing keeps one from being told. */
+    static boolean isWell(Map<?, ?> board) {
+        return objects(board, "alarms").stream().noneMatch(alarm -> "raised".equals(alarm.get("state")))
+                && objects(board, "troubles").stream().noneMatch(trouble -> Boolean.TRUE.equals(trouble.get("serious")));
+    }
+
+    /** The lines for {@code status}; empty if there is nothing to say. */
+    static String status(Map<?, ?> board) {
+        return state(board, MOST_IN_STATUS);
+    }
+
+    static String list(Map<?, ?> board) {
+        Table rules = new Table(">", "rule", ">sensors", "added by");
+        objects(board, "rules").forEach(rule -> rules.row(rule.get("number"), rule.get("rule"), rule.get("sensor_count"), rule.get("by")));
+        return (objects(board, "rules").isEmpty() ? "The group has no rules. Add one, such as: alarm add 'freezer above -15 for 20m'\n"
+                : rules)
+                + "\n" + (objects(board, "alarms").isEmpty() ? "No alarm is open.\n" : "") + state(board, Integer.MAX_VALUE);
+    }
+
+    private static String state(Map<?, ?> board, int most) {
+        StringBuilder text = new StringBuilder();
+        List<Map<?, ?>> alarms = objects(board, "alarms").stream()
+                .sorted(Comparator.comparing(alarm -> alarm.get("acknowledgement") != null)).toList();
+        for (Map<?, ?> alarm : alarms.subList(0, Math.min(most, alarms.size()))) {
+            String held = alarm.get("held_until") == null ? ""
+                    : (Boolean.TRUE.equals(alarm.get("snoozed")) ? " (snoozed until " : " (flapping: no message before ")
+                            + time(alarm.get("held_until")) + ")";
+            if (alarm.get("acknowledgement") instanceof Map<?, ?> ack) {
+                line(text, "alarm: " + alarm.get("text") + " (acknowledged by " + acknowledgement(ack) + ")", false);
+            } else {
+                line(text, "ALARM: " + alarm.get("text") + held, true);
+            }
+        }
+        if (alarms.size() > most) {
+            line(text, "and " + (alarms.size() - most) + " more alarms: see alarm list", false);
+        }
+        List<Map<?, ?>> quiet = objects(board, "quiet");
+        if (!quiet.isEmpty()) {
+            long more = ((Number) board.get("quiet_count")).longValue() - Math.min(MOST_QUIET, quiet.size());
+            line(text, "watched and quiet: " + quiet.stream().limit(MOST_QUIET).map(sensor -> String.valueOf(sensor.get("name")))
+                    .collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : ""), false);
+        }
+        objects(board, "snoozes").forEach(s -> line(text, "snoozed: " + s.get("sensor") + " until " + time(s.get("until")), false));
+        objects(board, "troubles").forEach(t -> line(text, String.valueOf(t.get("text")), Boolean.TRUE.equals(t.get("serious"))));
+        return text.toString();
+    }
+
+    /** Only the mark is coloured, since users' text must not be read as markup. */
+    private static void line(StringBuilder text, String line, boolean isBad) {
+        text.append(isBad ? Format.bad("!") + " " : "  ").append(Table.printable(line)).append('\n');
+    }
+
+    private static String acknowledgement(Map<?, ?> ack) {
+        return ack.get("by") + ("".equals(ack.get("comment")) ? "" : ": " + ack.get("comment"));
+    }
+
+    static String history(Map<?, ?> answer) {
+        Table table = new Table("since", "state", ">lasted", "sensor or host", ">worst", "rule", "acknowledged by");
+        for (Map<?, ?> alarm : objects(answer, "alarms")) {
+            List<Map<?, ?>> acks = objects(alarm, "acknowledgements");
+            Object subject = alarm.get(alarm.containsKey("host") ? "host" : "sensor");
+            table.row(time(alarm.get("since")), alarm.get("until") == null ? alarm.get("state") : "raised, cleared", lasted(alarm),
+                    "".equals(subject) ? "group" : subject, worst(alarm, alarm.get("quantity")), alarm.get("rule"),
+                    acks.isEmpty() ? null : acks.stream().map(AlarmTables::acknowledgement).collect(Collectors.joining("; ")));
+        }
+        return objects(answer, "alarms").isEmpty() ? "The group has had no alarm.\n" : table.toString();
+    }
+
+    static String trial(Map<?, ?> answer) {
+        long count = ((Number) answer.get("count")).longValue();
+        List<Map<?, ?>> alarms = objects(answer, "alarms");
+        Table table = new Table("would ring", "sensor", "since", ">lasted", ">worst");
+        alarms.forEach(alarm -> table.row(time(alarm.get("raised")), alarm.get("sensor"), time(alarm.get("since")),
+                alarm.get("until") == null ? "still" : lasted(alarm), worst(alarm, answer.get("quantity"))));
+        return Table.printable(String.valueOf(answer.get("text"))) + "\nIt would " + (count == 0 ? "not have rung"
+                : "have rung " + count + (count == 1 ? " time" : " times")) + " in " + ((Number) answer.get("readings")).longValue()
+                + " readings since " + time(answer.get("from")) + ".\n" + (count == 0 ? "" : "\n" + table)
+                + (count > alarms.size() ? "and " + (count - alarms.size()) + " more\n" : "");
+    }
+
+    static String receipts(Map<?, ?> answer) {
+        Table table = new Table("channel", "message", "host", "");
+        objects(answer, "receipts").forEach(receipt -> table.row(receipt.get("channel"), receipt.get("status"), receipt.get("host"),
+                receipt.get("problem") == null ? "" : receipt.get("problem")));
+        return table.toString();
+    }
+
+    private static String worst(Map<?, ?> alarm, Object quantity) {
+        return alarm.get("worst") instanceof Number n ? Sentences.amount(n.doubleValue(), String.valueOf(quantity)) : null;
+    }
+
+    private static String lasted(Map<?, ?> alarm) {
+        return alarm.get("until") == null ? null : Spans.words(Duration.between(Instant.parse((String) alarm.get("since")),
+                Instant.parse((String) alarm.get("until"))).toMillis());
+    }
+
+    private static String time(Object iso) {
+        return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss",
+                Locale.ROOT).format(Instant.parse((String) iso).atZone(ZoneId.systemDefault()));
+    }
+}

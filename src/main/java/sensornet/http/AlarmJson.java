@@ -1,0 +1,153 @@
+package sensornet.http;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import sensornet.alarm.Alarm;
+import sensornet.alarm.AlarmBoard;
+import sensornet.alarm.AlarmRecords;
+import sensornet.alarm.Condition;
+import sensornet.alarm.Rule;
+import sensornet.alarm.RuleTrial;
+import sensornet.alarm.Sentences;
+import sensornet.json.JsonWriter;
+import sensornet.notify.ChannelHealth;
+import sensornet.notify.Receipt;
+
+/** The answers of {@link AlarmRoutes}. Times are ISO-8601 UTC, durations seconds. See docs/alarms.md. */
+final class AlarmJson {
+    private AlarmJson() {
+    }
+
+    /** @param mostQuiet how many quiet sensors to list */
+    static String board(AlarmBoard board, List<ChannelHealth> channels, long mostQuiet) {
+        JsonWriter json = new JsonWriter().beginObject().name("rules").beginArray();
+        for (int i = 0; i < board.rules().size(); i++) {
+            rule(json, i + 1, board.rules().get(i));
+        }
+        json.endArray().name("alarms").beginArray();
+        board.alarms().forEach(open -> open(json, open));
+        json.endArray().name("snoozes").beginArray();
+        board.snoozes().forEach(snooze -> json.beginObject().member("sensor", snooze.subject()).member("until", time(snooze.until()))
+                .member("by", snooze.author()).endObject());
+        json.endArray().member("quiet_count", board.quiet().size()).name("quiet").beginArray();
+        board.quiet().stream().limit(mostQuiet).forEach(quiet -> json.beginObject().member("sensor", quiet.id())
+                .member("name", quiet.name()).member("since", time(quiet.since())).endObject());
+        json.endArray().name("retired").beginArray();
+        board.retired().forEach(json::value);
+        json.endArray().name("channels").beginArray();
+        channels.forEach(channel -> channel(json, channel));
+        json.endArray().name("troubles").beginArray();
+        board.troubles().forEach(text -> json.beginObject().member("text", text).member("serious", true).endObject());
+        channels.stream().filter(channel -> !channel.warning().isEmpty())
+                .forEach(channel -> json.beginObject().member("text", channel.warning()).member("serious", channel.broken()).endObject());
+        return json.endArray().endObject().toString();
+    }
+
+    private static void rule(JsonWriter json, int number, AlarmBoard.Listed listed) {
+        Rule rule = listed.rule();
+        json.beginObject().member("rule", rule.text()).member("number", number).member("text", Sentences.describe(rule))
+                .member(rule.isAboutHosts() ? "host" : "sensor", rule.subject().text()).member("quantity", orNull(rule.quantity()));
+        if (rule.condition() instanceof Condition.Limits limits) {
+            json.member("low", finite(limits.low())).member("high", finite(limits.high()));
+        }
+        json.member("for_seconds", rule.forMs() / 1000.0).member("during", rule.during() == null ? null : rule.during().toString())
+                .member("to", rule.channel()).member("by", listed.author()).member("added", time(listed.added()));
+        if (!rule.isAboutHosts()) {
+            json.member("sensor_count", listed.sensors());
+        }
+        json.endObject();
+    }
+
+    private static void open(JsonWriter json, AlarmBoard.Open open) {
+        begin(json, open.alarm()).member("name", orNull(open.name()))
+                .member("state", open.acknowledgement() == null ? "raised" : "acknowledged").member("snoozed", open.isSnoozed())
+                .member("held_until", open.heldUntil() == 0 ? null : time(open.heldUntil())).name("acknowledgement");
+        if (open.acknowledgement() == null) {
+            json.value((String) null);
+        } else {
+            acknowledgement(json, open.acknowledgement());
+        }
+        json.endObject();
+    }
+
+    private static JsonWriter begin(JsonWriter json, Alarm alarm) {
+        Alarm.Source source = alarm.source();
+        return json.beginObject().member("alarm", alarm.id()).member("rule", source.rule())
+                .member(source.host().isEmpty() ? "sensor" : "host", source.host().isEmpty() ? source.sensor() : source.host())
+                .member("kind", source.kind().word()).member("quantity", orNull(source.quantity()))
+                .member("value", alarm.evidence().value()).member("since", time(alarm.since())).member("text", alarm.text());
+    }
+
+    private static void acknowledgement(JsonWriter json, AlarmBoard.Acknowledgement ack) {
+        json.beginObject().member("by", ack.author()).member("at", time(ack.time())).member("comment", ack.comment()).endObject();
+    }
+
+    private static void channel(JsonWriter json, ChannelHealth channel) {
+        json.beginObject().member("name", channel.name()).member("kind", channel.kind()).member("after_seconds", channel.afterMs() / 1000.0)
+                .member("waiting", channel.waiting()).member("problem", orNull(channel.problem())).member("broken", channel.broken())
+                .name("hosts").beginArray();
+        channel.hosts().forEach(json::value);
+        json.endArray().endObject();
+    }
+
+    static String limits(Map<String, List<Rule>> bySensor) {
+        JsonWriter json = new JsonWriter().beginObject().name("limits").beginArray();
+        bySensor.forEach((sensor, rules) -> rules.forEach(rule -> {
+            if (rule.condition() instanceof Condition.Limits limits) {
+                json.beginObject().member("sensor", sensor).member("quantity", rule.quantity()).member("low", finite(limits.low()))
+                        .member("high", finite(limits.high())).member("rule", rule.text())
+                        .member("during", rule.during() == null ? null : rule.during().toString()).endObject();
+            }
+        }));
+        return json.endArray().endObject().toString();
+    }
+
+    static String history(List<AlarmRecords.PastAlarm> alarms) {
+        JsonWriter json = new JsonWriter().beginObject().name("alarms").beginArray();
+        for (AlarmRecords.PastAlarm past : alarms) {
+            Alarm end = past.ending();
+            begin(json, past.alarm()).member("state",
+                    end != null ? "cleared" : past.acknowledgements().isEmpty() ? "raised" : "acknowledged")
+                    .member("raised", past.raised() == 0 ? null : time(past.raised()))
+                    .member("until", end == null ? null : time(end.since() + end.lastedMs()))
+                    .member("worst", (end == null ? past.alarm() : end).evidence().worst()).member("ending",
+                    end == null ? null : end.text())
+                    .name("acknowledgements").beginArray();
+            past.acknowledgements().forEach(ack -> acknowledgement(json, ack));
+            json.endArray().endObject();
+        }
+        return json.endArray().endObject().toString();
+    }
+
+    static String trial(Rule rule, long from, RuleTrial.Result result) {
+        JsonWriter json = new JsonWriter().beginObject().member("rule", rule.text()).member("text", Sentences.describe(rule))
+                .member("quantity", orNull(rule.quantity())).member("from", time(from)).member("sensor_count", result.sensors())
+                .member("readings", result.readings()).member("count", result.count()).name("alarms").beginArray();
+        result.rings().forEach(ring -> json.beginObject().member("sensor", ring.sensor()).member("since", time(ring.since()))
+                .member("raised", time(ring.rang())).member("until", ring.until() == RuleTrial.OPEN ? null : time(ring.until()))
+                .member("worst", ring.worst()).endObject());
+        return json.endArray().endObject().toString();
+    }
+
+    static String receipts(List<Receipt> receipts) {
+        JsonWriter json = new JsonWriter().beginObject().name("receipts").beginArray();
+        receipts.forEach(receipt -> json.beginObject().member("channel", receipt.channel())
+                .member("status", receipt.status().name().toLowerCase(Locale.ROOT)).member("host", orNull(receipt.host()))
+                .member("problem", orNull(receipt.problem())).endObject());
+        return json.endArray().endObject().toString();
+    }
+
+    private static double finite(double limit) {
+        return Double.isFinite(limit) ? limit : Double.NaN;
+    }
+
+    private static String orNull(String text) {
+        return text.isEmpty() ? null : text;
+    }
+
+    private static String time(long millis) {
+        return Instant.ofEpochMilli(millis).toString();
+    }
+}

@@ -1,0 +1,50 @@
+package sensornet.http;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import sensornet.alarm.AlarmBoard;
+import sensornet.alarm.AlarmDesk;
+import sensornet.alarm.AlarmRecords;
+import sensornet.alarm.Now;
+import sensornet.alarm.Rule;
+import sensornet.alarm.RuleException;
+import sensornet.alarm.RuleTrial;
+import sensornet.notify.ChannelHealth;
+import sensornet.notify.Receipt;
+
+/** A running peer's alarms, as {@link AlarmRoutes} needs them. Any thread; each call may block for a bounded time. */
+public interface AlarmService {
+    /** Something that a person wants changed. */
+    @FunctionalInterface
+    interface Request {
+        AlarmDesk.Accepted put(AlarmDesk desk, Now now) throws RuleException;
+    }
+
+    AlarmBoard board();
+
+    List<ChannelHealth> channels();
+
+    /** For each of these sensor ids, the rules that name it. */
+    Map<String, List<Rule>> limits(List<String> sensors);
+
+    /**
+     * The last {@code most} alarms, the oldest first.
+     *
+     * @param sensor an id; null for all alarms
+     */
+    List<AlarmRecords.PastAlarm> history(String sensor, int most);
+
+    /** @param from milliseconds since 1970 */
+    RuleTrial.Result trial(Rule rule, long from) throws RuleException;
+
+    /**
+     * Returns the answer for people when every member has the change on disk.
+     *
+     * @throws ChangeRefused it is refused, or not confirmed
+     */
+    String change(String author, Request request) throws IOException;
+
+    /** Sends a message through every channel, and says what has become of it. */
+    List<Receipt> test(String author) throws IOException;
+}
