@@ -42,7 +42,7 @@ public final class CsvBlocks implements Closeable {
         int end = newline(0);
         headerLength = end + 1;
         row.read(buf, 0, Math.max(0, end));
-        for (int i = CsvRow.BEFORE; i < row.fields(); i++) {
+        for (int i = CsvHeader.BEFORE_VALUES; i < row.fields(); i++) {
             quantities.add(row.text(i));
         }
     }

@@ -1,21 +1,19 @@
 package sensornet.csvfile;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import sensornet.payload.Numbers;
 import sensornet.payload.Times;
 
 /** A row of a sensor's CSV file, parsed in place. One instance reads any number of them. Not thread-safe. */
 public final class CsvRow {
-    /** The number of fields before the quantities: sequence, timestamp, sensor_id. */
-    static final int BEFORE = 3;
-
     private byte[] buf;
     /** Where each field starts, and at the end where the next one would start. */
     private int[] starts = new int[16];
     private int fields;
 
     /** @param to where the newline is */
-    CsvRow read(byte[] bytes, int from, int to) {
+    public CsvRow read(byte[] bytes, int from, int to) {
         buf = bytes;
         fields = 0;
         starts[0] = from;
@@ -32,7 +30,7 @@ public final class CsvRow {
 
     /** False for a line that no peer wrote: other programs can change the file. */
     boolean isReading() {
-        return fields > BEFORE && starts[1] < starts[2] - 1 && Times.end(buf, starts[1], starts[2] - 1) == starts[2] - 1;
+        return fields > CsvHeader.BEFORE_VALUES && starts[1] < starts[2] - 1 && Times.end(buf, starts[1], starts[2] - 1) == starts[2] - 1;
     }
 
     /** Milliseconds since 1970; only of a row that {@link #isReading}. */
@@ -42,7 +40,7 @@ public final class CsvRow {
 
     /** The value of a quantity, 0 for the first; not a number if the field is missing, empty, something else, or too large. */
     public double value(int quantity) {
-        int at = quantity + BEFORE;
+        int at = quantity + CsvHeader.BEFORE_VALUES;
         if (at >= fields || Numbers.end(buf, starts[at], starts[at + 1] - 1) < starts[at + 1] - 1) {
             return Double.NaN;
         }
@@ -57,14 +55,23 @@ public final class CsvRow {
 
     /** The row's number in the record; 0 if the field is something else. */
     public long sequence() {
-        long number = 0;
-        for (int i = starts[0]; i < starts[1] - 1; i++) {
-            if (buf[i] < '0' || buf[i] > '9' || number > Long.MAX_VALUE / 100) {
-                return 0;
-            }
-            number = number * 10 + buf[i] - '0';
-        }
-        return number;
+        return Math.max(0, CsvLine.sequence(buf, starts[0], starts[fields] - 1));
+    }
+
+    /** Where a field starts in the bytes that were read. */
+    public int from(int field) {
+        return starts[field];
+    }
+
+    /** Where it ends. */
+    public int to(int field) {
+        return starts[field + 1] - 1;
+    }
+
+    /** A copy to keep; only of a row that has values. */
+    public StoredRow stored() {
+        return new StoredRow(sequence(), text(1), text(CsvHeader.SENSOR),
+                IntStream.range(CsvHeader.BEFORE_VALUES, fields).mapToObj(this::text).toList());
     }
 
     public int fields() {

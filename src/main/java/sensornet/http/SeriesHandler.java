@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
 import sensornet.csvfile.CsvBlocks;
+import sensornet.csvfile.CsvName;
 import sensornet.csvfile.CsvRow;
 import sensornet.csvfile.SensorFile;
 import sensornet.json.JsonWriter;
@@ -92,7 +93,7 @@ final class SeriesHandler implements HttpHandler {
         long since = query.number("since", 0, 0);
         questions.ask(exchange, () -> {
             try {
-                Path file = directory.resolve(sensor + ".csv");
+                Path file = directory.resolve(CsvName.of(sensor));
                 JsonWriter json = new JsonWriter().beginObject().member("sensor", sensor);
                 Answers.json(exchange, (query.has("all") ? all(file, json) : newest(file, since, json)).endObject().toString());
             } catch (NoSuchFileException e) {
@@ -105,10 +106,10 @@ final class SeriesHandler implements HttpHandler {
         List<Point> rows = new ArrayList<>();
         json.name("sequence").beginArray();
         try (SensorFile csv = new SensorFile(file)) {
-            csv.newest(NEWEST, since).forEach(row -> {
-                json.value(Long.parseLong(row[0]));
-                double[] values = IntStream.range(3, 6).mapToDouble(cell -> StatusJson.number(row[cell])).toArray();
-                rows.add(new Point(SensorFile.millis(row[1]), values, values));
+            csv.newestRows(NEWEST, since).forEach(row -> {
+                json.value(row.sequence());
+                double[] values = row.values().stream().limit(QUANTITIES.size()).mapToDouble(StatusJson::number).toArray();
+                rows.add(new Point(row.millis(), values, values));
             });
         }
         times(json.endArray(), rows);

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Threads;
+import sensornet.csvfile.CsvName;
 import sensornet.store.csv.CsvFiles;
 import sensornet.store.csv.FileWatch;
 import sensornet.store.file.ChangedByOthers;
@@ -122,7 +123,7 @@ public final class Archive {
             Disk from = csvFiles();
             for (String file : from.list()) {
                 boolean hasLeft = file.matches(".+\\" + CsvFiles.LEAVING + "\\d+");
-                if (hasLeft || upTo > 0 && file.endsWith(CsvFiles.SUFFIX)) {
+                if (hasLeft || upTo > 0 && CsvName.matches(file)) {
                     try {
                         added += new LeavingRows(from, archive(), hasLeft ? Long.MAX_VALUE : upTo).add(file);
                     } catch (ChangedByOthers e) {

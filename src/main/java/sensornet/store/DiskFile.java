@@ -1,13 +1,15 @@
 package sensornet.store;
 
 import java.io.IOException;
+import sensornet.csvfile.CsvHeader;
 
 /** An open file that is only read, appended to and cut at its end. Used by one thread at a time. */
-public interface DiskFile extends AutoCloseable {
+public interface DiskFile extends AutoCloseable, CsvHeader.Source {
 
     long size() throws IOException;
 
     /** Reads up to {@code len} bytes at {@code pos}; returns how many, -1 at the end. */
+    @Override
     int read(long pos, byte[] buf, int off, int len) throws IOException;
 
     /**

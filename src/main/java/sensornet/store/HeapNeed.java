@@ -1,7 +1,7 @@
 package sensornet.store;
 
 import java.io.IOException;
-import sensornet.store.csv.CsvFiles;
+import sensornet.csvfile.CsvName;
 
 /**
  * Refuses a directory with more sensors than the heap can take. It counts beforehand, because the service ends at the first
@@ -18,7 +18,7 @@ final class HeapNeed {
 
     /** @throws IOException one line that names the way out */
     static void check(Disk disk, long heapBytes) throws IOException {
-        long sensors = disk.count(CsvFiles.SUFFIX);
+        long sensors = disk.count(CsvName.SUFFIX);
         if (sensors * LEAST_BYTES > heapBytes) {
             throw new IOException("data directory " + disk + " holds " + sensors + " sensors, too many for a heap of " + (heapBytes >> 20)
                     + " MB: start with java -Xmx" + (sensors * AMPLE_BYTES >> 20) + "m (the service: JAVA_OPTS in peer.env); --max-sensors "

@@ -14,6 +14,7 @@ import sensornet.store.file.SideFile;
 import sensornet.store.log.Journal;
 import sensornet.store.log.KeptFiles;
 import sensornet.store.log.PromiseFile;
+import sensornet.store.logbook.LogbookFile;
 import sensornet.store.retention.TrustedClock;
 
 /**
@@ -131,7 +132,7 @@ public final class MadeUpId implements AutoCloseable {
     private boolean holdsReadings() throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             List<String> known = List.of(NAME, KeepMark.NAME, DataDirectory.LOCK, DataDirectory.SENSOR_IDS, PromiseFile.NAME, Journal.NAME,
-                    DataDirectory.CHANGE_TOKEN, TrustedClock.FILE);
+                    DataDirectory.CHANGE_TOKEN, TrustedClock.FILE, LogbookFile.NAME);
             // Readings that no group took are submitted again only by a start that keeps data. Any other start deletes
             // them.
             return !files.map(f -> f.toFile().getName())

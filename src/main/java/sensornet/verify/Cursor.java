@@ -8,6 +8,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvLine;
+import sensornet.csvfile.CsvName;
 import sensornet.payload.Ids;
 
 /**
@@ -16,7 +19,6 @@ import sensornet.payload.Ids;
  * this continues there after the last row.
  */
 final class Cursor {
-    static final String SUFFIX = ".csv";
     private static final int LONGEST_LINE = 1 << 20;
 
     final Path file;
@@ -56,7 +58,7 @@ final class Cursor {
         this.file = file;
         this.files = files;
         String name = file.getFileName().toString();
-        this.sensor = name.substring(0, name.length() - SUFFIX.length()).getBytes(StandardCharsets.UTF_8);
+        this.sensor = CsvName.sensor(name).getBytes(StandardCharsets.UTF_8);
         this.buf = new byte[bufferBytes];
         look();
     }
@@ -117,18 +119,19 @@ final class Cursor {
         next = newline + 1;
         lineNumber++;
         if (lineNumber == 1) {
-            columns = RowCheck.header(buf, from, to);
+            CsvHeader header = CsvHeader.parse(buf, from, to, CsvHeader.MOST_FURTHER);
+            columns = header == null ? null : header.columns();
             seq = -1;
         } else {
-            seq = RowCheck.sequence(buf, from, to, sensor, columns == null ? RowCheck.COLUMNS.size() : columns.size());
+            seq = CsvLine.checked(buf, from, to, sensor, columns == null ? CsvHeader.COMMON.size() : columns.size());
         }
     }
 
     /** The sensor whose row the present line is, if it is another one; otherwise null. */
     String otherSensor() {
-        String[] fields = new String(buf, from, to - from, StandardCharsets.ISO_8859_1).split(",", RowCheck.COLUMNS.size());
-        byte[] other = fields.length < RowCheck.COLUMNS.size() ? sensor : fields[2].getBytes(StandardCharsets.ISO_8859_1);
-        return !Arrays.equals(other, sensor) && Ids.isId(fields[2]) && RowCheck.sequence(buf, from, to, other, 0) > 0 ? fields[2] : null;
+        String named = CsvLine.sensor(buf, from, to);
+        byte[] other = named == null ? sensor : named.getBytes(StandardCharsets.US_ASCII);
+        return !Arrays.equals(other, sensor) && Ids.isId(named) && CsvLine.checked(buf, from, to, other, 0) > 0 ? named : null;
     }
 
     /** How many bytes follow the last complete line. Only valid at the end. */
@@ -181,7 +184,7 @@ final class Cursor {
                 start--;
             }
             if (start >= 0) {
-                return Math.max(0, RowCheck.sequence(tail, start + 1, end, sensor, 0));
+                return Math.max(0, CsvLine.checked(tail, start + 1, end, sensor, 0));
             }
             if (length == size) {
                 return 0;

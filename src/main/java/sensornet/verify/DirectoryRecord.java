@@ -17,6 +17,9 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvLine;
+import sensornet.csvfile.CsvName;
 import sensornet.store.DataDirectory;
 import sensornet.store.Inspection;
 import sensornet.store.JournalCheck;
@@ -94,7 +97,7 @@ public final class DirectoryRecord {
     /** @throws IOException one line, if it cannot be listed */
     static List<Path> csvFiles(Path path) throws IOException {
         try (Stream<Path> list = Files.list(path)) {
-            return list.filter(f -> f.getFileName().toString().endsWith(Cursor.SUFFIX) && Files.isRegularFile(f)).sorted().toList();
+            return list.filter(f -> CsvName.matches(f.toFile().getName()) && Files.isRegularFile(f)).sorted().toList();
         } catch (NoSuchFileException e) {
             throw new IOException("there is no directory " + path, e);
         } catch (NotDirectoryException e) {
@@ -203,14 +206,14 @@ public final class DirectoryRecord {
     }
 
     private void take(Cursor c) {
-        length = RowCheck.end(c.buf, c.from, c.to) - c.from + 1;
+        length = CsvLine.end(c.buf, c.from, c.to) - c.from + 1;
         if (row.length < length) {
             row = new byte[2 * length];
         }
         System.arraycopy(c.buf, c.from, row, 0, length - 1);
         row[length - 1] = '\n';
-        if (c.columns != null && c.columns.size() > Math.max(c.used, RowCheck.COLUMNS.size())) {
-            c.used = Math.max(c.used, RowCheck.fields(row, length - 1));
+        if (c.columns != null && c.columns.size() > Math.max(c.used, CsvHeader.COMMON.size())) {
+            c.used = Math.max(c.used, CsvLine.fields(row, length - 1));
         }
         seq = c.seq;
         expected = seq + 1;
@@ -289,7 +292,7 @@ public final class DirectoryRecord {
         for (Cursor c : all) {
             Cursor their = theirs.get(c.file.getFileName());
             int both = their == null ? 0 : Math.min(c.used, their.used);
-            for (int i = RowCheck.COLUMNS.size(); i < both; i++) {
+            for (int i = CsvHeader.COMMON.size(); i < both; i++) {
                 if (!c.columns.get(i).equals(their.columns.get(i))) {
                     problem(c.file.getFileName() + ": column " + (i + 1) + " is " + c.columns.get(i) + ", in " + other.path
                             + " it is " + their.columns.get(i));

@@ -19,12 +19,13 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.csvfile.CsvHeader;
 import sensornet.store.DataDirectory;
 import sensornet.store.log.JournalSamples;
 import sensornet.verify.Verify.Verdict;
 
 class VerifyTest {
-    private static final String HEADER = String.join(",", RowCheck.COLUMNS) + "\n";
+    private static final String HEADER = String.join(",", CsvHeader.COMMON) + "\n";
 
     @TempDir
     Path dir;

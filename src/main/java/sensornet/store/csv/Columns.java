@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.csvfile.CsvName;
 import sensornet.payload.Payload;
 import sensornet.payload.QuantityNames;
 import sensornet.store.Disk;
@@ -33,7 +34,7 @@ public final class Columns {
 
     /** The columns of the sensor to which that file belongs; none if it has never had any. */
     SensorColumns of(String file) {
-        SensorColumns found = bySensor.get(BytesKey.of(file.substring(0, file.lastIndexOf(CsvFiles.SUFFIX))));
+        SensorColumns found = bySensor.get(BytesKey.of(CsvName.sensor(file)));
         return found != null ? found : new SensorColumns();
     }
 
@@ -68,7 +69,7 @@ public final class Columns {
 
     /** The sensor to which that file belongs has these columns from now on. */
     void replace(String file, SensorColumns columns) {
-        BytesKey sensor = BytesKey.of(file.substring(0, file.lastIndexOf(CsvFiles.SUFFIX)));
+        BytesKey sensor = BytesKey.of(CsvName.sensor(file));
         if (columns.size() == 0) {
             bySensor.remove(sensor);
         } else {

@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvLine;
+import sensornet.csvfile.CsvName;
 import sensornet.payload.Digits;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
@@ -29,7 +32,7 @@ import sensornet.store.log.Journal;
 public final class CsvCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CsvCheck.class);
     public static final String REBUILT = ".rebuild";
-    static final byte[] REBUILT_SUFFIX = (CsvFiles.SUFFIX + REBUILT).getBytes(StandardCharsets.US_ASCII);
+    static final byte[] REBUILT_SUFFIX = (CsvName.SUFFIX + REBUILT).getBytes(StandardCharsets.US_ASCII);
 
     /** The first three fields of a row are shorter. */
     private static final int LONGEST_FRONT = 160;
@@ -68,7 +71,7 @@ public final class CsvCheck {
                 add(new Bytes(0), lastWanted);
                 return;
             }
-            Bytes header = CsvHeader.line(columns);
+            Bytes header = Bytes.of(CsvHeader.line(columns));
             this.wanted = header.size;
             add(header, 0);
         }
@@ -134,8 +137,8 @@ public final class CsvCheck {
     public static void setCopiesAside(Disk disk) throws IOException {
         List<String> copies = new ArrayList<>();
         for (String name : disk.list()) {
-            if (name.endsWith(CsvFiles.SUFFIX)) {
-                String sensor = name.substring(0, name.length() - CsvFiles.SUFFIX.length());
+            if (CsvName.matches(name)) {
+                String sensor = CsvName.sensor(name);
                 if (isOfAnother(disk, name, sensor)) {
                     disk.rename(name, sensor + FileWatch.REPLACED);
                     copies.add(name);
@@ -154,8 +157,8 @@ public final class CsvCheck {
             CsvHeader header = CsvHeader.read(file);
             byte[] front = new byte[LONGEST_FRONT];
             int length = header == null ? 0 : Math.max(0, file.read(header.length(), front, 0, front.length));
-            String[] fields = new String(front, 0, length, StandardCharsets.ISO_8859_1).split("\n", 2)[0].split(",", 4);
-            return fields.length == 4 && CsvTail.sequence(front, 0, length) > 0 && !fields[2].equals(sensor);
+            String named = CsvLine.sensor(front, 0, length);
+            return named != null && !named.equals(sensor);
         }
     }
 
@@ -163,10 +166,10 @@ public final class CsvCheck {
         for (String name : disk.list()) {
             if (name.endsWith(REBUILT)) {
                 disk.delete(name);
-            } else if (name.endsWith(CsvFiles.SUFFIX)) {
+            } else if (CsvName.matches(name)) {
                 try (DiskFile file = disk.open(name)) {
                     CsvHeader header = CsvHeader.read(file);
-                    BytesKey sensor = BytesKey.of(name.substring(0, name.length() - CsvFiles.SUFFIX.length()));
+                    BytesKey sensor = BytesKey.of(CsvName.sensor(name));
                     Sensor s = new Sensor(name, file.size(), header == null ? List.of() : header.further(),
                             csv.note().front(sensor));
                     sensors.put(sensor, s);
@@ -223,7 +226,7 @@ public final class CsvCheck {
     private Sensor sensor(Row row) {
         Sensor s = sensors.get(probe.set(row.buf(), row.idFrom(), row.idTo()));
         if (s == null) {
-            s = new Sensor(row.sensor() + CsvFiles.SUFFIX, 0, List.of(), null);
+            s = new Sensor(CsvName.of(row.sensor()), 0, List.of(), null);
             sensors.put(probe.copy(), s);
         }
         return s;

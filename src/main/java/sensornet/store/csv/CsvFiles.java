@@ -16,6 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvName;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.Bytes;
@@ -38,7 +40,6 @@ import sensornet.store.retention.HeadCut;
  * half of all processor time in a flood. A test compares the two.
  */
 public final class CsvFiles implements Journal.ReadingSink {
-    public static final String SUFFIX = ".csv";
     /** In the name of a file whose rows have left and are not in the archive yet. */
     public static final String LEAVING = ".leaving-";
     public static final int MAX_OPEN = 64;
@@ -48,7 +49,7 @@ public final class CsvFiles implements Journal.ReadingSink {
     private static final int MOST_WAITING = 8 * FLUSH_BYTES;
     /** Bytes copied at a time while nobody waits. */
     public static final int PIECE = 4 * FLUSH_BYTES;
-    static final byte[] SUFFIX_BYTES = SUFFIX.getBytes(StandardCharsets.US_ASCII);
+    static final byte[] SUFFIX_BYTES = CsvName.SUFFIX.getBytes(StandardCharsets.US_ASCII);
 
     /** @param width how many further columns it has */
     private record OpenFile(DiskFile file, int width) {
@@ -329,7 +330,7 @@ public final class CsvFiles implements Journal.ReadingSink {
     public void watch() throws IOException {
         lengths = new HashMap<>();
         for (String file : disk.list()) {
-            if (file.endsWith(SUFFIX)) {
+            if (CsvName.matches(file)) {
                 lengths.put(file, disk.length(file));
             }
         }
@@ -363,8 +364,8 @@ public final class CsvFiles implements Journal.ReadingSink {
      * over.
      */
     private void withhold(String name) throws IOException {
-        if (changed.add(name) && name.endsWith(SUFFIX)) {
-            withheld.add(BytesKey.of(sensor(name)));
+        if (changed.add(name) && CsvName.matches(name)) {
+            withheld.add(BytesKey.of(CsvName.sensor(name)));
             everChanged++;
         }
         forget(name);
@@ -377,10 +378,6 @@ public final class CsvFiles implements Journal.ReadingSink {
             withhold(name);
         }
         disk.delete(name);
-    }
-
-    private static String sensor(String file) {
-        return file.substring(0, file.length() - SUFFIX.length());
     }
 
     /** Whether another program has changed the file. What is made in its place never has rows that have left. */
@@ -420,7 +417,7 @@ public final class CsvFiles implements Journal.ReadingSink {
      */
     void discard(String suffix) throws IOException {
         newest = null;
-        changed.removeIf(name -> !name.endsWith(SUFFIX));
+        changed.removeIf(name -> !CsvName.matches(name));
         for (String name : changed) {
             forget(name + suffix);
             pending.remove(BytesKey.of(name + suffix));
@@ -475,9 +472,9 @@ public final class CsvFiles implements Journal.ReadingSink {
         pending.clear();
         columns.cut(to);
         for (String name : disk.list()) {
-            if (name.endsWith(SUFFIX) && !disk.isUsable(name)) {
+            if (CsvName.matches(name) && !disk.isUsable(name)) {
                 withhold(name);
-            } else if (name.endsWith(SUFFIX) && !changed.contains(name)) {
+            } else if (CsvName.matches(name) && !changed.contains(name)) {
                 int width = CsvTail.cut(disk, name, to);
                 if (lengths != null && width >= 0 && width != columns.of(name).size()) {
                     wrongWidth.add(name);
@@ -496,11 +493,11 @@ public final class CsvFiles implements Journal.ReadingSink {
     public void setAside(long to) throws IOException {
         cut(to);
         for (String name : disk.list()) {
-            if (name.endsWith(SUFFIX)) {
+            if (CsvName.matches(name)) {
                 try (DiskFile file = disk.open(name)) {
                     file.force();
                 }
-                disk.rename(name, SideFile.nextName(disk, sensor(name) + LEAVING));
+                disk.rename(name, SideFile.nextName(disk, CsvName.sensor(name) + LEAVING));
             }
         }
         disk.forceDirectory();

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvName;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.Bytes;
@@ -32,7 +34,7 @@ public final class CsvNote {
 
         private Front(List<String> further) {
             width = further.size();
-            add(CsvHeader.line(further), 0);
+            add(Bytes.of(CsvHeader.line(further)), 0);
         }
 
         private void add(Bytes line, long seq) {
@@ -127,7 +129,7 @@ public final class CsvNote {
         Bytes note = new Bytes(1024);
         note.number(before).put(' ').number(upTo).put(' ').put(Long.toHexString(journal.hashAt(upTo))).put('\n');
         fronts.forEach((sensor, front) -> {
-            String file = sensor + CsvFiles.SUFFIX;
+            String file = CsvName.of(sensor.toString());
             long[] since = columns.of(file).since();
             isOutdated |= since.length != front.width;
             note.put(file).put(' ').number(front.length).put(' ').number(front.crc.getValue()).put(' ').number(front.last);
@@ -215,7 +217,7 @@ public final class CsvNote {
             }
             columns.replace(name, known);
             Front front = new Front(further);
-            fronts.put(BytesKey.of(name.substring(0, name.length() - CsvFiles.SUFFIX.length())), front);
+            fronts.put(BytesKey.of(CsvName.sensor(name)), front);
             readRows(file, front, Long.parseLong(line[1]));
             front.last = Long.parseLong(line[3]);
             return further.size() == line.length - 4 && front.crc.getValue() == Long.parseLong(line[2]);

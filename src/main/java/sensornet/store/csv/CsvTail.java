@@ -2,6 +2,8 @@ package sensornet.store.csv;
 
 import java.io.IOException;
 import java.util.List;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvLine;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 
@@ -25,7 +27,7 @@ public final class CsvTail {
         try (DiskFile file = disk.open(name)) {
             size = file.size();
             CsvHeader found = CsvHeader.read(file);
-            header = found == null ? CsvHeader.line(List.of()).size : found.length();
+            header = found == null ? CsvHeader.line(List.of()).length : found.length();
             width = found == null ? 0 : found.further().size();
             keep = keep(file, size, header, to);
             if (keep < size && keep > header) {
@@ -54,7 +56,7 @@ public final class CsvTail {
                 if (from == 0 && start > header) {
                     break;
                 }
-                long seq = sequence(block, from, end);
+                long seq = CsvLine.sequence(block, from, end);
                 if (seq < 0 || seq <= to) {
                     return start + end;
                 }
@@ -78,15 +80,5 @@ public final class CsvTail {
             done += n;
         }
         return block;
-    }
-
-    /** The sequence number that a CSV line starts with, -1 if there is none. */
-    public static long sequence(byte[] buf, int from, int to) {
-        long n = 0;
-        int i = from;
-        for (; i < to && i - from < 18 && buf[i] >= '0' && buf[i] <= '9'; i++) {
-            n = n * 10 + buf[i] - '0';
-        }
-        return i > from && i < to && buf[i] == ',' ? n : -1;
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.csvfile.CsvName;
 import sensornet.store.Disk;
 
 /**
@@ -24,7 +25,7 @@ public final class Obstacles {
 
     /** Call it at the start, before any CSV file is opened: the files are made anew then. */
     public void clear() throws IOException {
-        List<String> names = disk.unusable(CsvFiles.SUFFIX);
+        List<String> names = disk.unusable(CsvName.SUFFIX);
         for (String name : names) {
             move(name);
         }
@@ -37,7 +38,7 @@ public final class Obstacles {
 
     /** Renames what has that name, if anything has it. */
     void move(String name) throws IOException {
-        if (disk.vacate(name, name.substring(0, name.length() - CsvFiles.SUFFIX.length()) + FileWatch.REPLACED)) {
+        if (disk.vacate(name, CsvName.sensor(name) + FileWatch.REPLACED)) {
             if (said.remove(name)) {
                 LOG.info("{}: {} has its place again", disk, name);
             }
@@ -51,7 +52,7 @@ public final class Obstacles {
 
     /** Tries again to move what could not be moved. */
     void retry() throws IOException {
-        for (String name : disk.taken(CsvFiles.SUFFIX)) {
+        for (String name : disk.taken(CsvName.SUFFIX)) {
             move(name);
         }
     }

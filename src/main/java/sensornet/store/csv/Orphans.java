@@ -6,9 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvLine;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
-import sensornet.store.file.Bytes;
 import sensornet.store.file.LineScanner;
 import sensornet.store.file.SideFile;
 
@@ -42,11 +43,11 @@ public final class Orphans {
         LineScanner ours = anew == null ? null : new LineScanner(anew, 0);
         boolean more = ours != null && ours.next();
         while (theirs.next()) {
-            long seq = CsvTail.sequence(theirs.buf, theirs.from, theirs.to);
+            long seq = CsvLine.sequence(theirs.buf, theirs.from, theirs.to);
             if (seq < 0 && (theirs.offset == 0 && header != null || isPadding(theirs)) || seq >= 0 && seq <= trimmed) {
                 continue;
             }
-            while (more && CsvTail.sequence(ours.buf, ours.from, ours.to) < seq) {
+            while (more && CsvLine.sequence(ours.buf, ours.from, ours.to) < seq) {
                 more = ours.next();
             }
             boolean whole = more && Arrays.equals(theirs.buf, theirs.from, end(theirs), ours.buf, ours.from, end(ours));
@@ -58,11 +59,7 @@ public final class Orphans {
     }
 
     private static int end(LineScanner line) {
-        int end = line.to;
-        while (end > line.from && line.buf[end - 1] == ',') {
-            end--;
-        }
-        return end;
+        return CsvLine.end(line.buf, line.from, line.to);
     }
 
     /** An empty line, or the zero bytes that a power cut leaves. */
@@ -88,8 +85,8 @@ public final class Orphans {
         }
         if (files.isEmpty() || !files.get(files.size() - 1).equals(file)) {
             files.add(file);
-            Bytes names = CsvHeader.line(header == null ? List.of() : header.further()); // so that --sensor stdin can read the rows
-            aside.buffer().put(names.buf, 0, names.size);
+            byte[] names = CsvHeader.line(header == null ? List.of() : header.further()); // so that --sensor stdin can read the rows
+            aside.buffer().put(names, 0, names.length);
         }
         aside.buffer().put(line.buf, line.from, line.to).put('\n');
         rows++;

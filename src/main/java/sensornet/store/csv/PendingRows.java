@@ -1,6 +1,7 @@
 package sensornet.store.csv;
 
 import java.util.List;
+import sensornet.csvfile.CsvHeader;
 import sensornet.store.file.Bytes;
 import sensornet.store.file.BytesKey;
 
@@ -42,7 +43,7 @@ final class PendingRows {
 
     /** The first line of a file that begins with these rows. */
     Bytes header() {
-        return CsvHeader.line(columns == null ? List.of() : columns.names(width));
+        return Bytes.of(CsvHeader.line(columns == null ? List.of() : columns.names(width)));
     }
 
     /** Returns by how many bytes the text has grown. */

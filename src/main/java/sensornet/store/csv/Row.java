@@ -1,6 +1,7 @@
 package sensornet.store.csv;
 
 import java.nio.charset.StandardCharsets;
+import sensornet.csvfile.CsvHeader;
 import sensornet.payload.Digits;
 import sensornet.payload.Payload;
 import sensornet.payload.Scan;

@@ -3,6 +3,7 @@ package sensornet.store.csv;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import sensornet.csvfile.CsvHeader;
 import sensornet.payload.Payload;
 import sensornet.store.file.BytesKey;
 

@@ -3,6 +3,7 @@ package sensornet.store.csv;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import sensornet.csvfile.CsvHeader;
 import sensornet.payload.Scan;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
@@ -36,8 +37,8 @@ final class WidthChange implements AutoCloseable {
         more = header == null ? 0 : further.size() - header.further().size();
         block = new byte[(int) Math.max(1, Math.min(BLOCK, old.size()))];
         copy = new SideFile(disk, name);
-        Bytes line = CsvHeader.line(further);
-        copy.buffer().put(line.buf, 0, line.size);
+        byte[] line = CsvHeader.line(further);
+        copy.buffer().put(line, 0, line.length);
     }
 
     /** Copies about so many bytes. True if that was the rest. */

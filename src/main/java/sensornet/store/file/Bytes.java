@@ -10,6 +10,11 @@ public final class Bytes {
     public byte[] buf;
     public int size;
 
+    /** A copy. */
+    public static Bytes of(byte[] all) {
+        return new Bytes(all.length).put(all, 0, all.length);
+    }
+
     public Bytes(int capacity) {
         buf = new byte[capacity];
     }

@@ -5,6 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import sensornet.csvfile.CsvName;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.csv.CsvFiles;
@@ -36,7 +37,7 @@ public final class CsvTrim {
         stop();
         upTo = seq;
         for (String name : disk.list()) {
-            if (name.endsWith(CsvFiles.SUFFIX) && !csv.isToBeMadeAnew(name)) {
+            if (CsvName.matches(name) && !csv.isToBeMadeAnew(name)) {
                 files.add(name);
             }
         }

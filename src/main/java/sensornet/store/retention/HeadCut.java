@@ -3,12 +3,12 @@ package sensornet.store.retention;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvLine;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.csv.Cells;
 import sensornet.store.csv.Columns;
-import sensornet.store.csv.CsvHeader;
-import sensornet.store.csv.CsvTail;
 import sensornet.store.csv.SensorColumns;
 import sensornet.store.file.Bytes;
 import sensornet.store.file.BytesKey;
@@ -97,7 +97,7 @@ public final class HeadCut implements AutoCloseable {
     }
 
     private static long sequence(LineScanner line) {
-        return CsvTail.sequence(line.buf, line.from, line.to);
+        return CsvLine.sequence(line.buf, line.from, line.to);
     }
 
     /** How many bytes of the file are done. */
@@ -160,8 +160,8 @@ public final class HeadCut implements AutoCloseable {
 
     private void beginCopy() throws IOException {
         copy = new SideFile(disk, name);
-        Bytes line = CsvHeader.line(columns.names(columns.size()));
-        copy.buffer().put(line.buf, 0, line.size);
+        byte[] line = CsvHeader.line(columns.names(columns.size()));
+        copy.buffer().put(line, 0, line.length);
         unchanged = columns.names(columns.size()).equals(header);
         at = start;
         last = upTo;

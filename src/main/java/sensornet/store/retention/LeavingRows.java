@@ -5,11 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvLine;
+import sensornet.csvfile.CsvName;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.csv.CsvFiles;
-import sensornet.store.csv.CsvHeader;
-import sensornet.store.csv.CsvTail;
 import sensornet.store.file.ChangedByOthers;
 import sensornet.store.file.LineScanner;
 
@@ -49,7 +50,7 @@ public final class LeavingRows {
             if (header == null) {
                 throw new ChangedByOthers(file);
             }
-            String sensor = file.substring(0, file.lastIndexOf(file.endsWith(CsvFiles.SUFFIX) ? CsvFiles.SUFFIX : CsvFiles.LEAVING));
+            String sensor = CsvName.matches(file) ? CsvName.sensor(file) : file.substring(0, file.lastIndexOf(CsvFiles.LEAVING));
             long added = 0;
             for (Map.Entry<String, Range> month : months(file, csv, header.length()).entrySet()) {
                 added += new MonthFile(archive, month.getKey(), sensor).add(csv, header.further(), month.getValue().from,
@@ -65,11 +66,11 @@ public final class LeavingRows {
         Range range = null;
         LineScanner lines = new LineScanner(csv, from);
         while (lines.next()) {
-            long seq = CsvTail.sequence(lines.buf, lines.from, lines.to);
+            long seq = CsvLine.sequence(lines.buf, lines.from, lines.to);
             if (seq > upTo) {
                 break;
             }
-            int time = lines.from + Long.toString(Math.max(0, seq)).length() + 1;
+            int time = CsvLine.timeAt(lines.buf, lines.from, lines.to);
             if (seq < 0 || !lines.complete || lines.to < time + MONTH) {
                 throw new ChangedByOthers(file);
             }

@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvLine;
+import sensornet.csvfile.CsvName;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.csv.Cells;
-import sensornet.store.csv.CsvFiles;
-import sensornet.store.csv.CsvHeader;
-import sensornet.store.csv.CsvTail;
 import sensornet.store.file.Bytes;
 import sensornet.store.file.ChangedByOthers;
 import sensornet.store.file.LineScanner;
@@ -65,7 +65,7 @@ final class MonthFile {
                     throw new ChangedByOthers("line at byte " + lines.offset);
                 }
                 if (month == null || isOf(month, lines)) {
-                    seq = CsvTail.sequence(lines.buf, lines.from, lines.to);
+                    seq = CsvLine.sequence(lines.buf, lines.from, lines.to);
                     row.clear();
                     cells.put(row, sources, sources.length);
                 }
@@ -80,16 +80,13 @@ final class MonthFile {
     /** @param month such as {@code 2026-01} */
     MonthFile(Disk archive, String month, String sensor) {
         this.archive = archive;
-        this.name = month + "/" + sensor + CsvFiles.SUFFIX + ".gz";
+        this.name = month + "/" + CsvName.of(sensor) + ".gz";
     }
 
     /** Whether the timestamp of that CSV row, its second cell, is in that month. */
     private static boolean isOf(byte[] month, LineScanner row) {
-        int time = row.from;
-        while (row.buf[time] != ',') {
-            time++;
-        }
-        return Arrays.equals(month, 0, month.length, row.buf, time + 1, time + 1 + month.length);
+        int time = CsvLine.timeAt(row.buf, row.from, row.to);
+        return Arrays.equals(month, 0, month.length, row.buf, time, time + month.length);
     }
 
     /**
@@ -115,8 +112,8 @@ final class MonthFile {
     private long readOld(OldRows rows) throws IOException {
         try (Unpacked old = new Unpacked(archive.open(name))) {
             LineScanner packed = new LineScanner(old, 0);
-            CsvHeader found = packed.next() ? CsvHeader.parse(new String(packed.buf, packed.from, packed.to + 1 - packed.from,
-                    StandardCharsets.ISO_8859_1), Integer.MAX_VALUE) : null; // each time, a file may bring other columns
+            // Each time, a file may bring other columns.
+            CsvHeader found = packed.next() ? CsvHeader.parse(packed.buf, packed.from, packed.to, Integer.MAX_VALUE) : null;
             if (found == null) {
                 throw new ZipException("it has no header");
             }
@@ -199,8 +196,8 @@ final class MonthFile {
         long added = 0;
         try (SideFile copy = new SideFile(archive, name)) {
             try (GZIPOutputStream out = new GZIPOutputStream(into(copy), BLOCK)) {
-                Bytes line = CsvHeader.line(all);
-                out.write(line.buf, 0, line.size);
+                byte[] line = CsvHeader.line(all);
+                out.write(line, 0, line.length);
                 while (old != null && old.seq < Long.MAX_VALUE || more.seq < Long.MAX_VALUE) {
                     boolean isOld = old != null && old.seq <= more.seq;
                     if (isOld && old.isSameAs(more)) {

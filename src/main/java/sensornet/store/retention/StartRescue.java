@@ -5,12 +5,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvLine;
+import sensornet.csvfile.CsvName;
 import sensornet.store.Archive;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.csv.CsvCheck;
-import sensornet.store.csv.CsvFiles;
-import sensornet.store.csv.CsvHeader;
 import sensornet.store.csv.CsvTail;
 import sensornet.store.file.LineScanner;
 import sensornet.store.log.Journal;
@@ -71,7 +72,7 @@ public final class StartRescue {
     private Map<String, Rows> rebuildable(long upTo) throws IOException {
         Map<String, Rows> files = new TreeMap<>();
         for (String name : disk.list()) {
-            if (name.endsWith(CsvFiles.SUFFIX)) {
+            if (CsvName.matches(name)) {
                 try (DiskFile file = disk.open(name)) {
                     Rows rows = count(file, upTo);
                     if (rows != null) {
@@ -96,7 +97,7 @@ public final class StartRescue {
                 file.truncate(lines.offset);
                 break;
             }
-            long seq = CsvTail.sequence(lines.buf, lines.from, lines.to);
+            long seq = CsvLine.sequence(lines.buf, lines.from, lines.to);
             if (seq < 0 || !lines.complete || seq > journal.last()) {
                 return null;
             }
@@ -126,7 +127,7 @@ public final class StartRescue {
         long[] upTo = {tooOld};
         journal.forEachReading(1, tooOld, (seq, row) -> {
             if (row.isReading()) {
-                Rows rows = files.get(row.sensor() + CsvFiles.SUFFIX);
+                Rows rows = files.get(CsvName.of(row.sensor()));
                 if (rows == null || rows.count-- <= 0) {
                     upTo[0] = Math.min(upTo[0], rows == null || seq > rows.last ? seq - 1 : 0);
                 }

@@ -7,13 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import sensornet.csvfile.CsvLine;
 import sensornet.store.MemoryDisk;
 import sensornet.store.StoreFixture;
 
 class CsvTailTest {
     private static long sequence(String line) {
         byte[] bytes = line.getBytes(StandardCharsets.US_ASCII);
-        return CsvTail.sequence(bytes, 0, bytes.length);
+        return CsvLine.sequence(bytes, 0, bytes.length);
     }
 
     @Test

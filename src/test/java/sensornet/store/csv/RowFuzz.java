@@ -1,6 +1,7 @@
 package sensornet.store.csv;
 
 import java.nio.charset.StandardCharsets;
+import sensornet.csvfile.CsvLine;
 import sensornet.store.file.Bytes;
 
 /** A payload as its line in the CSV file, for tests of other packages. */
@@ -16,7 +17,7 @@ public final class RowFuzz {
         }
         Bytes text = new Bytes(16);
         row.write(text, seq);
-        if (CsvTail.sequence(text.buf, 0, text.size) != seq || text.buf[text.size - 1] != '\n') {
+        if (CsvLine.sequence(text.buf, 0, text.size) != seq || text.buf[text.size - 1] != '\n') {
             throw new AssertionError("no row of sequence " + seq);
         }
         return new String(text.buf, 0, text.size - 1, StandardCharsets.US_ASCII);

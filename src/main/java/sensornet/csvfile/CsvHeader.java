@@ -1,4 +1,4 @@
-package sensornet.store.csv;
+package sensornet.csvfile;
 
 import com.opencsv.CSVWriter;
 import com.opencsv.ICSVWriter;
@@ -8,10 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.stream.Stream;
 import sensornet.payload.QuantityNames;
 import sensornet.payload.Scan;
-import sensornet.store.DiskFile;
-import sensornet.store.file.Bytes;
 
 /**
  * The first line of a CSV file: the six columns that every file has, then the further quantities of its sensor.
@@ -20,9 +19,27 @@ import sensornet.store.file.Bytes;
  * @param further in the order of the file
  */
 public record CsvHeader(int length, List<String> further) {
+    /** The columns of every file. */
+    public static final List<String> COMMON = QuantityNames.COLUMNS;
+    /** The column of the sensor's id. */
+    public static final int SENSOR = 2;
+    /** The columns before the quantities: sequence, timestamp, sensor_id. */
+    public static final int BEFORE_VALUES = 3;
     public static final int MOST_FURTHER = QuantityNames.MOST_COLUMNS - QuantityNames.COLUMNS.size();
     private static final String SIX = byOpencsv(QuantityNames.COLUMNS.toArray(String[]::new));
     private static final int LONGEST = SIX.length() + MOST_FURTHER * (QuantityNames.MAX_LENGTH + 1);
+
+    /** A file that is read at any place. */
+    @FunctionalInterface
+    public interface Source {
+        /** Reads up to {@code len} bytes at {@code pos}; returns how many, -1 at the end. */
+        int read(long pos, byte[] buf, int off, int len) throws IOException;
+    }
+
+    /** The names of all columns. */
+    public List<String> columns() {
+        return further.isEmpty() ? COMMON : Stream.concat(COMMON.stream(), further.stream()).toList();
+    }
 
     private static String byOpencsv(String[] names) {
         StringWriter line = new StringWriter();
@@ -32,18 +49,13 @@ public record CsvHeader(int length, List<String> further) {
     }
 
     /** The line with its newline. */
-    public static Bytes line(List<String> further) {
-        Bytes line = new Bytes(128).put(SIX);
-        if (!further.isEmpty()) {
-            line.size--;
-            further.forEach(name -> line.put(',').put(name));
-            line.put('\n');
-        }
-        return line;
+    public static byte[] line(List<String> further) {
+        String line = further.isEmpty() ? SIX : SIX.strip() + "," + String.join(",", further) + "\n";
+        return line.getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Reads the header of that file; null if it does not begin with one. */
-    public static CsvHeader read(DiskFile file) throws IOException {
+    public static CsvHeader read(Source file) throws IOException {
         byte[] buf = new byte[SIX.length()];
         int read = 0;
         while (true) {
@@ -60,6 +72,11 @@ public record CsvHeader(int length, List<String> further) {
                 buf = Arrays.copyOf(buf, Math.min(LONGEST, 8 * read));
             }
         }
+    }
+
+    /** Reads the line {@code buf[from..to)}, which is without its newline; null if it is no header. */
+    public static CsvHeader parse(byte[] buf, int from, int to, int most) {
+        return parse(new String(buf, from, to - from, StandardCharsets.ISO_8859_1) + "\n", most);
     }
 
     /**

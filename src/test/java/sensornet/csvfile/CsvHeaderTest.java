@@ -1,4 +1,4 @@
-package sensornet.store.csv;
+package sensornet.csvfile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
