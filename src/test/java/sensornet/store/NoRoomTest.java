@@ -121,6 +121,32 @@ class NoRoomTest {
         assertTrue(finished);
     }
 
+    /** There was no room to compress it, so it would go on growing. */
+    @Test
+    void theJournalGivesItsRoomBackToo() throws IOException {
+        SmallDisk small = new SmallDisk();
+        StoreFixture g = new StoreFixture(small, false, 4_000);
+        g.execute(new StoreOp.Mark(mark(1, 1)));
+        for (int n = 1; n <= 600; n += 5) {
+            small.leave(n < 400 ? 1 << 30 : 3_000);
+            g.append(n, run(A, n, n + 4));
+            g.commit(n + 4);
+        }
+        small.leave(3_000);
+        g.append(601, run(A, 601, "DATA|s1|2026-03-01T00:00:00Z|1||"));
+        g.commit(601);
+        List<String> all = g.payloads(1 << 20);
+        small.leave(0);
+        long before = small.length("journal");
+        g.millis = Instant.parse("2026-03-01T00:00:00Z").toEpochMilli();
+        g.keepForMs = Duration.ofDays(30).toMillis();
+        assertEquals(600, g.reopen().log().trimmed());
+        assertTrue(small.length("journal") < before / 2);
+        assertEquals(List.of(), SealedFiles.among(small.list()));
+        assertEquals(601, g.reopen().log().committed());
+        assertEquals(StoreFixture.expectedCsv(all, 600, 601), g.actualCsv());
+    }
+
     @Test
     void aFullDiskIsNoReasonToTrustAWrongClock() throws IOException {
         fillToTheLastByte(5_000);
