@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ import sensornet.journal.JournalState;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreOp;
 import sensornet.logbook.Logbook;
+import sensornet.mdns.GroupName;
 import sensornet.model.Member;
 import sensornet.net.BindAddress;
 import sensornet.net.NetException;
@@ -50,6 +52,7 @@ import sensornet.store.Store;
 import sensornet.store.StoreThread;
 import sensornet.store.TimedDisk;
 import sensornet.tls.ExpiryWatch;
+import sensornet.tls.GroupKey;
 import sensornet.wire.Message;
 
 /** One running peer: the protocol wired to real sockets, files, clocks and sensors. */
@@ -87,7 +90,9 @@ public final class Peer {
     private TimedDisk disk;
     private Rates rates;
     private DiskSpace space;
-    /** Null without TLS. */
+    /** Null without {@code --mdns}. */
+    private GroupName groupName;
+    /** Null without a keystore. */
     private ExpiryWatch expiry;
     /** Why this peer leaves without being asked; null if it was asked. */
     private volatile String givenUp;
@@ -139,7 +144,9 @@ public final class Peer {
     private void start() throws IOException {
         LOG.info("Peer ID: {}", config.peerId());
         whereabouts = new Whereabouts(config, counters, new AddressOwner());
-        if (config.tls() != null) {
+        if (config.tls() != null && !config.isNamedByCertificate()) {
+            LOG.info("TLS: only peers with {} are accepted", config.tls().keys().stream().map(String::valueOf).collect(Collectors.joining(" or ")));
+        } else if (config.tls() != null) {
             LOG.info("TLS: only certificates from this group's CA are accepted; this peer's certificate expires at {}",
                     config.tls().until());
             expiry = new ExpiryWatch(config.tls(), LOG::warn);
@@ -176,6 +183,9 @@ public final class Peer {
         storeThread.start();
         whereabouts.start(protocol, this::diskMoves);
         whereabouts.network().answerWith(pageAddress());
+        if (config.mdns()) {
+            groupName = GroupName.start(config.group(), protocol.group(), () -> whereabouts.address().address());
+        }
         timer.start();
         protocol.start();
         hasStarted = true;
@@ -291,16 +301,21 @@ public final class Peer {
         PeerPages.serve(http, status, config.peerDir(), history, feed, currentValues, disk, config.broadcastPort(), version,
                 new HttpText(config.tls()));
         allowChanges();
+        if (config.mdns()) {
+            http.answerAs(GroupName.of(config.group()));
+        }
         http.start();
-        LOG.info("Page, /status and /metrics at {}/", HttpText.url(http.address()));
+        LOG.info("Page, /status and /metrics at {}/", HttpText.url(http.browserAddress()));
     }
 
     /** A full disk must not keep the peer from starting: expiry may be about to free it. */
     private void allowChanges() {
-        String token = ChangeAccess.tokenOf(config.peerDir());
+        GroupKey key = config.tls() == null || config.isNamedByCertificate() ? null : config.tls().keys().get(0);
+        String token = key == null ? ChangeAccess.tokenOf(config.peerDir()) : key.changeToken();
         http.allowChanges(HttpToken.of(token));
         try {
-            new ChangeAccess(token, http.address(), config.group(), config.broadcastPort()).write(config.peerDir());
+            new ChangeAccess(token, http.browserAddress(), config.group(), config.broadcastPort(), key == null ? "" : key.viewToken())
+                    .write(config.peerDir());
         } catch (IOException e) {
             LOG.warn("Cannot write {} ({}): commands that change something need another peer until this one is restarted",
                     config.peerDir().resolve(ChangeAccess.FILE), e.toString());
@@ -335,6 +350,9 @@ public final class Peer {
         closed = true;
         if (whereabouts != null) {
             whereabouts.stay();
+        }
+        if (groupName != null) {
+            groupName.close();
         }
         if (http != null) {
             http.close();

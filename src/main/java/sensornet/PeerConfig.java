@@ -31,6 +31,7 @@ import sensornet.tls.Tls;
  * @param warnings one line each, to be logged at the start
  * @param maxSensors readings of further sensor ids are refused; at least 1
  * @param notifySettings the channels and the ping of this host
+ * @param mdns whether to answer for the name of the group
  */
 public record PeerConfig(String peerId, String group, String bind, int port, int broadcastPort,
                          String broadcastAddress, List<Settings.Seed> seeds, Duration heartbeatInterval,
@@ -38,7 +39,7 @@ public record PeerConfig(String peerId, String group, String bind, int port, int
                          List<SensorSpec> sensors, Duration sensorInterval, Priority priority, int quorum,
                          boolean keepData, boolean fsync, Duration keepFor, Path archive, Path dataDir, Path logDir,
                          int httpPort, String httpBind, Tls tls, HttpToken httpToken, List<String> warnings,
-                         int maxSensors, NotifySettings notifySettings) {
+                         int maxSensors, NotifySettings notifySettings, boolean mdns) {
     /** The default of {@code --max-sensors}. */
     public static final int MAX_SENSORS = 20_000;
 
@@ -56,7 +57,7 @@ public record PeerConfig(String peerId, String group, String bind, int port, int
                       String httpBind, Tls tls, HttpToken httpToken, List<String> warnings) {
         this(peerId, group, bind, port, broadcastPort, broadcastAddress, seeds, heartbeatInterval, heartbeatTimeout, electionTimeout,
                 joinTimeout, sensors, sensorInterval, priority, quorum, keepData, fsync, keepFor, archive, dataDir, logDir, httpPort,
-                httpBind, tls, httpToken, warnings, MAX_SENSORS, NotifySettings.NONE);
+                httpBind, tls, httpToken, warnings, MAX_SENSORS, NotifySettings.NONE, false);
     }
 
     /** The part that the protocol needs. */
@@ -64,6 +65,11 @@ public record PeerConfig(String peerId, String group, String bind, int port, int
         GroupOptions options = new GroupOptions(quorum, priority.name(), heartbeatInterval.toMillis(),
                 heartbeatTimeout.toMillis(), keepFor == null ? 0 : keepFor.toMillis());
         return new Settings(group, options, priority, electionTimeout.toMillis(), joinTimeout.toMillis(), seeds);
+    }
+
+    /** Whether a keystore decides the id. With a key it is the other way round. */
+    public boolean isNamedByCertificate() {
+        return tls != null && tls.keys().isEmpty();
     }
 
     /** The ids of the sensors whose readings are made up. */

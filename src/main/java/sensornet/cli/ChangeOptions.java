@@ -12,12 +12,19 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
+import sensornet.http.OwnNames;
 import sensornet.store.DataDirectory;
+import sensornet.tls.GroupKey;
 
-/** How a command that changes something finds a peer, and proves that it may: it reads the data directory of one on this host. */
+/**
+ * How a command that changes something finds a peer, and proves that it may: it has the group's key, or reads the
+ * data directory of a peer on this host.
+ */
 public final class ChangeOptions {
     /** Where the service of the Debian package keeps its data. */
     private static final Path OF_SERVICE = Path.of("/var/lib/sensornet");
+    private static final int ASK_MS = 10_000;
+    private static final int MAX_ANSWER = 1_024;
 
     /** A peer that runs on this host. */
     private record Local(String id, ChangeAccess access) {
@@ -37,6 +44,29 @@ public final class ChangeOptions {
     /** @throws IOException one line: no such peer runs, or its directory cannot be read */
     public static ChangeTarget target(ParseResult line) throws UsageException, IOException {
         HttpText client = PeerOptions.client(line);
+        List<GroupKey> keys = PeerOptions.keys(line);
+        return keys.isEmpty() ? byDirectory(line, client) : byKey(line, client, keys.get(0));
+    }
+
+    /** TLS shows that the peer is a member before the token is sent. */
+    private static ChangeTarget byKey(ParseResult line, HttpText client, GroupKey key) throws UsageException, IOException {
+        IOException failure = null;
+        for (String page : PeerOptions.find(line)) {
+            try {
+                client.get(page, "/healthz", ASK_MS, MAX_ANSWER);
+                return new ChangeTarget(client, page, key.changeToken(), key.viewToken(), user() + "@" + OwnNames.host());
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        throw failure == null ? new IOException("no peer answers") : failure;
+    }
+
+    private static String user() {
+        return System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name", "somebody"));
+    }
+
+    private static ChangeTarget byDirectory(ParseResult line, HttpText client) throws UsageException, IOException {
         Path directory = PeerOptions.path(line, Opt.DATA_DIR);
         List<Local> running = running(directory);
         if (running.isEmpty() && !PeerOptions.isGiven(line, Opt.DATA_DIR)) {
@@ -44,11 +74,12 @@ public final class ChangeOptions {
         }
         if (running.isEmpty()) {
             throw new IOException("no running peer has its data in " + directory
-                    + ": a change needs the --data-dir of a peer on this host");
+                    + ": a change needs the --data-dir of a peer on this host, or the group's --key-file");
         }
         Local chosen = line.hasMatchedOption("--peer") ? named(running, PeerOptions.find(line).get(0)) : ofGroup(running, line);
-        return new ChangeTarget(client, chosen.access().page(), chosen.access().token(),
-                System.getProperty("user.name", "somebody") + "@" + chosen.id());
+        ChangeAccess access = chosen.access();
+        return new ChangeTarget(client.withToken(access.token()), access.page(), access.token(), access.viewToken(),
+                user() + "@" + chosen.id());
     }
 
     private static List<Local> running(Path directory) throws IOException {

@@ -12,9 +12,15 @@ public final class ChangeTarget {
     private final HttpText client;
     private final String page;
     private final String token;
+    private final String viewToken;
     private final String author;
 
     public ChangeTarget(HttpText client, String page, String token, String author) {
+        this(client, page, token, "", author);
+    }
+
+    ChangeTarget(HttpText client, String page, String token, String viewToken, String author) {
+        this.viewToken = viewToken;
         this.client = client;
         this.page = page;
         this.token = token;
@@ -24,6 +30,16 @@ public final class ChangeTarget {
     /** Its address, as for {@link HttpText#url}. */
     public String page() {
         return page;
+    }
+
+    /** For GET requests to {@link #page}, and to no other address: it may send the token. */
+    public HttpText client() {
+        return client;
+    }
+
+    /** That of the group's key; "" without one. */
+    public String viewToken() {
+        return viewToken;
     }
 
     public String token() {

@@ -63,13 +63,13 @@ final class ConfigReader {
             }
             if (values.isEmpty()) {
                 table.row(opt.flag, opt == Opt.PEER_ID ? config.peerId() : null, opt != Opt.PEER_ID ? "default"
-                        : config.tls() == null ? "random, unless an earlier start left one" : "the certificate");
+                        : !config.isNamedByCertificate() ? "random, unless an earlier start left one" : "the certificate");
             }
         }
         return table.toString();
     }
 
-    private PeerConfig read() throws UsageException {
+    private PeerConfig read() throws UsageException, TlsException {
         String peerId = peerId();
         Duration interval = positive(Opt.HEARTBEAT_INTERVAL);
         Duration timeout = positive(Opt.HEARTBEAT_TIMEOUT);
@@ -82,8 +82,8 @@ final class ConfigReader {
                 interval, timeout, positive(Opt.ELECTION_TIMEOUT), positive(Opt.JOIN_TIMEOUT), sensors(peerId),
                 duration(Opt.SENSOR_INTERVAL), priority(), number(Opt.QUORUM, 1, 10_000), flag(Opt.KEEP_DATA),
                 flag(Opt.FSYNC), keepFor(), archive(), dataDir(), logDir(), httpPort(),
-                raw.value(Opt.HTTP_BIND) == null ? null : notBlank(Opt.HTTP_BIND), tls.tls(), tls.token(), warnings(peerId),
-                number(Opt.MAX_SENSORS, 1, 10_000_000), notifySettings());
+                raw.value(Opt.HTTP_BIND) == null ? null : notBlank(Opt.HTTP_BIND), tls.tlsOf(peerId), tls.token(), warnings(peerId),
+                number(Opt.MAX_SENSORS, 1, 10_000_000), notifySettings(), flag(Opt.MDNS));
     }
 
     private String peerId() throws UsageException {

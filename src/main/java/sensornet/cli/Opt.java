@@ -56,8 +56,12 @@ enum Opt {
             + " continued)."),
     HTTP_PORT("--http-port", "N|off", "0", "TCP port of the page, /status and /metrics; 0 = any free port. It"
             + " listens on the address of --bind with TLS, or if that is loopback; otherwise on 127.0.0.1."),
-    HTTP_BIND("--http-bind", "ADDRESS|INTERFACE", null, "Where the page listens instead. Without TLS, everyone who reaches that"
+    HTTP_BIND("--http-bind", "ADDRESS|INTERFACE", null, "Where the page listens instead. Without TLS or a token, everyone who reaches that"
             + " address can read it; changes need a token."),
+    MDNS("--mdns", null, "false", "Answer for the name GROUP.local with the address of --bind, unless another member does: a"
+            + " bookmark or a device then finds a living host."),
+    KEY_FILE("--key-file", "FILE", null, "The group's key, which 'peer key' makes; the same file on every host. Peers then use mutual"
+            + " TLS 1.3, and the page needs a token ('peer link' shows it)."),
     TLS_KEYSTORE("--tls-keystore", "FILE", null, "PKCS12 file with this peer's key and certificate and the group's CA"
             + " (scripts/make-certs.sh makes it). All TCP then uses mutual TLS 1.3, and no other CA is trusted. The certificate"
             + " names the peer id."),

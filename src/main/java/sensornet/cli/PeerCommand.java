@@ -78,7 +78,7 @@ public final class PeerCommand {
                 out.print(ConfigReader.table(raw, config));
                 return OK;
             }
-            return raw.isGiven(Opt.PEER_ID) || config.tls() != null ? run(config) : runNameless(raw, config);
+            return raw.isGiven(Opt.PEER_ID) || config.isNamedByCertificate() ? run(config) : runNameless(raw, config);
         } catch (UsageException e) {
             tell(e.getMessage() + (e.getMessage().endsWith("?") ? " Try --help" : ". Try --help"));
             return BAD_USAGE;

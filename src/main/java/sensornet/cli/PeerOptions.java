@@ -10,6 +10,8 @@ import sensornet.client.HttpText;
 import sensornet.client.PeerFinder;
 import sensornet.client.PeerFinder.Found;
 import sensornet.sensor.source.SensorIds;
+import sensornet.tls.GroupKey;
+import sensornet.tls.Tls;
 
 /** How subcommands find running peers: the one in {@code --peer}, or all peers of the group that answer. */
 public final class PeerOptions {
@@ -28,6 +30,8 @@ public final class PeerOptions {
         spec.addOption(OptionSpec.builder("--broadcast-port").type(String.class).paramLabel("N")
                 .description("As given to the peers; also PEER_BROADCAST_PORT. Default: " + Opt.BROADCAST_PORT.byDefault + ".")
                 .build());
+        spec.addOption(OptionSpec.builder(Opt.KEY_FILE.flag).type(String.class).paramLabel(Opt.KEY_FILE.label)
+                .description("The group's key, if the peers have one; also " + Opt.KEY_FILE.variable() + ".").build());
         for (Opt opt : List.of(Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE)) {
             spec.addOption(OptionSpec.builder(opt.flag).type(String.class).paramLabel(opt.label)
                     .description("As for a peer, if the peers use TLS: the file of any peer of the group; also " + opt.variable()
@@ -38,9 +42,18 @@ public final class PeerOptions {
     /** Asks peers, with TLS if the options say so. */
     public static HttpText client(ParseResult line) throws UsageException, IOException {
         Path keystore = path(line, Opt.TLS_KEYSTORE);
+        List<GroupKey> keys = keys(line);
+        if (!keys.isEmpty()) {
+            return new HttpText(Tls.of(keys, "command"));
+        }
         Opt named = keystore == null ? Opt.TLS_PASSWORD_FILE : Opt.TLS_KEYSTORE;
         String text = line.matchedOptionValue(named.flag, fromEnvironment(named));
         return new HttpText(TlsOptions.load(keystore, path(line, Opt.TLS_PASSWORD_FILE), shown(line, named, text)));
+    }
+
+    /** Those of {@code --key-file}; none without it. */
+    public static List<GroupKey> keys(ParseResult line) throws UsageException, IOException {
+        return TlsOptions.keys(path(line, Opt.KEY_FILE), isGiven(line, Opt.TLS_KEYSTORE));
     }
 
     /** The name of {@link #client} in 0.2.0. */
@@ -121,9 +134,9 @@ public final class PeerOptions {
                     : "the peers " + found.stream().map(f -> f.member().id()).toList()
                     + " have no page that this machine can reach: start them with --http-bind, or run this command on their machines");
         }
-        if (path(line, Opt.TLS_KEYSTORE) == null && pages.stream().allMatch(p -> p.startsWith("https://"))) {
+        if (!isGiven(line, Opt.TLS_KEYSTORE) && !isGiven(line, Opt.KEY_FILE) && pages.stream().allMatch(p -> p.startsWith("https://"))) {
             throw new IOException("the peers " + found.stream().map(f -> f.member().id()).toList()
-                    + " use TLS: add --tls-keystore and --tls-password-file of any peer of the group");
+                    + " use TLS: add --tls-keystore and --tls-password-file of any peer of the group, or the group's --key-file");
         }
         return pages;
     }

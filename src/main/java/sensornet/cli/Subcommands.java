@@ -11,6 +11,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.command.CompletionCommand;
+import sensornet.cli.command.KeyCommand;
+import sensornet.cli.command.LinkCommand;
 import sensornet.cli.command.ManCommand;
 import sensornet.cli.command.SensorsCommand;
 import sensornet.cli.command.StatusCommand;
@@ -29,7 +31,7 @@ public final class Subcommands {
 
     private static List<Subcommand> all() {
         List<Subcommand> all = new ArrayList<>(List.of(new StatusCommand(), new TailCommand(), new VerifyCommand(),
-                new SensorsCommand(), new CompletionCommand(), new ManCommand()));
+                new SensorsCommand(), new KeyCommand(), new LinkCommand(), new CompletionCommand(), new ManCommand()));
         ServiceLoader.load(Subcommand.class).forEach(all::add);
         return List.copyOf(all);
     }

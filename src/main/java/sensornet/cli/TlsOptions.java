@@ -6,6 +6,7 @@ import java.util.List;
 import sensornet.cli.RawOptions.Value;
 import sensornet.http.HttpToken;
 import sensornet.sensor.source.SensorIds;
+import sensornet.tls.GroupKey;
 import sensornet.tls.SecretFiles;
 import sensornet.tls.Tls;
 import sensornet.tls.TlsException;
@@ -13,11 +14,12 @@ import sensornet.tls.TlsException;
 /**
  * The contents of the files that the TLS options name. No secret in them gets into a message or a table.
  *
- * @param tls null without TLS
+ * @param tls of a keystore; otherwise null
+ * @param keys those of {@code --key-file}; otherwise none
  * @param token null if there is none
  * @param warnings one line each
  */
-record TlsOptions(Tls tls, HttpToken token, List<String> warnings) {
+record TlsOptions(Tls tls, List<GroupKey> keys, HttpToken token, List<String> warnings) {
 
     /**
      * Reads the files.
@@ -31,7 +33,8 @@ record TlsOptions(Tls tls, HttpToken token, List<String> warnings) {
         Path token = path(raw, Opt.HTTP_TOKEN_FILE);
         Value shown = raw.value(keystore == null ? Opt.TLS_PASSWORD_FILE : Opt.TLS_KEYSTORE);
         Tls tls = load(keystore, password, shown == null ? "" : shown.shown());
-        if (token != null && tls == null && raw.value(Opt.HTTP_BIND) == null) {
+        List<GroupKey> keys = keys(path(raw, Opt.KEY_FILE), tls != null);
+        if (token != null && tls == null && keys.isEmpty() && raw.value(Opt.HTTP_BIND) == null) {
             throw new UsageException(raw.value(Opt.HTTP_TOKEN_FILE).shown() + " needs --tls-keystore or --http-bind: without them"
                     + " only this machine is served");
         }
@@ -39,13 +42,26 @@ record TlsOptions(Tls tls, HttpToken token, List<String> warnings) {
         if (token != null && tls == null) {
             warnings.add(raw.value(Opt.HTTP_TOKEN_FILE).shown() + " without TLS: whoever can listen on the network can read the token");
         }
-        for (Opt opt : List.of(Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE, Opt.HTTP_TOKEN_FILE)) {
+        for (Opt opt : List.of(Opt.KEY_FILE, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE, Opt.HTTP_TOKEN_FILE)) {
             Path file = path(raw, opt);
             if (file != null && SecretFiles.isOpenToOthers(file)) {
                 warnings.add(raw.value(opt).shown() + " can be read by every user of this machine: chmod o-rwx " + file);
             }
         }
-        return new TlsOptions(tls, token == null ? null : HttpToken.read(token), warnings);
+        return new TlsOptions(tls, keys, token == null ? null : HttpToken.read(token), warnings);
+    }
+
+    /** @param file null: there are none */
+    static List<GroupKey> keys(Path file, boolean hasKeystore) throws UsageException, TlsException {
+        if (file != null && hasKeystore) {
+            throw new UsageException(Opt.KEY_FILE.flag + " and " + Opt.TLS_KEYSTORE.flag + " exclude each other: a group uses a key or keystores");
+        }
+        return file == null ? List.of() : GroupKey.read(file);
+    }
+
+    /** For the peer with that id; null without TLS. */
+    Tls tlsOf(String peerId) throws TlsException {
+        return keys.isEmpty() ? tls : Tls.of(keys, peerId);
     }
 
     /**

@@ -16,8 +16,9 @@ import java.util.List;
  * peer listens, so that the token never goes to a stranger who answers a broadcast. One line for each component.
  *
  * @param page as for {@link HttpText#url}
+ * @param viewToken that of the group's key; "" without one
  */
-public record ChangeAccess(String token, String page, String group, int broadcastPort) {
+public record ChangeAccess(String token, String page, String group, int broadcastPort, String viewToken) {
     public static final String FILE = "change-token";
     private static final int TOKEN_BYTES = 16;
     private static final int MAX_BYTES = 1_024;
@@ -25,12 +26,17 @@ public record ChangeAccess(String token, String page, String group, int broadcas
     /** The token of an earlier start, which a phone may remember, or a new one. */
     public static String tokenOf(Path directory) {
         try {
-            return read(directory).token();
+            ChangeAccess before = read(directory);
+            return before.viewToken().isEmpty() ? before.token() : randomToken(); // a key's token must end with the key
         } catch (IOException e) {
-            byte[] random = new byte[TOKEN_BYTES];
-            new SecureRandom().nextBytes(random);
-            return HexFormat.of().formatHex(random);
+            return randomToken();
         }
+    }
+
+    private static String randomToken() {
+        byte[] random = new byte[TOKEN_BYTES];
+        new SecureRandom().nextBytes(random);
+        return HexFormat.of().formatHex(random);
     }
 
     /** @throws IOException the file is missing, not readable or damaged */
@@ -38,10 +44,10 @@ public record ChangeAccess(String token, String page, String group, int broadcas
         Path file = directory.resolve(FILE);
         try (InputStream in = Files.newInputStream(file)) {
             List<String> lines = new String(in.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII).lines().toList();
-            if (lines.size() < 4 || !lines.get(0).matches("[!-~]{32,}") || !lines.get(3).matches("\\d{1,5}")) {
+            if (lines.size() < 5 || !lines.get(0).matches("[!-~]{32,}") || !lines.get(3).matches("\\d{1,5}")) {
                 throw new IOException(file + " is damaged: restart that peer");
             }
-            return new ChangeAccess(lines.get(0), lines.get(1), lines.get(2), Integer.parseInt(lines.get(3)));
+            return new ChangeAccess(lines.get(0), lines.get(1), lines.get(2), Integer.parseInt(lines.get(3)), lines.get(4));
         }
     }
 
@@ -53,7 +59,8 @@ public record ChangeAccess(String token, String page, String group, int broadcas
             if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
             }
-            Files.writeString(next, token + "\n" + page + "\n" + group + "\n" + broadcastPort + "\n", StandardCharsets.US_ASCII);
+            Files.writeString(next, String.join("\n", token, page, group, Integer.toString(broadcastPort), viewToken, ""),
+                    StandardCharsets.US_ASCII);
             Files.move(next, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(next);

@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import sensornet.base.Fuse;
 import sensornet.tls.Tls;
+import sensornet.tls.Untrusted;
 
 /**
  * Asks the HTTP port of a peer. With a certificate of the group it always uses TLS, whatever a datagram says. A stranger may
@@ -33,6 +34,8 @@ public final class HttpText {
     private static final int MOST_WHY = 200;
 
     private final Tls tls;
+    /** Sent with each GET; null if there is none. */
+    private final String token;
 
     /** The answer of one of several peers: a text, or the reason why there is none. */
     public record Said(String peer, String text, IOException failure) {
@@ -57,7 +60,17 @@ public final class HttpText {
 
     /** @param tls null: without TLS */
     public HttpText(Tls tls) {
+        this(tls, null);
+    }
+
+    private HttpText(Tls tls, String token) {
         this.tls = tls;
+        this.token = token;
+    }
+
+    /** The same, for a page that asks for a token. */
+    public HttpText withToken(String secret) {
+        return new HttpText(tls, secret);
     }
 
     /** @param peer HOST:PORT, with {@code https://} in front if it uses TLS, as peers announce their address */
@@ -182,7 +195,7 @@ public final class HttpText {
     /** @param post null for a GET */
     private Stream send(String peer, String path, Post post, int limitMs) throws IOException {
         if (tls == null && peer.startsWith(TLS)) {
-            throw new IOException(peer + " uses TLS: add --tls-keystore and --tls-password-file");
+            throw new IOException(peer + " uses TLS: add --tls-keystore and --tls-password-file, or --key-file");
         }
         String address = peer.startsWith(TLS) ? peer.substring(TLS.length()) : peer;
         String base = (tls == null ? "http://" : TLS) + address;
@@ -197,6 +210,10 @@ public final class HttpText {
             throw new IOException("the host name in " + base + " is unknown here: is it right? The address works, too", e);
         } catch (IOException e) {
             stream.close();
+            Untrusted untrusted = Untrusted.in(e);
+            if (untrusted != null && !tls.keys().isEmpty()) {
+                throw new IOException(base + " is not in this key's group: " + untrusted.getMessage(), e);
+            }
             throw new IOException("no answer from " + base + " (" + stream.reason(e) + "): " + (stream.fuse.isBurnt()
                     ? "is its host very busy, or is this not the HTTP port of a peer?"
                     : "is it the HTTP port of a peer" + (tls == null ? ", and without TLS?" : " with TLS, of the same CA?")), e);
@@ -217,7 +234,7 @@ public final class HttpText {
         String why = why(stream.body);
         stream.close();
         if (code == 401 && tls == null) {
-            throw new TokenNeeded(base + " asks other hosts for a token: run this command on its own host");
+            throw new TokenNeeded(base + " asks other hosts for a token: run this command on its own host, or with the group's --key-file");
         }
         throw new IOException(code == 401 || tls != null && code == 403 ? base + " accepts only clients with a certificate from its group's CA"
                 : base + path.replaceFirst("\\?.*", "") + " answers with status " + code + why);
@@ -241,7 +258,9 @@ public final class HttpText {
         raw.setSoTimeout(limitMs);
         // The certificate names a peer's id and not its host. It is enough that the group's CA issued it.
         Socket talk = tls == null ? raw : tls.client(raw);
-        String headers = post == null ? "" : "Authorization: Bearer " + post.token() + "\r\n" + AUTHOR + ": "
+        String bearer = post == null ? token : post.token();
+        String headers = bearer == null ? "" : "Authorization: Bearer " + bearer + "\r\n";
+        headers += post == null ? "" : AUTHOR + ": "
                 + URLEncoder.encode(post.author(), StandardCharsets.UTF_8) + "\r\nContent-Length: " + post.body().length + "\r\n";
         talk.getOutputStream().write(((post == null ? "GET " : "POST ") + path + " HTTP/1.1\r\nHost: " + address.replaceAll("%[^\\]]*", "")
                 + "\r\n" + headers + "Connection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));

@@ -2,6 +2,7 @@ package sensornet.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -25,18 +26,18 @@ public final class ChangeRequest {
         this.body = body;
     }
 
-    static ChangeRequest read(HttpExchange exchange) throws IOException {
+    static ChangeRequest read(HttpExchange exchange, InetAddress client) throws IOException {
         byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
         if (body.length > MAX_BODY) {
             throw new ChangeRefused(413, "the request is larger than " + (MAX_BODY >> 20) + " MiB: send less at a time");
         }
-        return new ChangeRequest(author(exchange), body);
+        return new ChangeRequest(author(exchange, client), body);
     }
 
-    private static String author(HttpExchange exchange) throws ChangeRefused {
+    private static String author(HttpExchange exchange, InetAddress client) throws ChangeRefused {
         String header = exchange.getRequestHeaders().getFirst(HttpText.AUTHOR);
         if (header == null || header.isBlank()) {
-            return "page at " + exchange.getRemoteAddress().getAddress().getHostAddress();
+            return "page at " + client.getHostAddress();
         }
         try {
             String name = URLDecoder.decode(header, StandardCharsets.UTF_8).replaceAll("\\p{C}", " ").strip();

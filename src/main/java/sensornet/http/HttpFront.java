@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.ClosedByInterruptException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -23,6 +24,8 @@ import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
+import sensornet.client.HttpText;
+import sensornet.json.JsonWriter;
 import sensornet.tls.Tls;
 
 /**
@@ -50,6 +53,12 @@ public final class HttpFront implements AutoCloseable {
     }
 
     private final HttpServer server;
+    /** With a key: the server for browsers, and the port that it shares with {@link #server}. Otherwise null. */
+    private final HttpServer plain;
+    private final SharedPort shared;
+    private final InetSocketAddress listening;
+    /** One more name under which this peer is asked. */
+    private volatile String groupName = "";
     private final HttpGate gate;
     private final boolean encrypted;
     private final ThreadPoolExecutor threads;
@@ -70,17 +79,21 @@ public final class HttpFront implements AutoCloseable {
      * @throws IOException one line
      */
     public HttpFront(InetAddress at, int port, Tls tls, HttpToken token, Counters counters) throws IOException {
-        gate = new HttpGate(tls, token, counters);
+        gate = new HttpGate(tls, token, counters, this::client);
         encrypted = tls != null;
         try {
-            server = create(new InetSocketAddress(at, port), tls);
+            InetSocketAddress inside = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+            shared = tls == null || tls.keys().isEmpty() ? null : new SharedPort(new InetSocketAddress(at, port), counters);
+            server = create(shared == null ? new InetSocketAddress(at, port) : inside, tls);
+            plain = shared == null ? null : create(inside, null);
+            listening = shared == null ? server.getAddress() : shared.address();
         } catch (IOException e) {
             throw new IOException("cannot serve HTTP on port " + port + " of " + at.getHostAddress() + " ("
                     + e.getMessage() + "): choose another --http-port, or --http-port off", e);
         }
         String host = at instanceof Inet6Address ? "[" + at.getHostAddress().replaceAll("%.*", "") + "]"
                 : at.getHostAddress();
-        address = (tls == null ? "" : "https://") + host + ":" + server.getAddress().getPort();
+        address = (tls == null ? "" : "https://") + host + ":" + listening.getPort();
         AtomicInteger number = new AtomicInteger();
         threads = new ThreadPoolExecutor(THREADS, THREADS, 20, TimeUnit.SECONDS, new LinkedBlockingQueue<>(WAITING), r -> {
             Thread thread = new Thread(r, "http-" + number.incrementAndGet());
@@ -88,8 +101,19 @@ public final class HttpFront implements AutoCloseable {
             return thread;
         });
         threads.allowCoreThreadTimeOut(true);
-        server.setExecutor(threads);
-        server.createContext("/", this::answer);
+        serve("/address", this::tellAddress);
+        for (HttpServer each : servers()) {
+            each.setExecutor(threads);
+            each.createContext("/", this::answer);
+        }
+    }
+
+    private List<HttpServer> servers() {
+        return plain == null ? List.of(server) : List.of(server, plain);
+    }
+
+    private InetAddress client(HttpExchange exchange) {
+        return shared == null ? exchange.getRemoteAddress().getAddress() : shared.client(exchange.getRemoteAddress());
     }
 
     /**
@@ -127,12 +151,22 @@ public final class HttpFront implements AutoCloseable {
 
     /** Where it listens. */
     public InetAddress host() {
-        return server.getAddress().getAddress();
+        return listening.getAddress();
     }
 
     /** Host and port, as in a URL; with {@code https://} in front if it uses TLS. */
     public String address() {
         return address;
+    }
+
+    /** As {@link #address}, for a client without a certificate: with a key, the same port speaks plain HTTP. */
+    public String browserAddress() {
+        return plain == null ? address : address.substring("https://".length());
+    }
+
+    /** Also answers requests for that host name. */
+    public void answerAs(String name) {
+        groupName = name;
     }
 
     /** Adds the handler of exactly this path; that of {@code /} also handles all unknown ones. Call it before {@link #start}. */
@@ -170,7 +204,7 @@ public final class HttpFront implements AutoCloseable {
         String asked = exchange.getRequestURI().getPath();
         String path = asked.length() > 1 && asked.endsWith("/") ? asked.substring(0, asked.length() - 1) : asked;
         Change change = exchange.getRequestMethod().equals("POST") ? changes.get(path) : null;
-        if (!Answers.isAllowed(exchange, encrypted, change != null)) {
+        if (!Answers.isAllowed(exchange, encrypted || isForGroupName(exchange), change != null)) {
             return;
         }
         if (change == null && gate.admits(exchange)) {
@@ -178,6 +212,17 @@ public final class HttpFront implements AutoCloseable {
         } else if (change != null && gate.admitsChange(exchange)) {
             apply(change, exchange);
         }
+    }
+
+    /** The group's name is of use only if the page listens where the name leads. */
+    private void tellAddress(HttpExchange exchange) throws IOException {
+        Answers.json(exchange, new JsonWriter().beginObject().member("url", HttpText.url(browserAddress()))
+                .member("name", groupName.isEmpty() || host().isLoopbackAddress() ? null : groupName).endObject().toString());
+    }
+
+    private boolean isForGroupName(HttpExchange exchange) {
+        String host = exchange.getRequestHeaders().getFirst("Host");
+        return host != null && !groupName.isEmpty() && host.replaceFirst("\\.?(:\\d{0,5})?$", "").equalsIgnoreCase(groupName);
     }
 
     private void apply(Change change, HttpExchange exchange) throws IOException {
@@ -190,18 +235,19 @@ public final class HttpFront implements AutoCloseable {
             throw new ChangeRefused(503, "the peer is stopping: try another one");
         }
         try {
-            Answers.json(exchange, change.apply(ChangeRequest.read(exchange)));
+            Answers.json(exchange, change.apply(ChangeRequest.read(exchange, client(exchange))));
         } finally {
             changing.release();
         }
     }
 
     private static void failed(HttpExchange exchange, Throwable e) throws IOException {
+        String path = exchange.getRequestURI().getRawPath(); // the query may hold a token
         boolean begun = exchange.getResponseCode() >= 0;
         if (begun && e instanceof IOException || e instanceof ClosedByInterruptException) { // the client has gone, or the peer ends
-            LOG.debug("{} {}: {}", exchange.getRemoteAddress(), exchange.getRequestURI(), e.toString());
+            LOG.debug("{} {}: {}", exchange.getRemoteAddress(), path, e.toString());
         } else {
-            LOG.warn("answering {} failed: {}", exchange.getRequestURI(), e.toString(), e);
+            LOG.warn("answering {} failed: {}", path, e.toString(), e);
         }
         if (begun) {
             // Closing the exchange would write the end of the answer, and the client would take what it has for the whole. After an
@@ -214,13 +260,19 @@ public final class HttpFront implements AutoCloseable {
     /** Begins to answer. */
     public void start() {
         stalled = new StalledAnswers(STALLED_MS);
-        server.start();
+        servers().forEach(HttpServer::start);
+        if (shared != null) {
+            shared.start(plain.getAddress(), server.getAddress());
+        }
     }
 
     /** Ends all answers at once. */
     @Override
     public void close() {
-        server.stop(0);
+        if (shared != null) {
+            shared.close();
+        }
+        servers().forEach(each -> each.stop(0));
         threads.shutdownNow();
         if (stalled != null) {
             stalled.close();

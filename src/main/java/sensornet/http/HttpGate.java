@@ -5,43 +5,57 @@ import com.sun.net.httpserver.HttpsExchange;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
 import sensornet.base.RateLimitedLog;
+import sensornet.tls.GroupKey;
 import sensornet.tls.Tls;
 
 /**
  * Admits clients that have a certificate from the group's CA, or the token. The token comes as {@code Bearer}, or as the
- * password of {@code Basic} with any user name, which every browser asks for. So it never appears in a URL, a history or a
- * log. Nobody changes anything without the change token. Any thread.
+ * password of {@code Basic} with any user name, which every browser asks for. A link has it as the parameter {@code token},
+ * and the browser then keeps it as a cookie. Nobody changes anything without the change token. Any thread.
  */
 final class HttpGate {
     /** Open to all, for load balancers: it only tells that something listens, which the client knows already. */
     private static final String OPEN = "/healthz";
 
     private final Tls tls;
-    private final HttpToken token;
+    /** Those that allow viewing. */
+    private final List<HttpToken> tokens = new ArrayList<>();
+    /** Those that allow changes too. */
+    private final List<HttpToken> changeTokens = new CopyOnWriteArrayList<>();
+    private final Function<HttpExchange, InetAddress> client;
     private final Counters counters;
     private final WrongTokens wrongTokens = new WrongTokens(System::nanoTime);
-    /** Null: nobody can change anything. */
-    private volatile HttpToken changeToken;
     private final RateLimitedLog limitedLog = new RateLimitedLog(LoggerFactory.getLogger(HttpGate.class));
 
     /**
      * @param tls null: without TLS
      * @param token null if there is none; then everybody may look, unless there is TLS
      */
-    HttpGate(Tls tls, HttpToken token, Counters counters) {
+    HttpGate(Tls tls, HttpToken token, Counters counters, Function<HttpExchange, InetAddress> client) {
         this.tls = tls;
-        this.token = token;
         this.counters = counters;
+        this.client = client;
+        if (token != null) {
+            tokens.add(token);
+        }
+        for (GroupKey key : tls == null ? List.<GroupKey>of() : tls.keys()) {
+            tokens.add(HttpToken.of(key.viewToken()));
+            changeTokens.add(HttpToken.of(key.changeToken()));
+        }
     }
 
     /** From now on, this token allows changes, and viewing too. */
     void allowChanges(HttpToken secret) {
-        changeToken = secret;
+        changeTokens.add(secret);
     }
 
     /**
@@ -54,13 +68,13 @@ final class HttpGate {
         if (given != null && !awaitTurn(exchange)) {
             return false;
         }
-        if (matches(changeToken, given)) {
+        if (matches(changeTokens, given)) {
             return true;
         }
         counters.count("http_unauthorized");
         if (given != null) {
             onWrongToken(exchange);
-            limitedLog.warn("unauthorized", "HTTP: refused a change from " + exchange.getRemoteAddress() + ", which has a wrong token");
+            limitedLog.warn("unauthorized", "HTTP: refused a change from " + client.apply(exchange) + ", which has a wrong token");
         }
         exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
         Answers.text(exchange, 401, "a change needs the change token, as Bearer" + (given == null ? "" : ", and this one is wrong") + "\n");
@@ -68,7 +82,7 @@ final class HttpGate {
     }
 
     private boolean awaitTurn(HttpExchange exchange) throws IOException {
-        if (wrongTokens.awaitTurn(exchange.getRemoteAddress().getAddress())) {
+        if (wrongTokens.awaitTurn(client.apply(exchange))) {
             return true;
         }
         counters.count("http_unauthorized");
@@ -79,40 +93,47 @@ final class HttpGate {
 
     private void onWrongToken(HttpExchange exchange) {
         counters.count("http_wrong_token");
-        wrongTokens.onWrong(exchange.getRemoteAddress().getAddress());
+        wrongTokens.onWrong(client.apply(exchange));
     }
 
-    private static boolean matches(HttpToken secret, String given) {
-        return secret != null && given != null && secret.matches(given);
+    private static boolean matches(List<HttpToken> secrets, String given) {
+        return given != null && secrets.stream().anyMatch(secret -> secret.matches(given));
     }
 
     /** Whether to continue; otherwise the request was answered here. */
     boolean admits(HttpExchange exchange) throws IOException {
-        if (tls == null && token == null || exchange.getRequestURI().getPath().equals(OPEN) || hasCertificate(exchange)) {
+        if (tls == null && tokens.isEmpty() || exchange.getRequestURI().getPath().equals(OPEN) || hasCertificate(exchange)) {
             return true;
         }
-        String given = secret(exchange.getRequestHeaders().getFirst("Authorization"));
+        String linked = LinkToken.inLink(exchange);
+        String sent = linked != null ? linked : secret(exchange.getRequestHeaders().getFirst("Authorization"));
+        String given = sent != null ? sent : LinkToken.inCookie(exchange);
         if (given != null && !awaitTurn(exchange)) {
             return false;
         }
-        if (matches(token, given) || matches(changeToken, given)) {
+        if (matches(tokens, given) || matches(changeTokens, given)) {
+            if (linked != null && matches(tokens, linked)) { // a cookie goes to every port of the host, so it only allows viewing
+                LinkToken.remember(exchange, linked);
+            }
             return true;
         }
         if (given != null) {
             onWrongToken(exchange);
         }
         counters.count("http_unauthorized");
-        if (given != null || token == null) { // otherwise it is probably a browser, which now asks its user
-            limitedLog.warn("unauthorized", "HTTP: refused " + exchange.getRemoteAddress() + ", which has " + (tls == null
+        boolean noToken = tokens.isEmpty();
+        boolean overTls = exchange instanceof HttpsExchange;
+        if (given != null || noToken) { // otherwise it is probably a browser, which now asks its user
+            limitedLog.warn("unauthorized", "HTTP: refused " + client.apply(exchange) + ", which has " + (!overTls
                     ? "a wrong token" : "no certificate from this group's CA" + (given == null ? ""
-                    : token == null ? " (and there is no --http-token-file)" : " and a wrong token")));
+                    : noToken ? " (and there is no --http-token-file)" : " and a wrong token")));
         }
-        if (token != null) {
+        if (!noToken) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"sensornet peer\", charset=\"UTF-8\"");
         }
         // 401 asks for a secret, and without a token there is none.
-        Answers.text(exchange, token == null ? 403 : 401, (tls == null ? "the token" : "a certificate of the group"
-                + (token == null ? "" : " or the token")) + " is needed\n");
+        Answers.text(exchange, noToken ? 403 : 401, (!overTls ? "the token" : "a certificate of the group"
+                + (noToken ? "" : " or the token")) + " is needed" + (tls == null || overTls ? "" : ": 'peer link' shows a link with it") + "\n");
         return false;
     }
 
@@ -123,7 +144,7 @@ final class HttpGate {
             return from.isLoopbackAddress() || from.equals(exchange.getLocalAddress().getAddress());
         }
         try {
-            return tls.peerName(((HttpsExchange) exchange).getSSLSession()) != null;
+            return exchange instanceof HttpsExchange secure && tls.peerName(secure.getSSLSession()) != null;
         } catch (SSLPeerUnverifiedException e) {
             return false;
         }

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** The names under which others on the local network know this host. */
-final class OwnNames {
+public final class OwnNames {
     private static final Set<String> NAMES = names();
 
     private OwnNames() {
@@ -20,8 +20,8 @@ final class OwnNames {
         return NAMES.contains(host.toLowerCase(Locale.ROOT).replaceFirst(":\\d{0,5}$", "").replaceFirst("\\.$", ""));
     }
 
-    /** Asks no name service, which could take long. */
-    private static Set<String> names() {
+    /** The name of this host, or "". Asks no name service, which could take long. */
+    public static String host() {
         String name = "";
         try {
             name = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip().toLowerCase(Locale.ROOT);
@@ -29,6 +29,11 @@ final class OwnNames {
             String windows = System.getenv("COMPUTERNAME");
             name = windows == null ? "" : windows.toLowerCase(Locale.ROOT);
         }
+        return name;
+    }
+
+    private static Set<String> names() {
+        String name = host();
         String first = name.replaceFirst("\\..*", "");
         return first.isEmpty() ? Set.of() : new HashSet<>(List.of(name, first, first + ".local"));
     }

@@ -12,8 +12,8 @@ import java.util.Map;
 /** The parameters of a request. One that is unknown or malformed is refused, so that a misspelled filter is not ignored. */
 final class Query {
     private static final int MOST_SHOWN = 40;
-    /** Libraries of browsers add it to get past caches. */
-    private static final String CACHE_BUSTER = "_";
+    /** Libraries of browsers add the first to get past caches; the second is for {@link HttpGate}. */
+    private static final List<String> EVERYWHERE = List.of("_", "token");
 
     /** Answered with status 400 and its message: one line that names the parameter. */
     static final class Refused extends IOException {
@@ -33,7 +33,7 @@ final class Query {
         for (String part : query == null ? new String[0] : query.split("&")) {
             int equals = part.indexOf('=');
             String name = decoded(equals < 0 ? part : part.substring(0, equals));
-            if (!part.isEmpty() && !name.equals(CACHE_BUSTER) && !List.of(known).contains(name)) {
+            if (!part.isEmpty() && !EVERYWHERE.contains(name) && !List.of(known).contains(name)) {
                 throw new Refused("unknown parameter " + shown(name) + ": there are " + String.join(", ", known));
             }
             values.computeIfAbsent(name, n -> new ArrayList<>()).add(equals < 0 ? "" : decoded(part.substring(equals + 1)));
@@ -84,10 +84,10 @@ final class Query {
      */
     boolean flag(String name) throws Refused {
         String text = text(name, "false");
-        if (!List.of("", "true", "1", "yes", "false", "0", "no").contains(text)) {
+        if (!List.of("", "true", "1", "yes", "on", "false", "0", "no", "off").contains(text)) {
             throw refuse(name, "true or false");
         }
-        return !List.of("false", "0", "no").contains(text);
+        return !List.of("false", "0", "no", "off").contains(text);
     }
 
     /** @throws Refused it is not a whole number, or less than {@code least} */

@@ -8,6 +8,8 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -76,7 +78,7 @@ final class GroupTrust extends X509ExtendedTrustManager {
         return delegate.getAcceptedIssuers();
     }
 
-    private static void told(X509Certificate[] chain, Check check) throws CertificateException {
+    private void told(X509Certificate[] chain, Check check) throws CertificateException {
         try {
             check.run();
         } catch (CertificateException e) {
@@ -95,7 +97,13 @@ final class GroupTrust extends X509ExtendedTrustManager {
         return Untrusted.Kind.FOREIGN;
     }
 
-    private static String why(X509Certificate[] chain, CertificateException e) {
+    private String why(X509Certificate[] chain, CertificateException e) {
+        List<String> ours = Arrays.stream(getAcceptedIssuers()).map(KeyAuthority::fingerprintOf).flatMap(Optional::stream).sorted().toList();
+        Optional<String> theirs = KeyAuthority.fingerprintOf(chain[0]);
+        if (theirs.isPresent() && !ours.contains(theirs.get())) {
+            return Names.shown(chain[0]).replaceFirst("^CN=", "") + " has another key: " + theirs.get() + ", and here "
+                    + (ours.isEmpty() ? "a keystore is used" : "it is " + String.join(" or ", ours)) + "; give both the same --key-file";
+        }
         String whose = "the certificate of " + Names.shown(chain[0]);
         X509Certificate invalid = Arrays.stream(chain).filter(GroupTrust::isOutOfDate).findFirst().orElse(chain[0]);
         String which = invalid == chain[0] ? whose : whose + " does not count, because that of its issuer " + Names.shown(invalid);

@@ -36,7 +36,8 @@ public final class SecretFiles {
             return Files.readAllBytes(file);
         } catch (NoSuchFileException e) {
             throw new TlsException(option + " " + file + " does not exist: is the name right?"
-                    + " (scripts/make-certs.sh makes keystores and their password files)", e);
+                    + (option.equals(GroupKey.OPTION) ? " ('peer key --output FILE' makes a key)"
+                    : " (scripts/make-certs.sh makes keystores and their password files)"), e);
         } catch (AccessDeniedException e) {
             throw new TlsException(option + " " + file + " cannot be read (access denied): it must belong to the user"
                     + " that runs the peer", e);

@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -35,8 +38,10 @@ public final class Tls {
     private final SSLContext context;
     private final String name;
     private final Instant until;
+    private final List<GroupKey> keys;
 
-    private Tls(SSLContext context, String name, Instant until) {
+    private Tls(SSLContext context, String name, Instant until, List<GroupKey> keys) {
+        this.keys = keys;
         this.context = context;
         this.name = name;
         this.until = until;
@@ -48,17 +53,56 @@ public final class Tls {
         try {
             GroupTrust trust = new GroupTrust(file.authorities());
             file.checkOwn(trust, keystore, Instant.now());
-            KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            own.init(file.keys(), file.password());
-            SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(own.getKeyManagers(), new TrustManager[] {trust}, null);
-            context.getServerSessionContext().setSessionTimeout(TOO_LONG_FOR_A_TICKET_SECONDS);
-            return new Tls(context, Names.of(file.chain().get(0)), file.until());
+            return new Tls(context(file.keys(), file.password(), trust), Names.of(file.chain().get(0)), file.until(), List.of());
         } catch (CertificateException e) {
             throw new TlsException(keystore + ": " + e.getMessage(), e);
         } catch (GeneralSecurityException e) {
             throw new TlsException(keystore + " cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * With a certificate that is made now, by the CA of the first key. The CAs of all keys are trusted.
+     *
+     * @param name the peer id
+     */
+    public static Tls of(List<GroupKey> keys, String name) throws TlsException {
+        try {
+            List<KeyAuthority> all = new ArrayList<>();
+            KeyStore authorities = emptyKeystore();
+            for (GroupKey key : keys) {
+                all.add(new KeyAuthority(key));
+                authorities.setCertificateEntry(key.fingerprint(), all.get(all.size() - 1).certificate());
+            }
+            KeyAuthority.Issued issued = all.get(0).issue(name);
+            KeyStore own = emptyKeystore();
+            own.setKeyEntry("own", issued.key(), new char[0], new X509Certificate[] {issued.certificate(), all.get(0).certificate()});
+            return new Tls(context(own, new char[0], new GroupTrust(authorities)), name, issued.certificate().getNotAfter().toInstant(),
+                    List.copyOf(keys));
+        } catch (GeneralSecurityException | IOException e) {
+            throw new TlsException("this Java cannot make a certificate from --key-file (" + e + "): use a full Java 17 or later", e);
+        }
+    }
+
+    /** It stays in memory. PKCS12 would spend 20,000 rounds of hashing on its password. */
+    private static KeyStore emptyKeystore() throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        return store;
+    }
+
+    private static SSLContext context(KeyStore keys, char[] password, GroupTrust trust) throws GeneralSecurityException {
+        KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        own.init(keys, password);
+        SSLContext context = SSLContext.getInstance("TLSv1.3");
+        context.init(own.getKeyManagers(), new TrustManager[] {trust}, null);
+        context.getServerSessionContext().setSessionTimeout(TOO_LONG_FOR_A_TICKET_SECONDS);
+        return context;
+    }
+
+    /** Those of {@code --key-file}, the one in use first; none with a keystore. */
+    public List<GroupKey> keys() {
+        return keys;
     }
 
     /** The peer id in this peer's certificate. */

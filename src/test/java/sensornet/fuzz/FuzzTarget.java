@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import sensornet.mdns.DnsFuzz;
 import sensornet.net.DatagramFuzz;
 import sensornet.sensor.text.JsonFuzz;
 import sensornet.sensor.text.StdinFuzz;
 import sensornet.store.log.JournalFuzz;
+import sensornet.tls.KeyFuzz;
 import sensornet.wire.CodecFuzz;
 
 /** What is fuzzed. Findings are in {@code src/test/resources/fuzz/NAME} and are tried in each build. */
@@ -17,6 +19,8 @@ enum FuzzTarget {
     STDIN(StdinFuzz.class, StdinFuzz::fuzzerTestOneInput, StdinFuzz::seeds, 5_000),
     JSON(JsonFuzz.class, JsonFuzz::fuzzerTestOneInput, JsonFuzz::seeds, 3_000),
     JOURNAL(JournalFuzz.class, JournalFuzz::fuzzerTestOneInput, JournalFuzz::seeds, 2_000),
+    MDNS(DnsFuzz.class, DnsFuzz::fuzzerTestOneInput, DnsFuzz::seeds, 1_000),
+    KEY(KeyFuzz.class, KeyFuzz::fuzzerTestOneInput, KeyFuzz::seeds, 500),
     PROTOCOL(ProtocolFuzz.class, ProtocolFuzz::fuzzerTestOneInput, ProtocolFuzz::seeds, 16_000);
 
     final Class<?> type;

@@ -1,0 +1,98 @@
+package sensornet.cli.command;
+
+import io.nayuki.qrcodegen.QrCode;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.cli.ChangeOptions;
+import sensornet.cli.ChangeTarget;
+import sensornet.cli.PeerCommand;
+import sensornet.cli.PeerOptions;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.client.HttpText;
+import sensornet.json.JsonReader;
+
+/** {@code link}: the address of the page with its token, as text and as a QR code. */
+public final class LinkCommand implements Subcommand {
+    /** The standard asks for four light modules around the code. */
+    private static final int BORDER = 4;
+    /** White on black whatever the terminal's own colours: the blocks are the light modules. */
+    private static final String COLOURS = "\u001b[97;40m";
+    private static final String RESET = "\u001b[0m";
+    private static final int ASK_MS = 10_000;
+    private static final int MAX_ANSWER = 4_096;
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("link");
+        ChangeOptions.addTo(spec);
+        spec.addOption(OptionSpec.builder("--change").description("A link with which the page can also change things: acknowledge alarms,"
+                + " add rules, name sensors.").build());
+        spec.usageMessage().header("Shows the address of the page with its token, and a QR code for a phone.", "",
+                "  java -jar peer.jar link --key-file group.key", "      for people who may look",
+                "  java -jar peer.jar link --key-file group.key --change", "      for those who may also change things", "");
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        boolean change = line.hasMatchedOption("--change");
+        ChangeTarget target = target(line, change);
+        // With a key, the port that commands reach with TLS speaks plain HTTP too.
+        String page = HttpText.url(target.viewToken().isEmpty() ? target.page() : target.page().replaceFirst("^https://", ""));
+        String link = byGroupName(page, target) + "/" + (target.viewToken().isEmpty() ? "" : "?token=" + target.viewToken())
+                + (change ? "#change=" + target.token() : "");
+        out.println(link);
+        out.writeBytes(picture(link, System.console() != null).getBytes(StandardCharsets.UTF_8));
+        out.flush();
+        if (link.matches("https?://(127\\.|localhost|\\[::1]).*")) {
+            err.println("peer: this address works on this machine only: for a phone, start the peers with --bind and --key-file, or with"
+                    + " --http-bind");
+        }
+        return PeerCommand.OK;
+    }
+
+    /** Looking at a group without a key needs no proof, so any peer that answers will do. */
+    private static ChangeTarget target(ParseResult line, boolean change) throws UsageException, IOException {
+        try {
+            return ChangeOptions.target(line);
+        } catch (IOException e) {
+            if (change || !PeerOptions.keys(line).isEmpty()) {
+                throw e;
+            }
+            List<String> pages = PeerOptions.find(line);
+            return new ChangeTarget(PeerOptions.client(line), pages.get(0), "", "");
+        }
+    }
+
+    /** With {@code --mdns}, the link outlives the host. */
+    private static String byGroupName(String page, ChangeTarget target) throws IOException {
+        String answer = target.client().get(target.page(), "/address", ASK_MS, MAX_ANSWER);
+        try {
+            return JsonReader.read(answer) instanceof Map<?, ?> json && json.get("name") instanceof String name
+                    && name.matches("[A-Za-z0-9._-]+") ? page.replaceFirst("//.*:", "//" + name + ":") : page;
+        } catch (IllegalArgumentException e) {
+            throw new IOException("the answer from " + page + " did not come from a peer", e);
+        }
+    }
+
+    /** Two modules in each character, which makes them square. */
+    static String picture(String link, boolean coloured) {
+        QrCode code = QrCode.encodeText(link, QrCode.Ecc.LOW);
+        StringBuilder text = new StringBuilder();
+        for (int y = -BORDER; y < code.size + BORDER; y += 2) {
+            text.append(coloured ? COLOURS : "");
+            for (int x = -BORDER; x < code.size + BORDER; x++) {
+                text.append("█▄▀ ".charAt((code.getModule(x, y) ? 1 : 0) + (code.getModule(x, y + 1) ? 2 : 0)));
+            }
+            text.append(coloured ? RESET : "").append('\n');
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,27 @@
+package sensornet.mdns;
+
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+
+/** Fuzz target: whatever comes to port 5353. */
+public final class DnsFuzz {
+    static final String NAME = "lab.local";
+    /** Asks for the pointer of x.local, and then for the address of LAB.local, whose last label is a pointer. */
+    static final byte[] QUESTIONS = HexFormat.of().parseHex("123400000002000000000000" + "0178056c6f63616c00000c0001"
+            + "034c4142c00e00018001");
+
+    private DnsFuzz() {
+    }
+
+    public static void fuzzerTestOneInput(byte[] packet) {
+        if (DnsPacket.read(ByteBuffer.wrap(packet), NAME) instanceof DnsPacket.Question question
+                && DnsPacket.read(ByteBuffer.wrap(DnsPacket.answer(NAME, new byte[4], question)), NAME) instanceof DnsPacket.Question) {
+            throw new AssertionError("two members would answer each other for ever");
+        }
+    }
+
+    public static List<byte[]> seeds() {
+        return List.of(QUESTIONS.clone(), DnsPacket.answer(NAME, new byte[4], null));
+    }
+}
