@@ -1,0 +1,108 @@
+package sensornet.submit;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.CommittedReading.Value;
+import sensornet.payload.Payload;
+import sensornet.payload.Times;
+import sensornet.sensor.source.Reading;
+
+/** Readings in the form in which they are sent, each checked. Immutable. */
+public final class ReadingBatch {
+    private final byte[] payloads;
+    /** Where each payload starts, and at the end where the next one would. */
+    private final int[] starts;
+    private final String[] sensors;
+    private final long[] times;
+
+    private ReadingBatch(byte[] payloads) {
+        int count = payloads.length == 0 ? 0 : Payload.count(payloads, 0, payloads.length);
+        if (count > payloads.length / "DATA|s|0000-00-00T00:00Z|0||".length()) {
+            throw new IllegalArgumentException("these are no readings"); // before any memory is taken for them
+        }
+        this.payloads = payloads;
+        starts = new int[count + 1];
+        sensors = new String[count];
+        times = new long[count];
+        Payload payload = new Payload();
+        for (int i = 0; i < count; i++) {
+            int end = payload.read(payloads, starts[i], payloads.length);
+            check(payload, end, i);
+            String sensor = text(payload.from(Payload.SENSOR), payload.to(Payload.SENSOR));
+            sensors[i] = i > 0 && sensor.equals(sensors[i - 1]) ? sensors[i - 1] : sensor;
+            times[i] = Times.millis(payloads, payload.from(Payload.TIME), payload.to(Payload.TIME));
+            starts[i + 1] = end + 1;
+        }
+    }
+
+    private void check(Payload payload, int end, int index) {
+        String fault = end < 0 ? payload.fault()
+                : end < payloads.length && payloads[end] != Payload.SEPARATOR ? "a blank in a payload"
+                : !Times.exists(payloads, payload.from(Payload.TIME), payload.to(Payload.TIME)) ? "a time that does not exist"
+                : payload.isEmpty() ? "no value" : null;
+        if (fault != null) {
+            throw new IllegalArgumentException("reading " + (index + 1) + ": " + fault);
+        }
+    }
+
+    /**
+     * @param payloads joined by {@code ;}; the caller does not touch them again
+     * @throws IllegalArgumentException with one line, if one of them is no reading
+     */
+    public static ReadingBatch parse(byte[] payloads) {
+        return new ReadingBatch(payloads);
+    }
+
+    public static ReadingBatch of(List<Reading> readings) {
+        ByteArrayOutputStream joined = new ByteArrayOutputStream();
+        for (Reading reading : readings) {
+            if (joined.size() > 0) {
+                joined.write(Payload.SEPARATOR);
+            }
+            joined.writeBytes(reading.payload());
+        }
+        return new ReadingBatch(joined.toByteArray());
+    }
+
+    public int size() {
+        return sensors.length;
+    }
+
+    public String sensor(int index) {
+        return sensors[index];
+    }
+
+    /** Milliseconds since 1970. */
+    public long millis(int index) {
+        return times[index];
+    }
+
+    byte[] payload(int index) {
+        return Arrays.copyOfRange(payloads, starts[index], starts[index + 1] - 1);
+    }
+
+    /** The reading as the record would have it, without a number. */
+    CommittedReading reading(int index) {
+        Payload payload = new Payload();
+        payload.read(payloads, starts[index], starts[index + 1] - 1);
+        List<Value> values = new ArrayList<>();
+        for (int field = Payload.TEMPERATURE; field <= Payload.PRESSURE; field++) {
+            if (payload.to(field) > payload.from(field)) {
+                String quantity = CommittedReading.USUAL.get(field - Payload.TEMPERATURE);
+                values.add(new Value(quantity, text(payload.from(field), payload.to(field))));
+            }
+        }
+        for (int i = 0; i < payload.further(); i++) {
+            values.add(new Value(text(payload.nameFrom(i), payload.nameTo(i)), text(payload.valueFrom(i), payload.valueTo(i))));
+        }
+        return new CommittedReading(0, sensors[index], text(payload.from(Payload.TIME), payload.to(Payload.TIME)), values, "", 0);
+    }
+
+    private String text(int from, int to) {
+        return new String(payloads, from, to - from, StandardCharsets.US_ASCII);
+    }
+}
