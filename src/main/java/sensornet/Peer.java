@@ -41,6 +41,8 @@ import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 import sensornet.sensor.Sensors;
 import sensornet.sensor.SilentSensor;
+import sensornet.sensor.limit.CaughtUp;
+import sensornet.sensor.limit.SensorLimit;
 import sensornet.status.DiskSpace;
 import sensornet.status.Rates;
 import sensornet.status.Snapshot;
@@ -92,6 +94,8 @@ public final class Peer {
     private DiskSpace space;
     /** Null without {@code --mdns}. */
     private GroupName groupName;
+    /** Everything that this peer submits goes through it. */
+    private SensorLimit limit;
     /** Null without a keystore. */
     private ExpiryWatch expiry;
     /** Why this peer leaves without being asked; null if it was asked. */
@@ -174,6 +178,7 @@ public final class Peer {
         logbook = logbookFile.start(protocol);
         follow();
         rates = new Rates(storeThread::deliveredUpTo);
+        limit = new SensorLimit(config.peerDir(), config.maxSensors(), new CaughtUp(this::endOfRecord, storeThread::deliveredUpTo));
         space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
         space.start();
         if (http != null) {
@@ -223,10 +228,10 @@ public final class Peer {
             return;
         }
         if (!config.mockSensors().isEmpty()) {
-            LOG.warn("Made-up readings are recorded for {}: --sensor mock measures nothing", String.join(", ", config.mockSensors()));
+            LOG.warn("Made-up readings are recorded for {}: --sensor mock measures nothing", String.join(", ", mockIds()));
         }
-        sensors = Sensors.start(config.sensors(), config.sensorInterval(), protocol::put,
-                directory.path().resolve(DataDirectory.SENSOR_IDS));
+        sensors = Sensors.start(config.sensors(), config.sensorInterval(), limit.before(protocol::put),
+                directory.path().resolve(DataDirectory.SENSOR_IDS), config.peerId(), config.peerDir());
         whereabouts.watch();
     }
 
@@ -265,7 +270,7 @@ public final class Peer {
         protocol.group().addListener(timeline);
         status = new StatusSource(protocol, timeline, new StatusSource.Gauges(storeThread::deliveredUpTo,
                 storeThread::queued, to -> whereabouts.network().queuedBytes(to), () -> counted(store),
-                whereabouts::trouble, this::silent, space::room, () -> warnings(store)), rates, config.mockSensors());
+                whereabouts::trouble, this::silent, space::room, () -> warnings(store)), rates, mockIds());
     }
 
     /** All counters, with those of the clock and the store. */
@@ -276,7 +281,18 @@ public final class Peer {
         all.put("values_without_column", store.valuesWithoutColumn());
         Sensors started = sensors;
         all.put("sensor_input_not_recorded", started == null ? 0 : started.omitted());
+        all.putAll(limit.counters());
         return all;
+    }
+
+    private List<String> mockIds() {
+        return Sensors.mockIds(config.sensors(), config.peerId(), config.peerDir());
+    }
+
+    private long endOfRecord() {
+        synchronized (protocol.group()) {
+            return protocol.group().active() ? protocol.group().journal().last() : CaughtUp.NO_GROUP;
+        }
     }
 
     private DiskSpace.Held held() {
@@ -288,7 +304,7 @@ public final class Peer {
 
     private List<String> warnings(Store store) {
         DiskSpace.Room room = space.room();
-        return Stream.of(room == null ? null : room.warning(), store.trimTrouble(), logbookFile.trouble())
+        return Stream.of(room == null ? null : room.warning(), store.trimTrouble(), limit.warning(), logbookFile.trouble())
                 .filter(Objects::nonNull).toList();
     }
 

@@ -40,6 +40,7 @@ public final class SensorsCommand implements Subcommand {
         spec.usageMessage().header("Lists the sensors of this host, a current value of each, and the option that selects it.",
                         "", "  java -jar peer.jar sensors", "")
                 .footer("", "Looks for IIO devices (BME280, SCD30, light ...) and hwmon chips (processor, fans, SHT3x ...) in /sys.",
+                        "Also lists serial ports, without opening them: put the baud rate of the device behind the @.",
                         "Programs can be sensors too: --sensor exec:COMMAND, --sensor follow:COMMAND.",
                         "Exit codes: 0 at least one sensor, 1 none, 2 bad usage.");
         return spec;

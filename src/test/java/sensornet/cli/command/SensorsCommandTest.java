@@ -27,7 +27,8 @@ class SensorsCommandTest {
                 "SENSOR                                     °C      %       hPa      OPTION",
                 "iio bme280 at 1-0076                       21.370  46.333  1013.25  --sensor iio:1-0076",
                 "iio attic (bme280) at 1-0077               -       -       -        --sensor iio:attic",
-                "  temperature 130.000 °C is outside -40..85, all that bme280 can give: not recorded",
+                "  temperature 130.000 °C is outside -40..85, all that bme280 can give: not recorded; if it is real,"
+                + " allow it with --sensor-option temperature-range=MIN..MAX",
                 "hwmon coretemp Package id 0 at coretemp.0  48.000  -       -        --sensor 'hwmon:coretemp/Package id 0'",
                 "hwmon coretemp temp2 at coretemp.0         45.000  -       -        --sensor hwmon:coretemp/temp2",
                 "hwmon it8728 temp1 at it87.656             -       -       -        --sensor hwmon:it8728"),
@@ -42,7 +43,8 @@ class SensorsCommandTest {
         assertEquals(5, lines.size());
         assertEquals("[{\"kind\":\"iio\",\"name\":\"bme280 at 1-0076\",\"temperature_C\":21.370,\"humidity\":46.333,\"pressure_hPa\":1013.25,"
                 + "\"sensor\":\"iio:1-0076\"},", lines.get(0));
-        assertTrue(lines.get(1).contains(",\"trouble\":\"temperature 130.000 °C is outside -40..85, all that bme280 can give: not recorded\","),
+        assertTrue(lines.get(1).contains(",\"trouble\":\"temperature 130.000 °C is outside -40..85, all that bme280 can give: not recorded; if it is real,"
+                + " allow it with --sensor-option temperature-range=MIN..MAX\","),
                 lines.get(1));
         assertTrue(lines.get(4).endsWith("\"sensor\":\"hwmon:it8728\"}]"), lines.get(4));
     }
