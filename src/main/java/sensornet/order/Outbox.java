@@ -121,6 +121,16 @@ public final class Outbox implements ViewListener {
         return own.isEmpty() && openCount == 0 && !keptWaiting;
     }
 
+    /** The counter of the youngest own reading; 0 if there is none. */
+    public long lastTaken() {
+        return nextN - 1 + openCount;
+    }
+
+    /** Whether the journal has the own readings up to that counter, and no kept ones wait. A cut can make it false again. */
+    public boolean isInJournal(long counter) {
+        return !keptWaiting && group.journal().lastOf(origin) >= counter;
+    }
+
     /** How many own readings wait. */
     public int waiting() {
         return own.stream().mapToInt(Run::count).sum() + openCount;

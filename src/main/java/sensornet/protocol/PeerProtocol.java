@@ -105,6 +105,16 @@ public final class PeerProtocol implements PeerEvents {
                 sequencer.acknowledged());
     }
 
+    /** See {@link Outbox#lastTaken}. Call with the monitor held. */
+    public long lastTaken() {
+        return outbox.lastTaken();
+    }
+
+    /** See {@link Outbox#isInJournal}. Call with the monitor held. */
+    public boolean isInJournal(long counter) {
+        return outbox.isInJournal(counter);
+    }
+
     /** Starts looking for a group. Call once, when the listening socket and the store stand. */
     public void start() {
         event(() -> {
