@@ -29,7 +29,7 @@ final class PlainTransport implements Transport {
     public void check(int firstByte) throws HandshakeFailed {
         if (firstByte == Tls.HANDSHAKE_RECORD || firstByte == Tls.ALERT_RECORD) {
             throw new HandshakeFailed("tls_mismatch", "it uses TLS and this peer does not: start this one with"
-                    + " --tls-keystore too, or that one without");
+                    + " --key-file or --tls-keystore too, or that one without");
         }
     }
 

@@ -48,7 +48,7 @@ final class TlsTransport implements Transport {
     }
 
     private static HandshakeFailed noTls() {
-        return new HandshakeFailed("tls_mismatch", "it does not use TLS: start it with --tls-keystore, or this one without");
+        return new HandshakeFailed("tls_mismatch", "it does not use TLS: start it with --key-file or --tls-keystore, or this one without");
     }
 
     private static TlsLayer shaken(TlsLayer layer) throws IOException {
@@ -81,7 +81,7 @@ final class TlsTransport implements Transport {
         }
         if (text.contains("Received fatal alert: ")) { // later versions of Java say more in front of it
             return new HandshakeFailed("tls_rejected", "it does not accept this peer's certificate ("
-                    + text.substring(text.lastIndexOf(' ') + 1) + "): do both have the same CA, and valid certificates?");
+                    + text.substring(text.lastIndexOf(' ') + 1) + "): do both have the same key, or the same CA and valid certificates?");
         }
         return new HandshakeFailed("tls_failed", "the TLS handshake failed: " + text);
     }
