@@ -89,7 +89,7 @@ public record ChannelOption(String name, String after, List<Sender> senders) {
         try {
             ChannelOption option = parse(text);
             // Behind a password with a bare slash or question mark, what looks like the server is a part of the login.
-            boolean doubtful = form.group(2).substring(form.group(3).length()).matches("[^@/?#]*[/?#].*@.*");
+            boolean doubtful = form.group(2).substring(form.group(3).length()).matches("(?s)[^/?#]*[/?#].*@.*");
             String server = doubtful ? "" : option.senders.get(0).server();
             return start + (server.isEmpty() ? "" : server + "/") + HIDDEN + (option.after.isEmpty() ? "" : "?after=" + option.after);
         } catch (IllegalArgumentException e) {

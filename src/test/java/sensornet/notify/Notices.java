@@ -1,0 +1,40 @@
+package sensornet.notify;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import sensornet.cli.Durations;
+import sensornet.notify.Notice.State;
+import sensornet.notify.channel.Sender;
+
+/** Messages and channels for tests. */
+public final class Notices {
+    private Notices() {
+    }
+
+    /** The sensor is the part of the alarm's id before a slash. */
+    public static Notice notice(String alarm, State state, long number) {
+        return new Notice(alarm, state, number, "* above -15", alarm.split("/")[0], "", new BigDecimal("-12.5"), 0,
+                alarm + " " + state.word() + (number > 0 ? " " + number : ""), "");
+    }
+
+    public static Notice raised(String alarm) {
+        return notice(alarm, State.RAISED, 0);
+    }
+
+    public static Notice cleared(String alarm) {
+        return notice(alarm, State.CLEARED, 0);
+    }
+
+    public static Notice saying(String alarm, String text) {
+        return new Notice(alarm, State.RAISED, 0, "rule", alarm, "", null, 0, text, "");
+    }
+
+    public static NotifySettings settings(String... notify) {
+        return NotifySettings.parse(List.of(notify), null, Duration.ofMinutes(1), Durations::parse);
+    }
+
+    public static Sender sender(String url) {
+        return settings(url).destinations().get(0).sender();
+    }
+}

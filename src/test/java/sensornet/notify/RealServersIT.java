@@ -1,0 +1,193 @@
+package sensornet.notify;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static sensornet.notify.Notices.raised;
+import static sensornet.notify.Notices.saying;
+import static sensornet.notify.Notices.sender;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.base.Threads;
+import sensornet.json.JsonReader;
+import sensornet.notify.delivery.SendResult;
+
+/** A real ntfy without an upstream, and a real mailpit without its version check, both on loopback. */
+@Timeout(120)
+class RealServersIT {
+    private static final String TEXT = "Kühlraum 冷 is at -12.5 °C";
+    private static final List<Notice> ONE = List.of(raised("f"));
+    private static final char[] STORE_PASSWORD = "changeit".toCharArray();
+
+    @TempDir
+    Path directory;
+    private final List<Process> started = new ArrayList<>();
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        for (Process process : started) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void ntfyTakesAMessageABurstAndThenNoMore() throws IOException {
+        String server = freeAddress();
+        Path config = Files.writeString(directory.resolve("ntfy.yml"), "upstream-base-url: \"\"\nvisitor-request-limit-burst: 6\n"
+                + "visitor-request-limit-replenish: 1h\nlisten-http: \"" + server + "\"\n");
+        start(server, "ntfy", "serve", "--config", config.toString());
+        String url = "ntfy://" + server + "/lab";
+        assertEquals(server, sender(url).server(), "nothing may go to the hosted one");
+        assertEquals(SendResult.SENT, sender(url).send(List.of(saying("f", TEXT)), "http://page.invalid/"));
+        assertEquals(SendResult.SENT, sender(url).send(IntStream.range(0, 900).mapToObj(i -> saying("s" + i, TEXT)).toList(), ""));
+        List<Map<?, ?>> got = get(server, "/lab/json?poll=1").lines().<Map<?, ?>>map(RealServersIT::object).toList();
+        assertEquals(List.of(TEXT, "Alarm", 4.0, "http://page.invalid/", saying("f", TEXT).key()),
+                List.of("message", "title", "priority", "click", "sequence_id").stream().map(got.get(0)::get).toList());
+        assertEquals("900 alarms", got.get(1).get("title"));
+        assertNull(got.get(1).get("attachment"));
+        SendResult limited = IntStream.range(0, 10).mapToObj(i -> sender(url).send(ONE, "")).filter(r -> !r.isSent()).findFirst()
+                .orElseThrow();
+        assertTrue(limited.problem().startsWith("HTTP 429, limit reached") && limited.retryAfterMs() > 0, limited.toString());
+    }
+
+    @Test
+    void mailKeepsTextAsTextAndAnUnknownReceiverIsRefused() throws IOException {
+        String smtp = freeAddress();
+        String api = mailpit(smtp, "--smtp-allowed-recipients", "^anna@");
+        String url = "mailto://" + smtp + "?from=lab@example.org&to=";
+        assertEquals(SendResult.SENT, sender(url + "anna@example.org")
+                .send(List.of(saying("f", TEXT + "\r\nBcc: anna@b.example\r\n.\r\n<b>")),
+                "http://page.invalid/"));
+        Map<?, ?> mail = object(get(api, "/api/v1/message/latest"));
+        assertTrue(((String) mail.get("Subject")).startsWith("Alarm: " + TEXT), mail.toString());
+        assertEquals(TEXT + "  Bcc: anna@b.example  .  <b>\n\nhttp://page.invalid/", ((String) mail.get("Text")).replace("\r", "").strip());
+        assertEquals(List.of(List.of(), ""), List.of(mail.get("Bcc"), mail.get("HTML")));
+        assertTrue(((String) mail.get("MessageID")).startsWith(saying("f", "").key()), mail.toString());
+        SendResult unknown = sender(url + "bob@example.org").send(ONE, "");
+        assertEquals(SendResult.Verdict.REFUSED, unknown.verdict(), unknown.toString());
+        assertEquals(SendResult.refused("the server offers no STARTTLS: check the port and mode="),
+                sender("mailtos://anna:pw@" + smtp + "?to=anna@example.org").send(ONE, ""));
+    }
+
+    @Test
+    void mailLogsInOverTlsOnlyWithATrustedServer() throws IOException, GeneralSecurityException, InterruptedException {
+        SSLContext trusting = certificate();
+        SSLContext usual = SSLContext.getDefault();
+        Files.writeString(directory.resolve("users"), "anna:p/w\n");
+        for (String mode : List.of("starttls", "ssl")) {
+            String smtp = freeAddress();
+            String api = mailpit(smtp, "--smtp-tls-cert", "cert.pem", "--smtp-tls-key", "key.pem", "--smtp-auth-file", "users",
+                    mode.equals("ssl") ? "--smtp-require-tls" : "--smtp-require-starttls");
+            String rest = "@" + smtp + "?from=anna@example.org&mode=" + mode;
+            SendResult untrusted = sender("mailtos://anna:p%2Fw" + rest).send(ONE, "");
+            assertTrue(untrusted.problem().contains("not trusted"), untrusted.toString());
+            SSLContext.setDefault(trusting);
+            try {
+                assertEquals(SendResult.refused("SMTP 535, the server refuses the user or the password"),
+                        sender("mailtos://anna:wrong" + rest).send(ONE, ""));
+                assertFalse(sender("mailtos://anna:p%2Fw" + rest.replace("127.0.0.1", "localhost")).send(ONE, "").isSent(), "another name");
+                assertEquals(SendResult.SENT, sender("mailtos://anna:p%2Fw" + rest).send(ONE, ""));
+            } finally {
+                SSLContext.setDefault(usual);
+            }
+            assertEquals(1.0, object(get(api, "/api/v1/messages")).get("total"));
+        }
+    }
+
+    /** Writes {@code cert.pem} and {@code key.pem} for 127.0.0.1, and returns what trusts them. */
+    private SSLContext certificate() throws IOException, GeneralSecurityException, InterruptedException {
+        File file = directory.resolve("store.p12").toFile();
+        assertEquals(0, new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair",
+                "-keyalg", "EC",
+                "-alias", "mail", "-dname", "CN=mail", "-ext", "san=ip:127.0.0.1", "-keystore", file.toString(), "-storepass", "changeit")
+                .start().waitFor());
+        KeyStore store = KeyStore.getInstance(file, STORE_PASSWORD);
+        pem("cert.pem", "CERTIFICATE", store.getCertificate("mail").getEncoded());
+        pem("key.pem", "PRIVATE KEY", store.getKey("mail", STORE_PASSWORD).getEncoded());
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
+    }
+
+    private void pem(String name, String type, byte[] bytes) throws IOException {
+        Files.writeString(directory.resolve(name),
+                "-----BEGIN " + type + "-----\n" + Base64.getMimeEncoder().encodeToString(bytes) + "\n-----END " + type + "-----\n");
+    }
+
+    /** Returns the address of its API. */
+    private String mailpit(String smtp, String... more) throws IOException {
+        String api = freeAddress();
+        List<String> words = new ArrayList<>(List.of("mailpit", "--disable-version-check", "--smtp-disable-rdns", "--smtp", smtp,
+                "--listen", api, "--database", "mail" + started.size() + ".db"));
+        words.addAll(List.of(more));
+        start(smtp, words.toArray(String[]::new));
+        awaitPort(api);
+        return api;
+    }
+
+    private void start(String address, String... words) throws IOException {
+        assumeTrue(Arrays.stream(System.getenv("PATH").split(File.pathSeparator)).anyMatch(d -> Files.isExecutable(Path.of(d, words[0]))),
+                words[0] + " is not installed");
+        ProcessBuilder builder = new ProcessBuilder(words).directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(directory.resolve("output").toFile());
+        // No variable may give them a relay or an upstream.
+        builder.environment().keySet().removeIf(name -> name.startsWith("NTFY_") || name.startsWith("MP_"));
+        started.add(builder.start());
+        awaitPort(address);
+    }
+
+    private void awaitPort(String address) throws IOException {
+        for (int i = 0; i < 1_500 && started.get(started.size() - 1).isAlive(); i++) {
+            try {
+                new Socket("127.0.0.1", Integer.parseInt(address.split(":")[1])).close();
+                return;
+            } catch (IOException e) {
+                Threads.sleep(20);
+            }
+        }
+        throw new AssertionError("it does not listen: " + Files.readString(directory.resolve("output")));
+    }
+
+    private static String freeAddress() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            return "127.0.0.1:" + socket.getLocalPort();
+        }
+    }
+
+    private static String get(String server, String path) throws IOException {
+        try (InputStream in = URI.create("http://" + server + path).toURL().openStream()) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
+    }
+
+    private static Map<?, ?> object(String json) {
+        return (Map<?, ?>) JsonReader.read(json, Double::valueOf);
+    }
+}
