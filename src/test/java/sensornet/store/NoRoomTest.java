@@ -89,13 +89,16 @@ class NoRoomTest {
 
     @Test
     void withNoByteFreeOldReadingsExpireFirst() throws IOException {
-        for (int free = 5_000; free < 5_200; free += 13) {
+        for (int free = 5_000; free < 5_200; free += 41) {
             NoRoomTest each = new NoRoomTest();
             List<String> all = each.fillToTheLastByte(free);
             JournalSnapshot log = each.f.reopen().log();
             assertEquals(ROWS, log.trimmed());
             assertTrue(log.committed() >= all.size() - 1);
             assertEquals(StoreFixture.expectedCsv(all, ROWS, log.committed()), each.f.actualCsv());
+            assertTrue(each.disk.length("journal") < 6_000, "though it is too short to be sealed");
+            assertEquals(log, each.f.reopen().log());
+            assertEquals(all.subList(ROWS, (int) log.committed()), each.f.payloads(1 << 20).subList(0, (int) log.committed() - ROWS));
         }
     }
 

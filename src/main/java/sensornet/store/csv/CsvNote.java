@@ -225,7 +225,7 @@ public final class CsvNote {
     }
 
     private static void readRows(DiskFile file, Front front, long end) throws IOException {
-        byte[] block = new byte[BLOCK];
+        byte[] block = new byte[(int) Math.max(0, Math.min(BLOCK, end - front.length))]; // there may be very many small files
         while (front.length < end) {
             int n = file.read(front.length, block, 0, (int) Math.min(BLOCK, end - front.length));
             front.crc.update(block, 0, n);

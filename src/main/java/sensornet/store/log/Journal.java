@@ -347,6 +347,19 @@ public final class Journal {
         past.deleteExpired();
     }
 
+    /** Rewrites the growing file without its expired entries, if the rest takes at most so many bytes. Sealing does so only in large steps. */
+    public void compact(long room) throws IOException {
+        flush();
+        try (JournalCopy copy = past.withoutExpired(file, room)) {
+            if (copy != null) {
+                copy.run(file, Long.MAX_VALUE / 2);
+                replaceBy(copy);
+                past.begin();
+                trimViews();
+            }
+        }
+    }
+
     /** Gives up the trim that is under way. */
     public void stopTrim() throws IOException {
         past.stop();

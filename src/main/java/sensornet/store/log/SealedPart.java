@@ -234,6 +234,24 @@ public final class SealedPart {
         files.deleteUpTo(before());
     }
 
+    /** A copy of the growing file without the runs that have expired as a whole; null if there are none, or if it needs more room. */
+    JournalCopy withoutExpired(DiskFile growing, long room) throws IOException {
+        BaseCount count = new BaseCount(numbers.startBase());
+        JournalLine line = new JournalLine();
+        LineScanner scanner = new LineScanner(growing, numbers.begin());
+        long rest = 0;
+        while (count.seq() < before()) {
+            JournalLines.read(scanner, line);
+            if (line.kind == JournalLine.ENTRIES && line.last() > before()) {
+                break;
+            } else if (line.kind == JournalLine.ENTRIES) {
+                count.add(line, Long.MAX_VALUE);
+                rest = scanner.nextOffset();
+            }
+        }
+        return rest == 0 || growing.size() - rest > room ? null : copy(count.toBase(numbers.views().under(count.seq())), rest);
+    }
+
     // ---- cutting
 
     /** Makes a growing file of the sealed one that holds entry {@code seq}; of the next one if that entry is trimmed and its file gone. */

@@ -14,6 +14,7 @@ import sensornet.store.DiskFile;
 import sensornet.store.csv.CsvCheck;
 import sensornet.store.csv.CsvTail;
 import sensornet.store.file.LineScanner;
+import sensornet.store.log.BaseFile;
 import sensornet.store.log.Journal;
 
 /**
@@ -26,6 +27,8 @@ import sensornet.store.log.Journal;
 public final class StartRescue {
     private static final Logger LOG = LoggerFactory.getLogger(StartRescue.class);
     private static final int PIECE = 1 << 20;
+    /** For the views in the head of a journal, and for blocks that are not full. */
+    private static final int SPARE = 16 * 1024;
 
     /** The expiring rows of one file. */
     private static final class Rows {
@@ -63,6 +66,7 @@ public final class StartRescue {
             LOG.debug("{}: reading the journal up to sequence {}", disk, upTo);
         }
         journal.deleteExpired();
+        journal.compact(disk.free() - disk.length(BaseFile.NAME) - SPARE);
         seal();
         LOG.warn("{}: the disk was full, so the readings up to sequence {} have expired at once; the CSV files are rebuilt without them",
                 disk, upTo);
