@@ -15,11 +15,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.alarm.Lookback;
+import sensornet.alarm.OwnHost;
+import sensornet.alarm.SensorNames;
 import sensornet.base.Counters;
 import sensornet.base.PauseAwareClock;
 import sensornet.base.TimerThread;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
+import sensornet.feed.ImportedRows;
 import sensornet.feed.JournalViews;
 import sensornet.feed.RecordFeed;
 import sensornet.group.Effects;
@@ -35,6 +39,7 @@ import sensornet.model.Member;
 import sensornet.net.BindAddress;
 import sensornet.net.NetException;
 import sensornet.net.NoAddressYet;
+import sensornet.notify.PageLink;
 import sensornet.protocol.PeerProtocol;
 import sensornet.query.CsvReadings;
 import sensornet.query.SensorHistory;
@@ -86,6 +91,7 @@ public final class Peer {
     private HttpFront http;
     private SensorHistory history;
     private RecordFeed feed;
+    private PeerAlarms alarms;
     /** Null with {@code --http-port off}. */
     private SensorTable currentValues;
     private StatusSource status;
@@ -176,10 +182,10 @@ public final class Peer {
         groupCommit = new GroupCommit(() -> whereabouts.network().flush(), () -> storeThread.gathers(), System::nanoTime);
         storeThread = new StoreThread(store, protocol, groupCommit::release);
         logbook = logbookFile.start(protocol);
+        space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
         follow();
         rates = new Rates(storeThread::deliveredUpTo);
         limit = new SensorLimit(config.peerDir(), config.maxSensors(), new CaughtUp(this::endOfRecord, storeThread::deliveredUpTo));
-        space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
         space.start();
         if (http != null) {
             keepStatus(store);
@@ -206,6 +212,11 @@ public final class Peer {
             currentValues = SensorTable.following(feed, history);
             history.start();
         }
+        alarms = new PeerAlarms(logbook, new Lookback(feed.past(), ImportedRows.NONE, SensorNames.IDS),
+                new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), config.notifySettings(),
+                () -> PageLink.of(http == null ? "" : http.browserAddress()));
+        feed.add(alarms.follower());
+        alarms.start();
         feed.start(); // every follower is added before this
     }
 
@@ -267,6 +278,7 @@ public final class Peer {
     /** Call it before the first event, so that the story is complete. */
     private void keepStatus(Store store) {
         Timeline timeline = new Timeline(protocol.group());
+        timeline.leaveOut(alarms::isRetired);
         protocol.group().addListener(timeline);
         status = new StatusSource(protocol, timeline, new StatusSource.Gauges(storeThread::deliveredUpTo,
                 storeThread::queued, to -> whereabouts.network().queuedBytes(to), () -> counted(store),
@@ -314,7 +326,7 @@ public final class Peer {
     }
 
     private void serve() {
-        PeerPages.serve(http, status, config.peerDir(), history, feed, currentValues, disk, config.broadcastPort(), version,
+        PeerPages.serve(http, status, config.peerDir(), history, feed, currentValues, alarms, disk, config.broadcastPort(), version,
                 new HttpText(config.tls()));
         allowChanges();
         if (config.mdns()) {
@@ -352,6 +364,7 @@ public final class Peer {
         if (!exit.isDone()) {
             LOG.info("Asked to stop: leaving the group (a second signal ends the process at once)");
         }
+        alarms.close(); // while the group can still learn which messages were sent
         protocol.leave();
         Exit why = exit.join();
         close();
@@ -372,6 +385,9 @@ public final class Peer {
         }
         if (http != null) {
             http.close();
+        }
+        if (alarms != null) {
+            alarms.close();
         }
         if (feed != null) {
             feed.close();

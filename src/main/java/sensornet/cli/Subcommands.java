@@ -10,10 +10,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.cli.command.AlarmCommand;
 import sensornet.cli.command.CompletionCommand;
 import sensornet.cli.command.KeyCommand;
 import sensornet.cli.command.LinkCommand;
 import sensornet.cli.command.ManCommand;
+import sensornet.cli.command.RetireCommand;
 import sensornet.cli.command.SensorsCommand;
 import sensornet.cli.command.StatusCommand;
 import sensornet.cli.command.TailCommand;
@@ -31,6 +33,7 @@ public final class Subcommands {
 
     private static List<Subcommand> all() {
         List<Subcommand> all = new ArrayList<>(List.of(new StatusCommand(), new TailCommand(), new VerifyCommand(),
+                new AlarmCommand(), new RetireCommand(),
                 new SensorsCommand(), new KeyCommand(), new LinkCommand(), new CompletionCommand(), new ManCommand()));
         ServiceLoader.load(Subcommand.class).forEach(all::add);
         return List.copyOf(all);

@@ -56,12 +56,12 @@ public final class PeerPages {
     public static void serve(HttpFront front, StatusSource status, Path directory, SensorHistory history, LongSupplier delivered,
                              TimedDisk disk, int broadcastPort, String version, HttpText asker) {
         RecordFeed feed = new RecordFeed(directory, status.journalViews(), delivered, new CsvReadings(history));
-        serve(front, status, directory, history, feed, SensorTable.following(feed, history), disk, broadcastPort, version, asker);
+        serve(front, status, directory, history, feed, SensorTable.following(feed, history), null, disk, broadcastPort, version, asker);
     }
 
-    /** The same with the peer's own feed, which {@code sensors} follows. */
+    /** The same with the peer's own feed, which {@code sensors} follows, and with its alarms unless those are null. */
     public static void serve(HttpFront front, StatusSource status, Path directory, SensorHistory history, RecordFeed feed,
-                             SensorTable sensors, TimedDisk disk, int broadcastPort, String version, HttpText asker) {
+                             SensorTable sensors, AlarmService alarms, TimedDisk disk, int broadcastPort, String version, HttpText asker) {
         PeerPages pages = new PeerPages(status, sensors, new Neighbours(status, broadcastPort, asker), front.address(),
                 version);
         front.serve("/", pages::file);
@@ -70,7 +70,11 @@ public final class PeerPages {
         front.serve("/neighbours", x -> Answers.json(x, pages.neighbours.json()));
         front.serve("/healthz", x -> Answers.text(x, 200, "alive\n"));
         front.serve("/readyz", pages::ready);
-        front.serve("/metrics", new MetricsText(new Metrics(status::snapshot, sensors::sensors, disk)));
+        Metrics metrics = new Metrics(status::snapshot, sensors::sensors, disk);
+        front.serve("/metrics", new MetricsText(alarms == null ? metrics : AlarmMetrics.addedTo(metrics, alarms)));
+        if (alarms != null) {
+            AlarmRoutes.serve(front, alarms);
+        }
         front.serve("/readings", new ReadingsHandler(feed, history, sensors, () -> status.snapshot().isInView(), System::nanoTime));
         HistoryQuestions questions = new HistoryQuestions();
         front.serve("/query", new QueryHandler(history, questions));

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import sensornet.group.Failure;
 import sensornet.group.GroupView;
 import sensornet.group.Phase;
@@ -39,6 +40,7 @@ public final class Timeline implements ViewListener {
     private final InstantSource clock;
     private final Deque<Event> events = new ArrayDeque<>();
     private final SortedMap<String, Instant> missing = new TreeMap<>();
+    private Predicate<String> isRetired = id -> false;
     private View last;
     private Phase phase = Phase.SEARCHING;
     /** Since when nothing new can be ordered; null while there is a view. */
@@ -221,6 +223,13 @@ public final class Timeline implements ViewListener {
 
     /** The ids of peers that failed and have not come back, and since when. */
     SortedMap<String, Instant> missing() {
-        return Collections.unmodifiableSortedMap(new TreeMap<>(missing));
+        SortedMap<String, Instant> shown = new TreeMap<>(missing);
+        shown.keySet().removeIf(isRetired);
+        return Collections.unmodifiableSortedMap(shown);
+    }
+
+    /** Peers for which this is true are not listed as missing. It is asked with the monitor held. */
+    public void leaveOut(Predicate<String> retired) {
+        isRetired = retired;
     }
 }
