@@ -157,6 +157,10 @@ final class ConfigReader {
     }
 
     private boolean flag(Opt opt) throws UsageException {
+        return flag(raw, opt);
+    }
+
+    static boolean flag(RawOptions raw, Opt opt) throws UsageException {
         Value value = raw.value(opt);
         if (value.text().equalsIgnoreCase("true") || value.text().equalsIgnoreCase("false")) {
             return value.text().equalsIgnoreCase("true");

@@ -16,6 +16,7 @@ import sensornet.cli.log.LogCleanUp;
 import sensornet.cli.log.LogFile;
 import sensornet.cli.log.LogLine;
 import sensornet.cli.log.Logging;
+import sensornet.group.ElectionLog;
 
 /**
  * A peer's logging: the same lines on the console and in its log file, stack traces only in the file. Logback finds this class as a
@@ -23,6 +24,13 @@ import sensornet.cli.log.Logging;
  * that are not a peer.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
+    private static volatile boolean showsElection;
+
+    /** Call it before the first logger is made. */
+    static void showElection(boolean shown) {
+        showsElection = shown;
+    }
+
     @Override
     public ExecutionStatus configure(LoggerContext logging) {
         if (Logging.file() == null) {
@@ -31,6 +39,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         Appender<ILoggingEvent> file = file(logging);
         Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.INFO);
+        logging.getLogger(ElectionLog.class).setLevel(showsElection ? Level.DEBUG : null);
         root.addAppender(console(logging));
         root.addAppender(file);
         Logger failure = logging.getLogger(PeerCommand.FAILURE);

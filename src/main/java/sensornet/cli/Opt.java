@@ -56,6 +56,7 @@ enum Opt {
     DATA_DIR("--data-dir", "D", "data", "The CSV files and the journal are in D/<peer id>/."),
     LOG_DIR("--log-dir", "D", "logs", "The log is D/<peer id>_log.txt, new at each start (with --keep-data it is"
             + " continued)."),
+    SHOW_ELECTION("--show-election", null, "false", "Log each message of an election (ELECTION, OK, COORDINATOR ...) and what it means."),
     HTTP_PORT("--http-port", "N|off", "0", "TCP port of the page, /status and /metrics; 0 = any free port. It"
             + " listens on the address of --bind with TLS, or if that is loopback; otherwise on 127.0.0.1."),
     HTTP_BIND("--http-bind", "ADDRESS|INTERFACE", null, "Where the page listens instead. Without TLS or a token, everyone who reaches that"

@@ -73,6 +73,7 @@ public final class PeerCommand {
                 return OK;
             }
             PeerConfig config = ConfigReader.read(raw);
+            LogSetup.showElection(ConfigReader.flag(raw, Opt.SHOW_ELECTION));
             if (raw.printConfig()) {
                 config.warnings().forEach(this::tell);
                 out.print(ConfigReader.table(raw, config));
