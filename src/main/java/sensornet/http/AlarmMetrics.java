@@ -5,16 +5,22 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import sensornet.alarm.Alarm;
 import sensornet.alarm.AlarmBoard;
 import sensornet.notify.ChannelHealth;
 
 /** The alarms in {@code /metrics}. Every member shows those of the whole group. */
-public final class AlarmMetrics {
+final class AlarmMetrics {
     private AlarmMetrics() {
     }
 
-    public static List<MetricSnapshot> of(AlarmService alarms) {
+    static Supplier<List<MetricSnapshot>> addedTo(Supplier<List<MetricSnapshot>> others, AlarmService alarms) {
+        return () -> Stream.concat(others.get().stream(), of(alarms).stream()).toList();
+    }
+
+    private static List<MetricSnapshot> of(AlarmService alarms) {
         AlarmBoard board = alarms.board();
         List<ChannelHealth> channels = alarms.channels();
         long acknowledged = board.alarms().stream().filter(open -> open.acknowledgement() != null).count();
