@@ -23,6 +23,7 @@ import sensornet.csvfile.CsvName;
 import sensornet.store.DataDirectory;
 import sensornet.store.Inspection;
 import sensornet.store.JournalCheck;
+import sensornet.store.logbook.LogbookScan;
 
 /**
  * Reads the record in one data directory in sequence order, from all its files, and collects the problems: gaps,
@@ -271,6 +272,11 @@ public final class DirectoryRecord {
         }
         if (!running) {
             checkJournal();
+        }
+        long damaged = LogbookScan.of(path, event -> true).damagedLines();
+        if (damaged > 0) {
+            problem("the logbook has " + damaged + (damaged == 1 ? " damaged line" : " damaged lines")
+                    + "; a start with --keep-data moves the damage aside, and fetches the events from other peers");
         }
     }
 
