@@ -13,8 +13,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvName;
 import sensornet.csvfile.CsvRow;
 import sensornet.csvfile.SensorFile;
+import sensornet.csvfile.StoredRow;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
 import sensornet.feed.PastReadings;
@@ -23,9 +26,7 @@ import sensornet.payload.Ids;
 
 /** Past readings from the CSV files of a data directory: from their ends, or through their time indexes. Any thread. */
 public final class CsvReadings implements PastReadings {
-    private static final String SUFFIX = ".csv";
-    /** The fields of a row in front of its values: sequence, timestamp, sensor_id. */
-    private static final int BEFORE = 3;
+    private static final int BEFORE = CsvHeader.BEFORE_VALUES;
     /** For building an index that is missing: about a billion rows. */
     private static final long INDEX_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -44,7 +45,7 @@ public final class CsvReadings implements PastReadings {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(history.directory())) {
             for (Path file : files) {
                 String name = String.valueOf(file.getFileName());
-                String id = name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : "";
+                String id = CsvName.matches(name) ? CsvName.sensor(name) : "";
                 if (Ids.isId(id)) {
                     ids.add(id);
                 }
@@ -59,7 +60,7 @@ public final class CsvReadings implements PastReadings {
         if (!Ids.isId(sensor)) {
             throw new NoSuchFileException(sensor);
         }
-        return history.directory().resolve(sensor + SUFFIX);
+        return history.directory().resolve(CsvName.of(sensor));
     }
 
     /** The quantities for which the sensor's file has a column, in their order; none if it cannot be read. */
@@ -75,10 +76,11 @@ public final class CsvReadings implements PastReadings {
     public List<CommittedReading> after(String sensor, long sequence, int most) throws IOException {
         List<CommittedReading> readings = new ArrayList<>();
         try (SensorFile file = new SensorFile(file(sensor))) {
-            for (String[] row : file.newest(most, sequence)) {
-                List<String> quantities = row.length == BEFORE + CommittedReading.USUAL.size() ? CommittedReading.USUAL
-                        : file.columns().subList(BEFORE, row.length);
-                readings.add(reading(sensor, Long.parseLong(row[0]), quantities, field -> row[field]));
+            for (StoredRow row : file.newestRows(most, sequence)) {
+                List<String> quantities = row.values().size() == CommittedReading.USUAL.size() ? CommittedReading.USUAL
+                        : file.columns().subList(BEFORE, BEFORE + row.values().size());
+                readings.add(reading(sensor, row.sequence(), quantities,
+                        field -> field < BEFORE ? row.timestamp() : row.values().get(field - BEFORE)));
             }
         } catch (NoSuchFileException e) {
             return List.of();

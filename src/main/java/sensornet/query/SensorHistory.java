@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Threads;
 import sensornet.csvfile.CsvBlocks;
+import sensornet.csvfile.CsvName;
 
 /**
  * The history of every sensor of a data directory, by time. A thread of low priority keeps the indexes near the ends of
@@ -23,7 +24,6 @@ import sensornet.csvfile.CsvBlocks;
  */
 public final class SensorHistory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SensorHistory.class);
-    private static final String CSV = ".csv";
     /** The ending of an index, which is beside its CSV file. */
     static final String SUFFIX = ".times";
     private static final int LOCKS = 64;
@@ -172,7 +172,7 @@ public final class SensorHistory implements AutoCloseable {
             });
             return;
         }
-        try (CsvBlocks csv = new CsvBlocks(directory.resolve(sensor + CSV))) {
+        try (CsvBlocks csv = new CsvBlocks(directory.resolve(CsvName.of(sensor)))) {
             Search.readFrom(csv, csv.headerLength, () -> csv.forEach(row -> visitor.row(csv.quantities, row)));
         }
     }
@@ -183,7 +183,7 @@ public final class SensorHistory implements AutoCloseable {
     }
 
     private boolean isShort(String sensor) throws IOException {
-        return Files.size(directory.resolve(sensor + CSV)) < 2 * CsvBlocks.BLOCK;
+        return Files.size(directory.resolve(CsvName.of(sensor))) < 2 * CsvBlocks.BLOCK;
     }
 
     /** With an index that is up to date. */
@@ -203,12 +203,12 @@ public final class SensorHistory implements AutoCloseable {
     private <T> T with(String sensor, Work<T> work) throws IOException {
         Path file = directory.resolve(sensor + SUFFIX);
         synchronized (locks[Math.floorMod(sensor.hashCode(), LOCKS)]) {
-            try (CsvBlocks csv = new CsvBlocks(directory.resolve(sensor + CSV)); BlockIndex index = new BlockIndex(file, csv)) {
+            try (CsvBlocks csv = new CsvBlocks(directory.resolve(CsvName.of(sensor))); BlockIndex index = new BlockIndex(file, csv)) {
                 return work.on(csv, index);
             } catch (BlockIndex.Damaged e) {
                 Files.deleteIfExists(file);
             }
-            try (CsvBlocks csv = new CsvBlocks(directory.resolve(sensor + CSV)); BlockIndex index = new BlockIndex(file, csv)) {
+            try (CsvBlocks csv = new CsvBlocks(directory.resolve(CsvName.of(sensor))); BlockIndex index = new BlockIndex(file, csv)) {
                 return work.on(csv, index);
             }
         }
@@ -221,9 +221,9 @@ public final class SensorHistory implements AutoCloseable {
                 for (Path file : files) {
                     String name = directory.relativize(file).toString();
                     String sensor = name.substring(0, name.lastIndexOf('.'));
-                    if (name.endsWith(CSV)) {
+                    if (CsvName.matches(name)) {
                         awake = awake && keepUp(sensor, file);
-                    } else if (Files.notExists(directory.resolve(sensor + CSV))) {
+                    } else if (Files.notExists(directory.resolve(CsvName.of(sensor)))) {
                         Files.deleteIfExists(file); // a merge took all its rows
                     }
                 }
@@ -236,7 +236,7 @@ public final class SensorHistory implements AutoCloseable {
 
     /** A pattern would be compiled anew at every look. */
     private static boolean isCsvOrIndex(Path file) {
-        return file.toString().endsWith(CSV) || file.toString().endsWith(SUFFIX);
+        return CsvName.matches(file.toString()) || file.toString().endsWith(SUFFIX);
     }
 
     /** @return false if interrupted */

@@ -76,7 +76,7 @@ class SensorTableTest {
 
     @Test
     void rowsOfAllColumnsThatAFileCanHaveAreRead() throws IOException {
-        String names = IntStream.range(0, 250).mapToObj(i -> String.format("a_name_of_forty_eight_characters_in_all_it_is_%03d", i))
+        String names = IntStream.range(0, 250).mapToObj(i -> String.format("a_name_of_forty_eight_characters_in_all_it_s_%03d", i))
                 .collect(Collectors.joining(","));
         String values = IntStream.range(0, 250).mapToObj(i -> "-1234567890123456789.0" + i).collect(Collectors.joining(","));
         StringBuilder text = new StringBuilder(SIX + "," + names + "\n");
@@ -86,7 +86,7 @@ class SensorTableTest {
         Files.writeString(dir.resolve("s.csv"), text + "41,2026");
         Last last = sensors().get(0);
         assertEquals(40, last.sequence());
-        assertEquals("-1234567890123456789.0249", values(last).get("a_name_of_forty_eight_characters_in_all_it_is_249"));
+        assertEquals("-1234567890123456789.0249", values(last).get("a_name_of_forty_eight_characters_in_all_it_s_249"));
         assertNotNull(last.quietSince(Instant.parse("2026-01-01T00:44:00Z")));
     }
 
