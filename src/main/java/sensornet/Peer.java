@@ -29,6 +29,7 @@ import sensornet.feed.RecordFeed;
 import sensornet.group.Effects;
 import sensornet.http.HttpFront;
 import sensornet.http.HttpToken;
+import sensornet.http.LogbookHandler;
 import sensornet.http.PeerPages;
 import sensornet.journal.JournalState;
 import sensornet.journal.Recovered;
@@ -328,6 +329,7 @@ public final class Peer {
     private void serve() {
         PeerPages.serve(http, status, config.peerDir(), history, feed, currentValues, alarms, disk, config.broadcastPort(), version,
                 new HttpText(config.tls()));
+        http.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
         allowChanges();
         if (config.mdns()) {
             http.answerAs(GroupName.of(config.group()));

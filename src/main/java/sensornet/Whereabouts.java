@@ -135,7 +135,7 @@ final class Whereabouts implements AddressWatch.Bound {
     }
 
     private void start(Network one) throws NetException {
-        one.start(protocol, healthy, protocol.group().journal()::holdsFurther);
+        one.start(protocol, healthy, protocol.group().journal()::version);
     }
 
     @Override

@@ -14,6 +14,7 @@ import sensornet.cli.command.AlarmCommand;
 import sensornet.cli.command.CompletionCommand;
 import sensornet.cli.command.KeyCommand;
 import sensornet.cli.command.LinkCommand;
+import sensornet.cli.command.LogbookCommand;
 import sensornet.cli.command.ManCommand;
 import sensornet.cli.command.RetireCommand;
 import sensornet.cli.command.SensorsCommand;
@@ -32,9 +33,18 @@ public final class Subcommands {
     }
 
     private static List<Subcommand> all() {
-        List<Subcommand> all = new ArrayList<>(List.of(new StatusCommand(), new TailCommand(), new VerifyCommand(),
-                new AlarmCommand(), new RetireCommand(),
-                new SensorsCommand(), new KeyCommand(), new LinkCommand(), new CompletionCommand(), new ManCommand()));
+        List<Subcommand> all = new ArrayList<>(List.of(
+                new StatusCommand(),
+                new TailCommand(),
+                new AlarmCommand(),
+                new RetireCommand(),
+                new LogbookCommand(),
+                new VerifyCommand(),
+                new SensorsCommand(),
+                new KeyCommand(),
+                new LinkCommand(),
+                new CompletionCommand(),
+                new ManCommand()));
         ServiceLoader.load(Subcommand.class).forEach(all::add);
         return List.copyOf(all);
     }

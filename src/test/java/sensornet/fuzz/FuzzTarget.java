@@ -10,6 +10,7 @@ import sensornet.sensor.text.JsonFuzz;
 import sensornet.sensor.text.StdinFuzz;
 import sensornet.store.log.JournalFuzz;
 import sensornet.tls.KeyFuzz;
+import sensornet.store.logbook.LogbookFuzz;
 import sensornet.wire.CodecFuzz;
 
 /** What is fuzzed. Findings are in {@code src/test/resources/fuzz/NAME} and are tried in each build. */
@@ -21,6 +22,7 @@ enum FuzzTarget {
     JOURNAL(JournalFuzz.class, JournalFuzz::fuzzerTestOneInput, JournalFuzz::seeds, 2_000),
     MDNS(DnsFuzz.class, DnsFuzz::fuzzerTestOneInput, DnsFuzz::seeds, 1_000),
     KEY(KeyFuzz.class, KeyFuzz::fuzzerTestOneInput, KeyFuzz::seeds, 500),
+    LOGBOOK(LogbookFuzz.class, LogbookFuzz::fuzzerTestOneInput, LogbookFuzz::seeds, 2_000),
     PROTOCOL(ProtocolFuzz.class, ProtocolFuzz::fuzzerTestOneInput, ProtocolFuzz::seeds, 16_000);
 
     final Class<?> type;
