@@ -6,11 +6,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import sensornet.mdns.DnsFuzz;
 import sensornet.net.DatagramFuzz;
+import sensornet.notify.ChannelUrlFuzz;
 import sensornet.sensor.text.JsonFuzz;
 import sensornet.sensor.text.StdinFuzz;
 import sensornet.store.log.JournalFuzz;
-import sensornet.tls.KeyFuzz;
 import sensornet.store.logbook.LogbookFuzz;
+import sensornet.tls.KeyFuzz;
 import sensornet.wire.CodecFuzz;
 
 /** What is fuzzed. Findings are in {@code src/test/resources/fuzz/NAME} and are tried in each build. */
@@ -23,6 +24,7 @@ enum FuzzTarget {
     MDNS(DnsFuzz.class, DnsFuzz::fuzzerTestOneInput, DnsFuzz::seeds, 1_000),
     KEY(KeyFuzz.class, KeyFuzz::fuzzerTestOneInput, KeyFuzz::seeds, 500),
     LOGBOOK(LogbookFuzz.class, LogbookFuzz::fuzzerTestOneInput, LogbookFuzz::seeds, 2_000),
+    NOTIFY(ChannelUrlFuzz.class, ChannelUrlFuzz::fuzzerTestOneInput, ChannelUrlFuzz::seeds, 1_000),
     PROTOCOL(ProtocolFuzz.class, ProtocolFuzz::fuzzerTestOneInput, ProtocolFuzz::seeds, 16_000);
 
     final Class<?> type;
