@@ -37,6 +37,8 @@ class PeerCommandTest {
     private record Outcome(int code, String out, String err, PeerConfig config) {
     }
 
+    private static final String COMMANDS = String.join(", ", Subcommands.specs().stream().map(spec -> spec.name()).toList());
+
     @TempDir
     Path dir;
 
@@ -157,9 +159,9 @@ class PeerCommandTest {
                 Map.entry("--keepdata", "unknown option --keepdata: did you mean --keep-data?"),
                 Map.entry("--xyzzy", "unknown option --xyzzy"),
                 Map.entry("--heart=1s", "unknown option --heart=1s: did you mean --heartbeat-timeout?"),
-                Map.entry("xyzzy", "unknown command 'xyzzy': the commands are status, tail, verify, sensors, completion, man, bridge, help;"
+                Map.entry("xyzzy", "unknown command 'xyzzy': the commands are " + COMMANDS + ", help;"
                         + " without a command, a peer runs"),
-                Map.entry("verfy data", "unknown command 'verfy': did you mean verify? The commands are status, tail, verify, sensors, completion, man, bridge, help;"
+                Map.entry("verfy data", "unknown command 'verfy': did you mean verify? The commands are " + COMMANDS + ", help;"
                         + " without a command, a peer runs"),
                 Map.entry("--port 7 8", "unexpected argument '8': a value must follow its option"),
                 Map.entry("--port 7 status", "unexpected argument 'status': a command must be the first word, before all options"),
