@@ -1,6 +1,7 @@
 package sensornet.bridge;
 
 import java.io.PrintStream;
+import sensornet.feed.CommittedReading;
 
 /**
  * How far a bridge has come: in numbers, and on a terminal in one line that changes. Messages go above it. Any thread.
@@ -27,12 +28,12 @@ public final class ProgressLine {
      *
      * @param last the last one of them
      */
-    public synchronized void sent(int more, String[] last) {
+    public synchronized void sent(int more, CommittedReading last) {
         readings += more;
-        sequence = last[0];
+        sequence = Long.toString(last.sequence());
         if (terminal && System.nanoTime() - nextAt >= 0) {
             nextAt = System.nanoTime() + EVERY_NANOS;
-            String text = readings + " readings sent, the last one of " + last[1];
+            String text = readings + " readings sent, the last one of " + last.timestamp();
             err.print("\r" + text + " ".repeat(Math.max(0, width - text.length())));
             err.flush();
             width = text.length();

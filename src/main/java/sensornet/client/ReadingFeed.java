@@ -30,17 +30,7 @@ public final class ReadingFeed {
          *
          * @param position see {@link Positions}; empty if the feed was not asked for it
          */
-        default void reading(CommittedReading reading, String position) throws IOException {
-            List<String> row = new java.util.ArrayList<>(List.of(Long.toString(reading.sequence()), reading.timestamp(), reading.sensor()));
-            CommittedReading.USUAL.forEach(quantity -> row.add(reading.digits(quantity)));
-            reading.values().stream().filter(CommittedReading.Value::isFurther).forEach(v -> row.add(v.quantity() + "=" + v.digits()));
-            row(row.toArray(String[]::new), reading.origin(), reading.counter(), position);
-        }
-
-        /** Until the bridges have moved to {@link #reading}. */
-        default void row(String[] row, String origin, long n, String position) throws IOException {
-            throw new UnsupportedOperationException();
-        }
+        void reading(CommittedReading reading, String position) throws IOException;
 
         /**
          * The next readings were ordered in that view. Only if the feed was not asked for positions.

@@ -3,7 +3,6 @@ package sensornet.export;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
@@ -54,27 +53,6 @@ public enum RowFormat {
     public static final List<String> COLUMNS = QuantityNames.COLUMNS;
 
     public abstract String line(CommittedReading reading);
-
-    /** Until the bridges have moved to {@link CommittedReading}. */
-    public String line(String[] row) {
-        List<Value> values = new ArrayList<>();
-        for (int i = 3; i < row.length; i++) {
-            if (!value(row, i).isEmpty()) {
-                values.add(new Value(name(row, i), value(row, i)));
-            }
-        }
-        return line(new CommittedReading(Long.parseLong(row[0]), row[2], row[1], values, "", 0));
-    }
-
-    /** The name of that quantity of a row; the first has index 3. */
-    public static String name(String[] row, int i) {
-        return i < COLUMNS.size() ? COLUMNS.get(i) : row[i].substring(0, row[i].indexOf('='));
-    }
-
-    /** The value at that place of a row, or "". */
-    public static String value(String[] row, int i) {
-        return i < COLUMNS.size() ? row[i] : row[i].substring(row[i].indexOf('=') + 1);
-    }
 
     /** The format with that name in lower case, or null. */
     public static RowFormat named(String name) {

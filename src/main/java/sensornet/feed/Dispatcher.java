@@ -107,6 +107,10 @@ final class Dispatcher {
         return tracks.values().stream().anyMatch(track -> track.sequence > sequence);
     }
 
+    int sensors() {
+        return tracks.size();
+    }
+
     boolean isUnsure() {
         return !unsure.isEmpty();
     }

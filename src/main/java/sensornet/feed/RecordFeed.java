@@ -23,8 +23,8 @@ import sensornet.journal.Positions;
  */
 public final class RecordFeed implements AutoCloseable {
     static final int PER_SECOND = 25_000;
-    /** What may come at once after a calm time: a reading of every sensor, twice. */
-    static final int BURST = 40_000;
+    /** What may come at once after a calm time, beside two readings of every sensor. A flood is read this far before it is noticed. */
+    static final int BURST = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(RecordFeed.class);
     private static final int BATCH = 1_024;
     /** Between two passes, so that a steady stream wakes the thread for many readings at a time. */
@@ -258,7 +258,7 @@ public final class RecordFeed implements AutoCloseable {
     private boolean allows(long readings) {
         long millis = millisSince(allowedAt);
         allowedAt += TimeUnit.MILLISECONDS.toNanos(millis);
-        allowance = Math.min(BURST, allowance + millis * PER_SECOND / 1_000);
+        allowance = Math.min(BURST + 2L * dispatcher.sensors(), allowance + millis * PER_SECOND / 1_000);
         if (readings > allowance) {
             return false;
         }

@@ -7,14 +7,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import sensornet.client.ReadingFeed;
 import sensornet.export.RowFilter;
@@ -23,16 +21,13 @@ import sensornet.export.RowOutput;
 import sensornet.export.RowOutput.Provenance;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.RecordFeed;
-import sensornet.feed.JournalViews;
 import sensornet.feed.Replay;
 import sensornet.journal.Positions;
 import sensornet.model.ViewId;
-import sensornet.query.CsvReadings;
 import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 import sensornet.query.SensorTable.Last;
 import sensornet.query.Stretches;
-import sensornet.status.StatusSource.Views;
 
 /**
  * {@code /readings?from=1&follow&format=csv|json|influx&limit=N&sensor=ID&since=T&until=T&quantity=NAME&identity}:
@@ -95,22 +90,6 @@ final class ReadingsHandler implements HttpHandler {
                 throw new Query.Refused(e.getMessage());
             }
         }
-    }
-
-    /** Until the peer has its feed. */
-    ReadingsHandler(Path directory, Supplier<Views> views, LongSupplier delivered, SensorTable sensors, BooleanSupplier inView) {
-        this(new RecordFeed(directory, new Supplier<JournalViews>() {
-            private Views seen;
-            private JournalViews same;
-
-            @Override
-            public synchronized JournalViews get() {
-                Views now = views.get();
-                same = now == seen ? same : new JournalViews(now.trimmed(), now.resets(), now.tag(), now.marks());
-                seen = now;
-                return same;
-            }
-        }, delivered, new CsvReadings(new SensorHistory(directory))), new SensorHistory(directory), sensors, inView, System::nanoTime);
     }
 
     /** @param inView whether this peer is in a view, so that its record is complete */

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import sensornet.base.Threads;
 import sensornet.csvfile.CsvBlocks;
 import sensornet.csvfile.CsvName;
+import sensornet.feed.RecordFeed;
 
 /**
  * The history of every sensor of a data directory, by time. A thread of low priority keeps the indexes near the ends of
@@ -85,7 +86,12 @@ public final class SensorHistory implements AutoCloseable {
 
     /** Begins to keep the indexes up to date. */
     public void start() {
-        thread = Threads.start("history", this::keepUp);
+        start(null);
+    }
+
+    /** @param feed tells when the files have changed, so that an idle peer does not look at them; null to look every few seconds */
+    public void start(RecordFeed feed) {
+        thread = Threads.start("history", () -> keepUp(feed));
         thread.setPriority(Thread.MIN_PRIORITY);
     }
 
@@ -214,9 +220,19 @@ public final class SensorHistory implements AutoCloseable {
         }
     }
 
-    private void keepUp() {
+    private static boolean awaitChange(RecordFeed feed, long seen) {
+        try {
+            feed.awaitChange(seen, Long.MAX_VALUE);
+            return true;
+        } catch (InterruptedException e) {
+            return false;
+        }
+    }
+
+    private void keepUp(RecordFeed feed) {
         boolean awake = true;
         while (awake) {
+            long changes = feed == null ? 0 : feed.changes();
             try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, SensorHistory::isCsvOrIndex)) {
                 for (Path file : files) {
                     String name = directory.relativize(file).toString();
@@ -230,7 +246,7 @@ public final class SensorHistory implements AutoCloseable {
             } catch (IOException | java.nio.file.DirectoryIteratorException e) {
                 LOG.debug("looking for CSV files in {} failed: {}", directory, e.toString());
             }
-            awake = awake && Threads.sleep(LOOK_EVERY_MS);
+            awake = awake && Threads.sleep(LOOK_EVERY_MS) && (feed == null || awaitChange(feed, changes));
         }
     }
 

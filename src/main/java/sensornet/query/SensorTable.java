@@ -1,8 +1,5 @@
 package sensornet.query;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,7 +66,7 @@ public final class SensorTable implements Follower {
     }
 
     private final CsvReadings files;
-    private Runnable catchUp;
+    private final Runnable catchUp;
     private final Map<String, CurrentValue> byId = new HashMap<>();
     /** In the order of their ids, unless {@link #added}. */
     private final List<CurrentValue> ordered = new ArrayList<>();
@@ -93,22 +90,6 @@ public final class SensorTable implements Follower {
         SensorTable table = new SensorTable(new CsvReadings(history), feed::catchUp);
         feed.add(table);
         return table;
-    }
-
-    /** Until the peer has its feed. */
-    public SensorTable(Path directory) {
-        this(new CsvReadings(new SensorHistory(directory)), null);
-        catchUp = () -> {
-            try {
-                for (String sensor : files.sensors()) {
-                    for (CommittedReading reading : files.recent(sensor, 16, System.currentTimeMillis())) {
-                        reading(reading, new Arrival(Arrival.Kind.LATE, reading.millis()));
-                    }
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        };
     }
 
     /** In the order of their ids. */

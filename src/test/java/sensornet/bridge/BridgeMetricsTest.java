@@ -14,6 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
+import sensornet.feed.TestRecord;
 
 class BridgeMetricsTest {
     private static ParseResult options(String... args) {
@@ -35,7 +36,7 @@ class BridgeMetricsTest {
             line.begin(7);
             assertEquals(List.of("sensornet_bridge_active 1.0", "sensornet_bridge_failures_total 0.0", "sensornet_bridge_readings_total 0.0",
                     "sensornet_bridge_sequence 7.0"), numbers(address));
-            line.sent(3, new String[] {"10", "2026-01-01T00:00:00Z", "s"});
+            line.sent(3, TestRecord.reading("10", "2026-01-01T00:00:00Z", "s"));
             line.failed("broken");
             line.end();
             assertEquals(List.of("sensornet_bridge_active 0.0", "sensornet_bridge_failures_total 1.0", "sensornet_bridge_readings_total 3.0",

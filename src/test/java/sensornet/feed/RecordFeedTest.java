@@ -100,7 +100,7 @@ class RecordFeedTest {
         assertEquals(List.of("1 slow 1 LIVE", "2 slow 2 LIVE"), news.stream().filter(line -> line.contains("slow")).toList());
         assertEquals(2 + Dispatcher.NEWEST, news.size());
         record.commit(payload("slow", now, "3||"));
-        assertEquals(List.of("40003 slow 3 LIVE a40003"), news());
+        assertEquals(List.of("10003 slow 3 LIVE a10003"), news());
     }
 
     @Test

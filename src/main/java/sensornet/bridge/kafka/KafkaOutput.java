@@ -7,6 +7,7 @@ import sensornet.bridge.TargetFailure;
 import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
 import sensornet.export.RowFormat;
+import sensornet.feed.CommittedReading;
 
 /**
  * Turns readings into records, with the sensor as their key: so Kafka keeps the readings of a sensor in their order. A
@@ -24,7 +25,7 @@ final class KafkaOutput implements ReadingFeed.Sink {
     private final ProgressLine line;
     private String view = "";
     private int open;
-    private String[] last;
+    private CommittedReading last;
     private long signedAt;
     private boolean closed;
 
@@ -43,21 +44,21 @@ final class KafkaOutput implements ReadingFeed.Sink {
     }
 
     @Override
-    public void row(String[] row, String origin, long n, String position) throws TargetFailure {
+    public void reading(CommittedReading reading, String position) throws TargetFailure {
         synchronized (progress) {
             if (!closed) {
-                log.send(message(row, origin, n));
+                log.send(message(reading));
                 open++;
-                last = row;
+                last = reading;
             }
         }
     }
 
-    private ProducerRecord<String, String> message(String[] row, String origin, long n) {
-        ProducerRecord<String, String> message = new ProducerRecord<>(topic, row[2], RowFormat.JSON.line(row));
-        add(message, "origin", origin);
-        add(message, "n", Long.toString(n));
-        add(message, "sequence", row[0]);
+    private ProducerRecord<String, String> message(CommittedReading reading) {
+        ProducerRecord<String, String> message = new ProducerRecord<>(topic, reading.sensor(), RowFormat.JSON.line(reading));
+        add(message, "origin", reading.origin());
+        add(message, "n", Long.toString(reading.counter()));
+        add(message, "sequence", Long.toString(reading.sequence()));
         add(message, "view", view);
         add(message, "group", group);
         return message;

@@ -10,6 +10,7 @@ import sensornet.bridge.TargetFailure;
 import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
 import sensornet.export.RowFormat;
+import sensornet.feed.CommittedReading;
 
 /**
  * Turns readings into publications. When no more are there at the moment, and once the broker has acknowledged all before, it
@@ -62,32 +63,32 @@ public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
     }
 
     @Override
-    public void row(String[] row, String origin, long n, String position) throws TargetFailure {
+    public void reading(CommittedReading reading, String position) throws TargetFailure {
         if (!closing) { // outside the monitor, which a rate limit holds nearly all the time
-            take(row, origin, n, position);
+            take(reading, position);
         }
     }
 
-    private synchronized void take(String[] row, String origin, long n, String position) throws TargetFailure {
+    private synchronized void take(CommittedReading reading, String position) throws TargetFailure {
         if (closed) {
             return;
         }
         heardAt = System.nanoTime();
-        boolean isNew = sent.isNew(origin, n);
+        boolean isNew = sent.isNew(reading.origin(), reading.counter());
         if (isNew && !skipping) {
             Map<String, String> identity = new LinkedHashMap<>();
-            identity.put("origin", origin);
-            identity.put("n", Long.toString(n));
-            send(new Publication(topics.readings(row[2]), RowFormat.JSON.line(row), false, identity));
+            identity.put("origin", reading.origin());
+            identity.put("n", Long.toString(reading.counter()));
+            send(new Publication(topics.readings(reading.sensor()), RowFormat.JSON.line(reading), false, identity));
             readings.incrementAndGet();
-            line.sent(1, row);
+            line.sent(1, reading);
             unsaved++;
         }
         if (isNew) {
-            sent.note(origin, n);
+            sent.note(reading.origin(), reading.counter());
             sent.reached(position);
         }
-        states.offer(row, this::send);
+        states.offer(reading, this::send);
         if (unsaved >= mostUnsaved) {
             save(false);
         }

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import sensornet.export.RowFormat;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.CommittedReading.Value;
 import sensornet.json.JsonReader;
 
 /**
@@ -15,13 +17,12 @@ import sensornet.json.JsonReader;
  * the values, so the next bridge continues from it. One thread.
  */
 final class SensorState {
-    private static final int FIRST_QUANTITY = 3;
     private static final int MOST_QUANTITIES = 256;
 
     private final String id;
     private final Map<String, LatestValue> quantities = new LinkedHashMap<>();
     /** Of the newest reading. */
-    private String sequence;
+    private long sequence;
     private String timestamp;
     private long time = Long.MIN_VALUE;
     private long changedAt;
@@ -38,7 +39,7 @@ final class SensorState {
                     && json.get("sensor_id") instanceof String id && json.get("timestamp") instanceof String timestamp
                     && json.get("sequence") instanceof String sequence && sequence.matches("\\d{1,18}")) {
                 SensorState state = new SensorState(id);
-                state.sequence = sequence;
+                state.sequence = Long.parseLong(sequence);
                 state.timestamp = timestamp;
                 state.time = millis(timestamp);
                 message.properties().forEach((name, memo) ->
@@ -61,20 +62,17 @@ final class SensorState {
      * @param live whether it has just been recorded, and is not part of a backlog
      * @return whether the state has changed
      */
-    boolean offer(String[] row, long now, boolean live) {
-        long at;
-        try {
-            at = millis(row[1]);
-        } catch (DateTimeException e) {
+    boolean offer(CommittedReading reading, long now, boolean live) {
+        long at = reading.millis();
+        if (at == CommittedReading.NO_TIME) {
             return false; // there is no such day, so nobody knows whether it is the newest
         }
         LatestValue taken = null;
-        for (int i = FIRST_QUANTITY; i < row.length; i++) {
-            String name = RowFormat.name(row, i);
-            String value = RowFormat.value(row, i);
-            if (!value.isEmpty() && (quantities.size() < MOST_QUANTITIES || quantities.containsKey(name))) {
+        for (Value value : reading.values()) {
+            String name = value.quantity();
+            if (quantities.size() < MOST_QUANTITIES || quantities.containsKey(name)) {
                 LatestValue latest = quantities.computeIfAbsent(name, key -> new LatestValue(at));
-                taken = latest.offer(value, at, now, live) ? latest : taken;
+                taken = latest.offer(value.digits(), at, now, live) ? latest : taken;
             }
         }
         if (taken == null) {
@@ -82,8 +80,8 @@ final class SensorState {
         }
         // The newest reading may be gone from all quantities: its clock was wrong.
         if (at >= time || time > now + LatestValue.SKEW || quantities.values().stream().noneMatch(each -> each.time() == time)) {
-            sequence = row[0];
-            timestamp = row[1];
+            sequence = reading.sequence();
+            timestamp = reading.timestamp();
             time = at;
         }
         changedAt = now;
@@ -123,15 +121,8 @@ final class SensorState {
     }
 
     private String json(Map<String, String> values) {
-        List<String> row = new ArrayList<>(List.of(sequence, timestamp, id, "", "", ""));
-        values.forEach((name, value) -> {
-            int column = RowFormat.COLUMNS.indexOf(name);
-            if (column >= FIRST_QUANTITY) {
-                row.set(column, value);
-            } else {
-                row.add(name + "=" + value);
-            }
-        });
-        return RowFormat.JSON.line(row.toArray(String[]::new));
+        List<Value> all = new ArrayList<>();
+        values.forEach((name, digits) -> all.add(new Value(name, digits)));
+        return RowFormat.JSON.line(new CommittedReading(sequence, id, timestamp, all, "", 0));
     }
 }

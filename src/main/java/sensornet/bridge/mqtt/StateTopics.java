@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import sensornet.base.BoundedMap;
 import sensornet.bridge.TargetFailure;
+import sensornet.feed.CommittedReading;
 
 /**
  * Keeps the state of all sensors and publishes what has changed. Receivers take a state for the present, so nothing is published
@@ -45,16 +46,16 @@ final class StateTopics {
         caughtUp = is;
     }
 
-    void offer(String[] row, Outlet outlet) throws TargetFailure {
+    void offer(CommittedReading reading, Outlet outlet) throws TargetFailure {
         long now = clock.getAsLong();
-        SensorState state = sensors.get(row[2]);
+        SensorState state = sensors.get(reading.sensor());
         if (state == null) {
-            state = new SensorState(row[2]);
+            state = new SensorState(reading.sensor());
         } else if (caughtUp && state.isReplayed(now, Long.MAX_VALUE) && !state.isReplayed(now, IMPORT_PAUSE_MS)
                 && unpublished.remove(state.id()) != null) {
             publish(state, outlet); // it was held back, and this reading would hold it back again
         }
-        if (state.offer(row, now, caughtUp)) {
+        if (state.offer(reading, now, caughtUp)) {
             sensors.remove(state.id()); // the sensor that has been silent longest makes room
             sensors.put(state.id(), state);
             unpublished.put(state.id(), state);

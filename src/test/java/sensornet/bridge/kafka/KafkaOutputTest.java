@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import sensornet.bridge.ProgressLine;
 import sensornet.bridge.TargetFailure;
 import sensornet.client.ReadingProgress;
+import sensornet.feed.TestRecord;
 
 class KafkaOutputTest {
     private static final int READINGS = 30;
@@ -54,7 +55,7 @@ class KafkaOutputTest {
             output.begin();
             for (int n = 1; n <= READINGS; n++) {
                 if (progress.isNew("a/1", n)) {
-                    output.row(new String[] {"" + n, "2026-01-01T00:00:00Z", "s", "20.0", "", ""}, "a/1", n, "");
+                    output.reading(TestRecord.reading("" + n, "2026-01-01T00:00:00Z", "s", "20.0", "", ""), "");
                     progress.note("a/1", n);
                 }
                 if (n % 4 == 0) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import sensornet.feed.TestRecord;
 import sensornet.json.JsonReader;
 
 class HomeAssistantTest {
@@ -14,7 +15,7 @@ class HomeAssistantTest {
     @Test
     void aQuantityMayHaveTheNameOfAMethodOfPython() {
         SensorState state = new SensorState("attic");
-        state.offer(new String[] {"1", "2026-01-01T00:00:00Z", "attic", "", "", "", "items=3"}, 0, true);
+        state.offer(TestRecord.reading("1", "2026-01-01T00:00:00Z", "attic", "", "", "", "items=3"), 0, true);
         Map<?, ?> config = (Map<?, ?>) JsonReader.read(discovery.messages(state, 0).get(0).payload());
         assertEquals("{{ value_json['items'] if value_json['items'] is number else '' }}", config.get("value_template"));
     }

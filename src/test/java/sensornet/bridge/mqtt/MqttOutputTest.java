@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import sensornet.bridge.ProgressLine;
 import sensornet.bridge.TargetFailure;
 import sensornet.client.ReadingProgress;
+import sensornet.feed.TestRecord;
 
 class MqttOutputTest {
     private static final Topics TOPICS = new Topics("t");
@@ -54,7 +55,7 @@ class MqttOutputTest {
         try {
             for (int n = 1; n <= READINGS; n++) {
                 if (progress.isNew("a/1", n)) {
-                    output.row(new String[] {"" + n, "2026-01-01T00:00:00Z", "s", "20.0", "", ""}, "a/1", n, "x-" + n);
+                    output.reading(TestRecord.reading("" + n, "2026-01-01T00:00:00Z", "s", "20.0", "", ""), "x-" + n);
                 }
                 if (n % 4 == 0) {
                     output.pause();

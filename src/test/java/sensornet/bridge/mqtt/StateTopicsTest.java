@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import sensornet.bridge.TargetFailure;
+import sensornet.feed.TestRecord;
 import sensornet.json.JsonReader;
 
 class StateTopicsTest {
@@ -36,7 +37,8 @@ class StateTopicsTest {
     /** After a wait, a reading comes whose time is so far from now. */
     private void reading(long wait, long offset, String temperature, String humidity) throws TargetFailure {
         now += wait;
-        states.offer(new String[] {"1", Instant.ofEpochMilli(now + offset).toString(), "s", temperature, humidity, ""}, sent::add);
+        states.offer(TestRecord.reading("1", Instant.ofEpochMilli(now + offset).toString(), "s", temperature, humidity, ""),
+                sent::add);
         states.publish(false, sent::add);
     }
 
