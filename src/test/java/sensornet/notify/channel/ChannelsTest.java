@@ -111,13 +111,14 @@ class ChannelsTest {
         assertEquals(SendResult.refused("HTTP 401"), hook.send(ONE, ""));
         server.answer(307, "", Map.of("Location", "/elsewhere"));
         assertEquals(SendResult.refused("HTTP 307, a redirect; give the final URL"), hook.send(ONE, ""));
+        assertEquals(SendResult.Verdict.REFUSED, WebhookSender.ping("http://" + server.address()).send(List.of(), "").verdict());
         server.answer(429, "", Map.of("Retry-After", "7"));
         assertEquals(SendResult.failed("HTTP 429", 7_000), hook.send(ONE, ""));
         server.answer(503, "", Map.of("Retry-After", "Fri, 01 Jan 2100 00:00:00 GMT"));
         assertTrue(hook.send(ONE, "").retryAfterMs() > 1_000_000);
         server.answer(200, "x".repeat(3_000_000));
         assertEquals(SendResult.SENT, hook.send(ONE, ""));
-        assertEquals(6, server.requests().size());
+        assertEquals(7, server.requests().size());
     }
 
     @Test
