@@ -51,6 +51,8 @@ final class CsvLines {
     /** Whether there was a row of values. Many loggers write a few lines about themselves before the header. */
     private boolean hasRow;
     private boolean hasCopiedRow;
+    /** Whether a line above the header has said that temperatures are in Fahrenheit. */
+    private boolean saidFahrenheit;
     private boolean saidNameless;
     /** Whether a skipped line that may be a header stops the rows below it. A running program may print such a line at any time. */
     private final boolean isStrict;
@@ -69,6 +71,11 @@ final class CsvLines {
 
     NamedFields.Form form() {
         return header.isEmpty() ? NamedFields.Form.POSITIONS : NamedFields.Form.TABLE;
+    }
+
+    /** Whether the last header is not one that peers or scripts for them write. */
+    boolean isForeign() {
+        return !header.isEmpty() && !header.contains(Meaning.SENSOR_ID);
     }
 
     /** A row was copied without {@link #fields}. */
@@ -102,7 +109,7 @@ final class CsvLines {
     List<Field> fields(String whole) {
         String line = whole.strip();
         String[] cells = cells(line, ',');
-        boolean isHeader = isHeader(cells);
+        boolean isHeader = isHeader(cells) && !(isBelowHeader && separator == ',' && UnitsRow.is(columns, cells));
         separator = isHeader ? ',' : separator;
         for (char each : OTHER_SEPARATORS) {
             if (!isHeader && line.indexOf(each) >= 0 && isHeader(cells(each == '\t' ? whole : line, each))) {
@@ -111,6 +118,7 @@ final class CsvLines {
                 separator = each;
             }
         }
+        saidFahrenheit |= isStrict && !isHeader && header.isEmpty() && !hasRow && !hasCopiedRow && TableChecks.saysFahrenheit(line);
         if (!isHeader && !(line.startsWith("# ") && cells.length != COLUMNS.size())) { // a comment has commas too
             checkNoHeaderIsSkipped(line, separator == ',' ? cells : cells(line, separator));
         }
@@ -162,6 +170,9 @@ final class CsvLines {
         List<Field> fields = new ArrayList<>(cells.length);
         for (int i = 0; i < Math.min(cells.length, names.size()); i++) {
             fields.add(Field.of(names.get(i), cells[i]));
+        }
+        if (saidFahrenheit && !header.isEmpty()) {
+            TableChecks.checkUnitsAreSaid(fields);
         }
         hasRow = true;
         return fields;

@@ -19,7 +19,9 @@ final class NmeaSentence {
     private static final int XDR_CELLS = 4;
     /** Transducers of the air. Those of engines, tanks and the sea keep their names. */
     private static final Pattern AIR = Pattern.compile("(?i)(?:env|outside|out|air|atmos|ambient|barometer|baro|temperature|temp"
-            + "|pressure|press?|humidity|hum|rh|[thp01_ ])*+");
+            + "|pressure|press?|humidity|hum|rh|[thp0_ ])*+");
+    /** How far the point moves to give hPa: from bars, pascals, and the hPa of Vaisala. */
+    private static final Map<String, Integer> PRESSURES = Map.of("B", 3, "P", -2, "H", 0);
     /** The ends of names, by the type and unit of a transducer. */
     private static final Map<String, String> UNITS = Map.of("AD", "_deg", "UV", "_v", "IA", "_a", "DM", "_m", "FH", "_hz", "TR", "_rpm",
             "VP", "_pct", "EP", "_pct", "VM", "_m3", "HP", "_pct");
@@ -86,8 +88,8 @@ final class NmeaSentence {
             boolean isAir = AIR.matcher(name).matches();
             if (type.equals("C")) {
                 add(isAir ? Quantity.TEMPERATURE.column : Meaning.FURTHER + name + "_c", celsius(i + 1));
-            } else if (type.equals("P") && (unit.equals("B") || unit.equals("P"))) {
-                add(isAir ? Quantity.PRESSURE.column : Meaning.FURTHER + name + "_hpa", shifted(i + 1, unit.equals("B") ? 3 : -2));
+            } else if (type.equals("P") && PRESSURES.containsKey(unit)) {
+                add(isAir ? Quantity.PRESSURE.column : Meaning.FURTHER + name + "_hpa", shifted(i + 1, PRESSURES.get(unit)));
             } else if (type.equals("H") && isAir) {
                 add(Quantity.HUMIDITY.column, shifted(i + 1, 0));
             } else {

@@ -204,7 +204,16 @@ final class StdinParser implements LinePump.Lines {
         if (named != null) {
             return fields.live(named, text);
         }
-        List<Field> row = csv.fields(line.startsWith("\uFEFF") ? line.substring(1) : line);
+        try {
+            return row(line.startsWith("\uFEFF") ? line.substring(1) : line);
+        } catch (IllegalArgumentException e) {
+            boolean isForeign = isStdin && csv.isForeign() && !e.getMessage().endsWith(TableChecks.IMPORT);
+            throw isForeign ? new IllegalArgumentException(e.getMessage() + TableChecks.IMPORT, e) : e;
+        }
+    }
+
+    private Reading row(String line) {
+        List<Field> row = csv.fields(line);
         if (row == null) {
             fields.tableHasTimes(false);
             return null;

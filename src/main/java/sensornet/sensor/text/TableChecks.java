@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import sensornet.payload.Numbers;
 import sensornet.sensor.source.FieldRules;
+import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
 
 /** Recognises tables that cannot be read line by line without a guess. {@code peer import} sees the whole file, and reads them. */
@@ -21,6 +22,10 @@ final class TableChecks {
     private static final Pattern CLOCK = Pattern.compile("(?:.*[ T])?[0-2]?\\d:[0-5]\\d(?::[0-5]\\d(?:[.,]\\d+)?)?(?: ?[AaPp][Mm])?"
             + "|\\d{1,2}/\\d{1,2}/\\d\\d");
 
+    private static final Pattern FAHRENHEIT = Pattern.compile("(?i)(?:[\u00b0\u00ba]|\\bdeg(?:rees)?) ?F\\b"
+            + "|\u2109|fahrenheit|units?[:=,] *F\\b");
+    private static final Pattern PLACE = Pattern.compile("lat(?:itude)?|lon(?:g|gitude)?|lng|alt(?:itude)?|elev(?:ation)?");
+
     private TableChecks() {
     }
 
@@ -37,6 +42,21 @@ final class TableChecks {
                 : titles >= LEAST_TITLES);
     }
 
+    static boolean saysFahrenheit(String line) {
+        return FAHRENHEIT.matcher(line).find();
+    }
+
+    /** Refuses a row with a temperature that would be taken for Celsius only because its title names no unit. */
+    static void checkUnitsAreSaid(List<Field> row) {
+        for (Field cell : row) {
+            Unit unit = Meaning.of(cell.path(), cell.name()).unit();
+            if (unit != null && unit.quantity() == Quantity.TEMPERATURE && !unit.said()) {
+                throw new IllegalArgumentException("a line above the header speaks of Fahrenheit, and the title " + Texts.shown(cell.name())
+                        + " names no unit" + IMPORT);
+            }
+        }
+    }
+
     /**
      * Refuses a row in which no time was found, if its table has times.
      *
@@ -47,6 +67,11 @@ final class TableChecks {
         boolean isOurs = row.stream().map(cell -> cell.meaning().name()).toList().containsAll(List.of(Meaning.SENSOR_ID, "timestamp"));
         if (hadTime || !isOurs && row.stream().anyMatch(cell -> cell.meaning().kind() == Meaning.Kind.TIME)) {
             throw new IllegalArgumentException("a row without a time, in a table with times, is no reading" + IMPORT);
+        }
+        List<NamedField> numbers = row.stream().filter(cell -> Numbers.isNumber(cell.text())).toList();
+        if (!isOurs && numbers.size() > 1 && row.size() > numbers.size() + 1
+                && numbers.stream().allMatch(cell -> PLACE.matcher(cell.meaning().name()).matches())) {
+            throw new IllegalArgumentException("a row of names and a position, without a time, describes a station" + IMPORT);
         }
         for (NamedField cell : row) {
             String name = cell.meaning().name();

@@ -26,6 +26,15 @@ class NoGuessesTest {
     }
 
     @Test
+    void whatStandsAboveAndBelowAHeaderIsNotIgnoredInSilence() {
+        refused("UNIT: °F\ntime,temperature\n" + AT + ",50.0");
+        refused("Name;Long;Lat;Module\nAllotment;9.7312;52.3811;Gauge");
+        refused("time,temp\n03/04/2025 23:30,9.5");
+        assertEquals(List.of("own|" + AT + "|-5.00|||batt_volts=12.7"),
+                Fed.stdin("TIMESTAMP,Batt,Temp\nTS,Volts,DegF\n" + AT + ",12.7,23.0").readings());
+    }
+
+    @Test
     void remarksAndBadRowsStopNothing() {
         assertEquals(2, Fed.stdin("# mine, of May\nstarting, please wait\na,,1,2,3\nno,reading,here,at,all\nb,,1,2,3").readings().size());
     }

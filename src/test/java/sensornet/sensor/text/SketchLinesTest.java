@@ -76,6 +76,7 @@ class SketchLinesTest {
         reads("$INMTW,17.9,C*1B", "|||water_temperature_c=17.9");
         reads(nmea("YXMTW,68,F"), "20.00||", "map=water_temperature_c:temperature_c");
         reads(nmea("IIXDR,C,19.52,C,TempAir,P,1.02481,B,Barometer,H,55,P,"), "19.52|55|1024.81");
+        reads(nmea("WIXDR,C,+023.4,C,0,H,15.8,P,0,P,1029.6,H,0"), "23.4|15.8|1029.6");
         reads(nmea("IIXDR,C,85,C,ENGINE#0,P,101325,P,ENV_ATMOS_P,A,-2.5,D,PITCH,C,,C,WCHR"), "||1013.25|engine_0_c=85|pitch_deg=-2.5");
     }
 
