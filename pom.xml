@@ -35,7 +35,8 @@
     <kafka.version>4.4.0</kafka.version>
     <junit.version>6.1.3</junit.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <!-- Few test JVMs run long enough for the optimising compiler to pay; .mvn/jvm.config does the same for Maven. -->
+    <!-- Few test JVMs run long enough for the optimising compiler to pay; .mvn/jvm.config does the same for Maven.
+         It also turns off parallel streams, with which CycloneDX hands each small block of a jar to other threads. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <quick.processTests>${project.basedir}/config/quick-process-tests.txt</quick.processTests>
     <test.forks>3</test.forks>
@@ -616,8 +617,8 @@
         <configuration>
           <!-- Process tests mostly wait. Each has a broadcast port and directories of its own. -->
           <forkCount>${test.forks}</forkCount>
-          <!-- The same on every machine. The slow tests of the bridges come first, so that none of them runs alone at the end. -->
-          <runOrder>alphabetical</runOrder>
+          <!-- The same on every machine. The slowest, UpgradeIT, comes first, so that it does not run alone at the end. -->
+          <runOrder>reversealphabetical</runOrder>
           <includesFile>${quick.processTests}</includesFile>
           <!-- The jar, which is the default, has no bridges. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -716,6 +717,8 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <includesFile combine.self="override"/>
+              <!-- Here the tests of the bridges are the slowest. -->
+              <runOrder>alphabetical</runOrder>
             </configuration>
           </plugin>
         </plugins>
