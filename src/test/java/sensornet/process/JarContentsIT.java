@@ -57,9 +57,9 @@ class JarContentsIT {
     private static final Set<String> ENTRY_POINTS = Set.of("jakarta.mail.Session", "org.eclipse.angus.mail.smtp.SMTPSSLTransport",
             "org.dhatim.fastexcel.Workbook", "org.dhatim.fastexcel.reader.ReadableWorkbook");
 
-    /** commons-compress needs other libraries for ZIP entries packed with Zstandard or XZ. XLSX allows neither. */
-    private static final List<String> FOR_OTHER_ZIP_METHODS = List.of("org.apache.commons.compress.compressors.zstandard.",
-            "org.apache.commons.compress.compressors.xz.");
+    /** commons-compress needs other libraries for Zstandard, XZ and 7z. XLSX uses none of them. */
+    private static final List<String> FOR_OTHER_FORMATS = List.of("org.apache.commons.compress.compressors.zstandard.",
+            "org.apache.commons.compress.compressors.xz.", "org.apache.commons.compress.archivers.sevenz.");
 
     /** The virtual machine does not look for an annotation that nobody asks for. */
     private static final String ANNOTATION = "javax.annotation.Nullable";
@@ -202,7 +202,7 @@ class JarContentsIT {
         List<String> broken = new ArrayList<>();
         while (!toVisit.isEmpty()) {
             String user = toVisit.poll();
-            if (user.equals(FOR_SQL_RESULTS) || FOR_OTHER_ZIP_METHODS.stream().anyMatch(user::startsWith)) {
+            if (user.equals(FOR_SQL_RESULTS) || FOR_OTHER_FORMATS.stream().anyMatch(user::startsWith)) {
                 continue;
             }
             for (String used : uses.getOrDefault(user, Set.of())) {
