@@ -211,7 +211,7 @@ public final class Peer {
         storeThread.onDelivered(feed::wake);
         if (http != null) {
             currentValues = SensorTable.following(feed, history);
-            history.start();
+            history.start(feed);
         }
         alarms = new PeerAlarms(logbook, new Lookback(feed.past(), ImportedRows.NONE, SensorNames.IDS),
                 new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), config.notifySettings(),
