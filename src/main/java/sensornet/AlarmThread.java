@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.alarm.Now;
-import sensornet.alarm.Watcher;
+import sensornet.alarm.AlarmWatcher;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.feed.Arrival;
@@ -15,7 +15,7 @@ import sensornet.feed.Follower;
 import sensornet.logbook.LogbookFullException;
 
 /**
- * Runs the {@link Watcher} on the thread {@code alarm}, which sleeps until a deadline, a reading that matters, or a change of the logbook.
+ * Runs the {@link AlarmWatcher} on the thread {@code alarm}, which sleeps until a deadline, a reading that matters, or a logbook event.
  * The watcher's own monitor guards it; that may be held while files are read, so the protocol never waits for it.
  */
 final class AlarmThread implements Follower, AutoCloseable {
@@ -27,7 +27,7 @@ final class AlarmThread implements Follower, AutoCloseable {
     private static final long MOST_SLEEP_MS = 3_600_000;
 
     private final RateLimitedLog limited = new RateLimitedLog(LOG);
-    private final Watcher watcher;
+    private final AlarmWatcher watcher;
     private final Runnable afterStep;
     private final long origin = System.nanoTime();
     /** The steady time of the next step. */
@@ -40,7 +40,7 @@ final class AlarmThread implements Follower, AutoCloseable {
     private Now passTime;
     private long passWake = Long.MAX_VALUE;
 
-    AlarmThread(Watcher watcher, Runnable afterStep) {
+    AlarmThread(AlarmWatcher watcher, Runnable afterStep) {
         this.watcher = watcher;
         this.afterStep = afterStep;
     }

@@ -23,7 +23,7 @@ import sensornet.alarm.OwnHost;
 import sensornet.alarm.Rule;
 import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleTrial;
-import sensornet.alarm.Watcher;
+import sensornet.alarm.AlarmWatcher;
 import sensornet.base.Threads;
 import sensornet.feed.Follower;
 import sensornet.http.AlarmService;
@@ -51,14 +51,14 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     private final Logbook logbook;
     private final Lookback lookback;
     private final Notifier notifier;
-    private final Watcher watcher;
+    private final AlarmWatcher watcher;
     private final AlarmThread thread;
 
     /** @param link the address of this peer's page, or empty if other machines cannot reach it */
     PeerAlarms(Logbook logbook, Lookback lookback, OwnHost own, NotifySettings channels, Supplier<String> link) {
         this.logbook = logbook;
         this.lookback = lookback;
-        watcher = new Watcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());
+        watcher = new AlarmWatcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());
         notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::hearsSensors);
         thread = new AlarmThread(watcher, notifier::wake);
     }
@@ -76,7 +76,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
             public void onEvent(LogbookEvent event) {
                 long before = names;
                 names = lookback.names().version();
-                if (Watcher.dependsOn(event.kind()) || names != before) {
+                if (AlarmWatcher.dependsOn(event.kind()) || names != before) {
                     thread.wake(0);
                 }
                 if (event.host().equals(logbook.roster().self())) {

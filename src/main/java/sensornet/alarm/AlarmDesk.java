@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import sensornet.logbook.Edit;
 
-/** Checks what people ask for, and turns it into edits of the logbook. Guard it as its {@link Watcher} is guarded. */
+/** Checks what people ask for, and turns it into edits of the logbook. Guard it as its {@link AlarmWatcher} is guarded. */
 public final class AlarmDesk {
     public static final int MAX_RULES = 500;
     private static final int MAX_COMMENT = 500;
@@ -24,11 +24,11 @@ public final class AlarmDesk {
     public record Accepted(List<Edit> edits, String text) {
     }
 
-    private final Watcher watcher;
+    private final AlarmWatcher watcher;
     private final AlarmBook book;
     private final SensorNames names;
 
-    public AlarmDesk(Watcher watcher) {
+    public AlarmDesk(AlarmWatcher watcher) {
         this.watcher = watcher;
         this.book = watcher.book;
         this.names = watcher.lookback.names();

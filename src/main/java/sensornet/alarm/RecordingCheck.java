@@ -68,9 +68,9 @@ final class RecordingCheck {
 
     private long usualMs(Now now) {
         if (usualMs == 0 && lastSensor != null) {
-            Cadence cadence = new Cadence();
-            lookback.recent(lastSensor, now).forEach(reading -> cadence.take(reading.millis()));
-            usualMs = cadence.silenceMs();
+            UsualInterval interval = new UsualInterval();
+            lookback.recent(lastSensor, now).forEach(reading -> interval.take(reading.millis()));
+            usualMs = interval.silenceMs();
         }
         return usualMs;
     }

@@ -88,7 +88,7 @@ public final class RuleTrial {
     private final class SensorTrial implements Consumer<CommittedReading> {
         private final String name;
         private final Streak streak = new Streak(rule);
-        private final Cadence cadence = new Cadence();
+        private final UsualInterval interval = new UsualInterval();
         private long last = Long.MIN_VALUE;
         private Ring open;
 
@@ -106,7 +106,7 @@ public final class RuleTrial {
             readings++;
             pass(time, time);
             last = time;
-            cadence.take(time);
+            interval.take(time);
             if (!(rule.condition() instanceof Condition.Silent)) {
                 streak.take(new Sample(reading.sequence(), time, value, time, time, false));
                 if (open != null && rule.condition() instanceof Condition.Unchanged && streak.present() == null) {
@@ -118,7 +118,7 @@ public final class RuleTrial {
         /** Lets the timers run up to that time. */
         private void pass(long time, long silenceEnd) {
             if (rule.condition() instanceof Condition.Silent) {
-                long rang = last == Long.MIN_VALUE ? OPEN : due(last, rule.forMs() > 0 ? rule.forMs() : cadence.silenceMs());
+                long rang = last == Long.MIN_VALUE ? OPEN : due(last, rule.forMs() > 0 ? rule.forMs() : interval.silenceMs());
                 if (rang < time) {
                     add(new Ring(name, last, rang, silenceEnd, Double.NaN));
                 }

@@ -67,7 +67,7 @@ final class SilenceCheck {
     private static long quietMs(WatchedSensor sensor, Track track) {
         Track whole = sensor.track(Rule.ANY);
         List<Rule> rules = track.rules.onSilence().isEmpty() && whole != null ? whole.rules.onSilence() : track.rules.onSilence();
-        return rules.stream().mapToLong(Rule::forMs).filter(ms -> ms > 0).min().orElseGet(track.cadence::quietMs);
+        return rules.stream().mapToLong(Rule::forMs).filter(ms -> ms > 0).min().orElseGet(track.interval::quietMs);
     }
 
     private void judge(WatchedSensor sensor) {
@@ -106,11 +106,11 @@ final class SilenceCheck {
     /** It went soon after the last reading, or has not come back from an outage of the whole group. */
     private boolean wentWith(String host, WatchedSensor sensor, long heard) {
         long after = presence.went(host, now) - heard;
-        return after >= -Cadence.LEAST_SILENCE_MS && (after <= longestSilence(sensor) || !presence.hasSeen(host));
+        return after >= -UsualInterval.LEAST_SILENCE_MS && (after <= longestSilence(sensor) || !presence.hasSeen(host));
     }
 
     private static long longestSilence(WatchedSensor sensor) {
-        return sensor.tracks.stream().mapToLong(track -> track.cadence.silenceMs()).max().orElse(0);
+        return sensor.tracks.stream().mapToLong(track -> track.interval.silenceMs()).max().orElse(0);
     }
 
     /** Since when a reading of that sensor could have come. */
@@ -120,9 +120,9 @@ final class SilenceCheck {
 
     private void judge(Rule rule, Overdue overdue, String goneHost) {
         Track track = overdue.track();
-        long limit = rule.forMs() > 0 ? rule.forMs() : track.cadence.silenceMs();
+        long limit = rule.forMs() > 0 ? rule.forMs() : track.interval.silenceMs();
         long due = Math.max(track.newest.heard(), result.inForceFrom(rule, now.steady())) + limit;
-        long grace = audibleFrom(overdue.sensor()) + Math.min(limit, track.cadence.graceMs());
+        long grace = audibleFrom(overdue.sensor()) + Math.min(limit, track.interval.graceMs());
         if (!result.isDue(Math.max(Math.max(due, grace), track.newest.countsFrom()))) {
             return;
         }
@@ -134,14 +134,14 @@ final class SilenceCheck {
     }
 
     private void judgeWithoutRule(WatchedSensor sensor, Track track, long sensorHeard) {
-        long limit = track.cadence.silenceMs();
+        long limit = track.interval.silenceMs();
         if (sensor.track(Rule.ANY) != null && sensorHeard - track.newest.heard() < limit) {
             result.isDue(now.steady() + limit);
             return; // the whole sensor is silent, and a rule says how long it may be
         }
         // The wait from the start of the watch lets a sensor with a wrong clock show that it lives.
         if (result.isDue(Math.max(Math.max(track.newest.heard(), audibleFrom(sensor)) + limit,
-                sensor.watchedFrom + Math.min(limit, track.cadence.graceMs()))) && result.isDue(track.newest.countsFrom())) {
+                sensor.watchedFrom + Math.min(limit, track.interval.graceMs()))) && result.isDue(track.newest.countsFrom())) {
             Alarm.Source source = new Alarm.Source(Alarm.Kind.QUIET, new Selector(sensor.id) + " silent", sensor.id, track.rules.quantity(),
                     "", "");
             found(source, "", new Overdue(sensor, track), sensorHeard - track.newest.heard() >= limit);

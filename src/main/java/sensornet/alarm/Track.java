@@ -5,7 +5,7 @@ import java.util.List;
 
 /** One watched quantity of one sensor. */
 final class Track {
-    final Cadence cadence = new Cadence();
+    final UsualInterval interval = new UsualInterval();
     /** Only for the rules under which something is going on. */
     final List<Streak> streaks = new ArrayList<>(0);
     RuleSet rules;

@@ -28,6 +28,8 @@ final class Tracker {
     private List<Rule> rules = List.of();
     private long namesVersion;
     private int streaks;
+    /** Rows from the files count as having arrived then: only after a start may newer ones be just behind them. */
+    private long started = Now.LONG_AGO;
 
     Tracker(Lookback lookback) {
         this.lookback = lookback;
@@ -36,6 +38,7 @@ final class Tracker {
 
     /** Makes these the rules. Running timers go on; what is new is looked up in the record. */
     void watch(List<Rule> all, Now now) {
+        started = started == Now.LONG_AGO ? now.steady() : started;
         List<Rule> next = all.stream().filter(rule -> !rule.isAboutHosts()).toList();
         long version = names.version();
         if (next.equals(rules) && version == namesVersion) {
@@ -122,8 +125,8 @@ final class Tracker {
             for (Track track : tracks) {
                 double value = lookback.value(row, track.rules.quantity());
                 if (!Double.isNaN(value)) {
-                    track.cadence.take(time);
-                    track.newest = new Sample(row.sequence(), time, value, now.toSteady(Math.min(time, now.wall())), now.steady(),
+                    track.interval.take(time);
+                    track.newest = new Sample(row.sequence(), time, value, now.toSteady(Math.min(time, now.wall())), started,
                             Math.abs(now.wall() - time) <= SensorClock.PUNCTUAL_MS);
                 }
             }
@@ -170,7 +173,7 @@ final class Tracker {
 
     private long take(Track track, Sample sample) {
         track.newest = sample;
-        track.cadence.take(sample.time());
+        track.interval.take(sample.time());
         long next = track.isAwaited ? sample.arrived() : sample.heard() + track.rules.leastSilenceMs();
         track.isAwaited = false;
         if (!track.rules.isCalm(sample.value())) {

@@ -88,7 +88,8 @@ final class ValueCheck {
         Sample good = streak.firstGood();
         Sample newest = track.newest;
         Sample proof = rule.condition() instanceof Condition.Limits ? newest : good;
-        if (good == null || open.compare(proof, alarm.evidence().newest()) <= 0 || now.steady() - newest.heard() > track.cadence.silenceMs()
+        if (good == null || open.compare(proof, alarm.evidence().newest()) <= 0
+                || now.steady() - newest.heard() > track.interval.silenceMs()
                 || !result.isDue(Math.max(newest.countsFrom(), streak.goodSince() + rule.clearingMs()))) {
             return;
         }

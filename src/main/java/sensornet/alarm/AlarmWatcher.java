@@ -19,7 +19,7 @@ import sensornet.logbook.Roster;
  * The alarm logic of one member. Every member follows the readings and the logbook, and so reaches the same findings; only the view's
  * watcher writes them down. A takeover therefore hands nothing over. Not thread-safe, except for {@link #isHushed}.
  */
-public final class Watcher {
+public final class AlarmWatcher {
     /** A step that comes this much too late shows that the process was stopped. */
     private static final long PAUSE_MS = 5_000;
     /** While anything is watched, so that a wall clock that was set reaches the rules with hours. */
@@ -42,7 +42,7 @@ public final class Watcher {
      * @param channels the names of all channels in the group
      * @param zone for the times of day in messages
      */
-    public Watcher(Logbook logbook, Lookback lookback, Supplier<Set<String>> channels, OwnHost own, ZoneId zone) {
+    public AlarmWatcher(Logbook logbook, Lookback lookback, Supplier<Set<String>> channels, OwnHost own, ZoneId zone) {
         this.logbook = logbook;
         this.lookback = lookback;
         this.channels = channels;
