@@ -1,0 +1,48 @@
+package sensornet;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import sensornet.feed.ImportedRows;
+import sensornet.feed.RecordFeed;
+import sensornet.http.HttpFront;
+import sensornet.http.ImportRoutes;
+import sensornet.imports.send.ImportDesk;
+import sensornet.imports.send.ImportedSpans;
+import sensornet.logbook.Logbook;
+import sensornet.protocol.PeerProtocol;
+import sensornet.sensor.limit.SensorLimit;
+import sensornet.submit.KnownReadings;
+import sensornet.submit.ProtocolOutbox;
+import sensornet.submit.Submitter;
+
+/** Wires what a peer needs to take imported rows, and to know those that other peers took. Make it before the feed starts. */
+final class PeerImports {
+    /** A change has to be answered within 30 seconds. */
+    private static final Duration PATIENCE = Duration.ofSeconds(25);
+
+    private final Submitter submitter;
+    private final ImportedSpans spans;
+    private final ImportDesk desk;
+
+    /** @param delivered the last sequence number in the CSV files */
+    PeerImports(PeerProtocol protocol, LongSupplier delivered, SensorLimit limit, RecordFeed feed, Logbook logbook) {
+        KnownReadings known = new KnownReadings(feed.past());
+        submitter = new Submitter(new ProtocolOutbox(protocol, delivered), limit, known);
+        spans = ImportedSpans.following(logbook);
+        desk = new ImportDesk(submitter, known, spans, protocol.group().settings().options().keepForMs(), PATIENCE);
+        feed.imported(spans);
+    }
+
+    /** The one of this peer. */
+    Submitter submitter() {
+        return submitter;
+    }
+
+    ImportedRows rows() {
+        return spans;
+    }
+
+    void serve(HttpFront http) {
+        ImportRoutes.serve(http, desk);
+    }
+}

@@ -1,0 +1,132 @@
+package sensornet.imports.cell;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import sensornet.payload.Numbers;
+
+/**
+ * A cell that holds a number, in the spelling of any country.
+ *
+ * @param digits as the record takes them; a mark that may group thousands is taken as the decimal one here
+ * @param unit what stands behind the number, or empty
+ */
+public record NumberText(String digits, Mark mark, String unit) {
+    /** What the cell shows about the decimal mark of its file. */
+    public enum Mark {
+        NONE, POINT, COMMA,
+        /** As in {@code 1.013}. */
+        POINT_OR_THOUSANDS,
+        /** As in {@code 1,013}. */
+        COMMA_OR_THOUSANDS
+    }
+
+    private static final String GROUPING = " '\u00a0\u202f\u2019";
+    private static final Pattern GROUPED = Pattern.compile("[1-9]\\d{0,2}([.," + GROUPING + "])\\d{3}(?:\\1\\d{3})*(?:(?!\\1)[.,]\\d+)?");
+    private static final int MOST_UNITS = 1_000;
+    private static final int LONGEST = 48;
+    /** Matching a unit costs more than all the rest, and a file has few. */
+    private static final Map<String, Boolean> UNITS = new ConcurrentHashMap<>();
+
+    /** Null if the cell holds no number. */
+    public static NumberText parse(String cell) {
+        if (cell.isEmpty() || cell.length() > LONGEST) {
+            return null;
+        }
+        char first = cell.charAt(0);
+        boolean negative = first == '-' || first == '\u2212' || first == '\u2013';
+        int from = negative || first == '+' ? 1 : 0;
+        int end = from;
+        int marks = 0;
+        int last = -1;
+        for (; end < cell.length(); end++) {
+            char c = cell.charAt(end);
+            if (c == '.' || c == ',' || end > from && isDigit(cell, end + 1) && GROUPING.indexOf(c) >= 0) {
+                marks++;
+                last = end;
+            } else if (!isDigit(cell, end)) {
+                break;
+            }
+        }
+        int after = afterExponent(cell, end);
+        String unit = after == cell.length() ? "" : cell.substring(after).replace('\u00a0', ' ').replace('\u202f', ' ').strip();
+        if (end - from == marks || !unit.isEmpty() && !isUnit(unit)) {
+            return null;
+        }
+        NumberText plain = marks == 0 ? new NumberText(cell.substring(from, end), Mark.NONE, unit)
+                : withMarks(cell.substring(from, end), marks, last - from, unit);
+        return plain == null ? null : plain.completed(negative, cell.substring(end, after));
+    }
+
+    private NumberText completed(boolean negative, String exponent) {
+        if (exponent.isEmpty()) {
+            return digits.length() >= Numbers.MAX_LENGTH ? null : negative ? new NumberText('-' + digits, mark, unit) : this;
+        }
+        String all = (negative ? "-" : "") + digits + exponent;
+        Mark sure = mark == Mark.POINT_OR_THOUSANDS ? Mark.POINT : mark == Mark.COMMA_OR_THOUSANDS ? Mark.COMMA : mark;
+        return Numbers.isNumber(all) && Double.isFinite(Double.parseDouble(all)) ? new NumberText(all, sure, unit) : null;
+    }
+
+    private static NumberText withMarks(String text, int marks, int last, String unit) {
+        char mark = text.charAt(last);
+        if (marks == 1 && (mark == '.' || mark == ',')) {
+            boolean isOpen = text.length() - last == 4 && last >= 1 && last <= 3 && text.charAt(0) != '0';
+            String digits = last == text.length() - 1 ? text.substring(0, last) : (last == 0 ? '0' + text : text).replace(',', '.');
+            return new NumberText(digits, mark == '.' ? isOpen ? Mark.POINT_OR_THOUSANDS : Mark.POINT
+                    : isOpen ? Mark.COMMA_OR_THOUSANDS : Mark.COMMA, unit);
+        }
+        if (!GROUPED.matcher(text).matches()) {
+            return null;
+        }
+        boolean hasFraction = text.indexOf(mark) == last && (mark == '.' || mark == ',');
+        String whole = (hasFraction ? text.substring(0, last) : text).replaceAll("\\D", "");
+        return hasFraction ? new NumberText(whole + '.' + text.substring(last + 1), mark == '.' ? Mark.POINT : Mark.COMMA, unit)
+                : new NumberText(whole, Mark.NONE, unit);
+    }
+
+    private static int afterExponent(String cell, int at) {
+        if (at + 1 >= cell.length() || Character.toLowerCase(cell.charAt(at)) != 'e') {
+            return at;
+        }
+        int digits = cell.charAt(at + 1) == '-' || cell.charAt(at + 1) == '+' ? at + 2 : at + 1;
+        int end = digits;
+        while (isDigit(cell, end)) {
+            end++;
+        }
+        return end > digits ? end : at;
+    }
+
+    private static boolean isUnit(String text) {
+        if ("-/:+".indexOf(text.charAt(0)) >= 0) {
+            return false;
+        }
+        if (UNITS.size() > MOST_UNITS) {
+            UNITS.clear();
+        }
+        return UNITS.computeIfAbsent(text, UnitText::isUnit);
+    }
+
+    private static boolean isDigit(String text, int at) {
+        return at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9';
+    }
+
+    /** Whether its one mark may as well group thousands. */
+    public boolean isOpen() {
+        return mark == Mark.POINT_OR_THOUSANDS || mark == Mark.COMMA_OR_THOUSANDS;
+    }
+
+    /** The same cell, if that mark groups thousands. */
+    public NumberText asThousands() {
+        return new NumberText(digits.replace(".", ""), Mark.NONE, unit);
+    }
+
+    public double value() {
+        return valueOf(digits);
+    }
+
+    /** @param digits a number as the record takes it */
+    public static double valueOf(String digits) {
+        return Numbers.value(digits.getBytes(StandardCharsets.ISO_8859_1), 0, digits.length());
+    }
+}

@@ -1,0 +1,37 @@
+package sensornet.imports.file;
+
+import sensornet.imports.cell.NumberText;
+import sensornet.imports.cell.Stamp;
+import sensornet.imports.cell.TimeText;
+
+/** Tells values from words, which is all that finding a table needs. */
+final class CellKinds {
+    private CellKinds() {
+    }
+
+    static boolean isNumber(String cell) {
+        return NumberText.parse(cell) != null;
+    }
+
+    static boolean isDate(String cell) {
+        Stamp stamp = TimeText.parse(cell);
+        return stamp != null && stamp.hasDate();
+    }
+
+    static boolean isClock(String cell) {
+        Stamp stamp = TimeText.parse(cell);
+        return stamp != null && !stamp.hasDate();
+    }
+
+    static boolean isValue(String cell) {
+        return isNumber(cell) || TimeText.parse(cell) != null;
+    }
+
+    static int values(TextRecord record) {
+        return (int) record.cells().stream().filter(CellKinds::isValue).count();
+    }
+
+    static int filled(TextRecord record) {
+        return (int) record.cells().stream().filter(cell -> !cell.isEmpty()).count();
+    }
+}

@@ -1,0 +1,106 @@
+package sensornet.imports.file;
+
+import com.opencsv.CSVParserBuilder;
+import com.opencsv.ICSVParser;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Splits lines into cells at one separator. A blank as the separator stands for any number of blanks. Not thread-safe. */
+final class DelimitedText {
+    static final char BLANKS = ' ';
+    /** A quote that is still open after so many lines was not meant as one. */
+    private static final int MOST_LINES = 50;
+    private static final Pattern GAP = Pattern.compile("\\s+(?![(\\[]|(?:[AP]M|[\u00b0%]\\S*|hPa)(?:\\s|$))");
+
+    private final char separator;
+    private final ICSVParser parser;
+    private final Pattern opening;
+    private final Deque<String> ahead = new ArrayDeque<>();
+
+    DelimitedText(char separator) {
+        this.separator = separator;
+        parser = new CSVParserBuilder().withSeparator(separator).withEscapeChar(ICSVParser.NULL_CHARACTER).build();
+        opening = Pattern.compile("(?:^|" + Pattern.quote(String.valueOf(separator)) + ") *\"(?:[^\"]|\"\")*+$");
+    }
+
+    void read(TextFile.LineSource lines, RecordSource.Sink sink) throws IOException {
+        long number = 0;
+        for (String line = next(lines); line != null; line = next(lines)) {
+            long first = ++number;
+            if (hasOddQuotes(line)) {
+                List<String> rest = opening.matcher(line).find() ? restOfRecord(lines, line.length()) : List.of();
+                number += rest.size();
+                line = rest.isEmpty() ? line.replace("\"", "") : line + ' ' + String.join(" ", rest);
+            }
+            sink.accept(TextRecord.of(first, split(line)));
+        }
+    }
+
+    private String next(TextFile.LineSource lines) throws IOException {
+        return ahead.isEmpty() ? lines.next() : ahead.remove();
+    }
+
+    /** The lines up to the closing quote; none, and none consumed, if it does not come. */
+    private List<String> restOfRecord(TextFile.LineSource lines, int length) throws IOException {
+        List<String> rest = new ArrayList<>();
+        int size = length;
+        for (String line = next(lines); line != null; line = next(lines)) {
+            rest.add(line);
+            size += line.length();
+            if (hasOddQuotes(line) && !(opening.matcher(line).find() && !line.startsWith("\"") && !line.endsWith("\""))) {
+                return rest;
+            }
+            if (rest.size() == MOST_LINES || size > FileLimits.LINE) {
+                break;
+            }
+        }
+        for (int i = rest.size() - 1; i >= 0; i--) {
+            ahead.addFirst(rest.get(i));
+        }
+        return List.of();
+    }
+
+    private static boolean hasOddQuotes(String line) {
+        boolean odd = false;
+        for (int at = line.indexOf('"'); at >= 0; at = line.indexOf('"', at + 1)) {
+            odd = !odd;
+        }
+        return odd;
+    }
+
+    private List<String> split(String line) throws IOException {
+        if (line.indexOf('"') >= 0) {
+            List<String> cells = quoted(line);
+            // A spreadsheet that took the whole line for one cell saves it in quotes.
+            boolean isWrapped = cells.size() == 1 && separator != BLANKS && !hasOddQuotes(cells.get(0));
+            return isWrapped ? quoted(cells.get(0)) : cells;
+        }
+        if (separator == BLANKS) {
+            return Arrays.asList(GAP.split(line.strip().replaceFirst("^#\\s+", "#")));
+        }
+        List<String> cells = new ArrayList<>();
+        int from = 0;
+        for (int to = line.indexOf(separator); to >= 0; to = line.indexOf(separator, from)) {
+            cells.add(line.substring(from, to));
+            from = to + 1;
+        }
+        cells.add(line.substring(from));
+        return cells;
+    }
+
+    private List<String> quoted(String line) throws IOException {
+        List<String> cells = new ArrayList<>(Arrays.asList(parser.parseLineMulti(line)));
+        if (parser.isPending()) {
+            cells.addAll(Arrays.asList(parser.parseLineMulti("\"")));
+        }
+        if (separator == BLANKS) {
+            cells.removeIf(String::isEmpty);
+        }
+        return cells;
+    }
+}

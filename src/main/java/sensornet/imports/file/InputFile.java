@@ -1,0 +1,101 @@
+package sensornet.imports.file;
+
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+
+/** A file to import. Its first bytes say what it is; its name says nothing. */
+public final class InputFile implements Closeable {
+    private static final int BUFFER = 64 << 10;
+
+    /** Gives the temporary file, and makes it at the first call. */
+    @FunctionalInterface
+    interface Scratch {
+        ScratchFile get() throws IOException;
+    }
+
+    private final Path path;
+    private ScratchFile cells;
+    /** What came through a pipe, which cannot be read twice. */
+    private ScratchFile copy;
+
+    /** @param path null for the standard input */
+    public InputFile(Path path) {
+        this.path = path;
+    }
+
+    /** Call it once. They can be read until this is closed. */
+    public List<Sheet> sheets() throws IOException {
+        if (path != null && Files.isDirectory(path)) {
+            throw new UnreadableFile("it is a directory: name the files in it");
+        }
+        long size = path != null && Files.isRegularFile(path) ? Files.size(path) : copy();
+        FileLimits.checkSize(size, size);
+        String magic;
+        try (InputStream in = bytes()) {
+            magic = new String(in.readNBytes(4), StandardCharsets.ISO_8859_1);
+        }
+        if (magic.equals("PK\3\4")) {
+            if (copy != null) {
+                throw new UnreadableFile("a workbook cannot come through a pipe: name its file");
+            }
+            return new XlsxFile().read(path, scratch());
+        }
+        if (magic.equals("\u00d0\u00cf\u0011\u00e0")) {
+            throw new UnreadableFile("it is a workbook of the old format or with a password: save it as XLSX or CSV, without a password");
+        }
+        if (magic.equals("%PDF")) {
+            throw new UnreadableFile("it is a PDF: export the readings as CSV or XLSX with the logger's own program");
+        }
+        return List.of(TextFormat.open(magic.startsWith("\u001f\u008b") ? unpacked(size) : new TextFile(this::bytes), this::scratch));
+    }
+
+    private TextFile unpacked(long size) throws IOException {
+        try (InputStream packed = bytes(); InputStream in = new GZIPInputStream(packed, BUFFER)) {
+            FileLimits.checkUnpacked(in, size);
+        } catch (ZipException | EOFException e) {
+            throw new UnreadableFile("the archive is damaged or cut off: copy it again, or import what zcat can still read of it", e);
+        }
+        return new TextFile(() -> new GZIPInputStream(bytes(), BUFFER));
+    }
+
+    private InputStream bytes() throws IOException {
+        return copy != null ? copy.from(0) : Files.newInputStream(path);
+    }
+
+    private long copy() throws IOException {
+        try (InputStream in = path == null ? System.in : Files.newInputStream(path)) {
+            copy = new ScratchFile();
+            byte[] buffer = new byte[BUFFER];
+            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+                copy.out().write(buffer, 0, n);
+                FileLimits.checkSize(copy.end(), FileLimits.SIZE);
+            }
+        }
+        return copy.end();
+    }
+
+    private ScratchFile scratch() throws IOException {
+        if (cells == null) {
+            cells = new ScratchFile();
+        }
+        return cells;
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (cells != null) {
+            cells.close();
+        }
+        if (copy != null) {
+            copy.close();
+        }
+    }
+}

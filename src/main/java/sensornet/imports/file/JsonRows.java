@@ -1,0 +1,161 @@
+package sensornet.imports.file;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import sensornet.json.JsonReader;
+
+/** Makes a table of JSON: of one object after another, of a list of objects, or of such a list inside an object. */
+final class JsonRows {
+    private static final Pattern START = Pattern.compile("\\s*+(?:\\[\\s*+){0,2}\\{\\s*+[\"}]");
+    private static final Pattern MEMBER = Pattern.compile("\"([^\"]{1,80})\"\\s*:\\s*\"([^\"]{1,80})\"");
+    private static final int HEAD = 512;
+
+    private final TextFile text;
+    private final CellFile rows;
+    /** The start of the text around the list. */
+    private final StringBuilder around = new StringBuilder();
+    private TextFile.Cursor cursor;
+    private long line = 1;
+
+    JsonRows(TextFile text, CellFile rows) {
+        this.text = text;
+        this.rows = rows;
+    }
+
+    static boolean isJson(TextFile text) throws IOException {
+        return START.matcher(head(text, HEAD)).lookingAt();
+    }
+
+    private static String head(TextFile text, int length) throws IOException {
+        StringBuilder head = new StringBuilder();
+        try (TextFile.Cursor start = text.open()) {
+            for (int c = start.read(); c >= 0 && head.length() < length; c = start.read()) {
+                head.append((char) c);
+            }
+        }
+        return text.decode(head.toString()).strip();
+    }
+
+    Sheet read() throws IOException {
+        String head = head(text, FileLimits.LINE);
+        List<String> lines = head.lines().filter(each -> !each.isBlank()).limit(2).map(String::strip).toList();
+        boolean isLines = lines.size() == 2 && lines.stream().allMatch(each -> each.startsWith("{"));
+        boolean isList = !isLines && (head.startsWith("[") || wrapsList());
+        try (TextFile.Cursor all = text.open()) {
+            cursor = all;
+            line = 1;
+            if (isLines) {
+                for (String each = all.next(); each != null; each = all.next(), line++) {
+                    add(line, each.strip().replaceFirst(",$", ""));
+                }
+            } else {
+                objects(isList);
+            }
+        }
+        Map<String, String> said = new HashMap<>();
+        List<String> remarks = new ArrayList<>();
+        for (Matcher member = MEMBER.matcher(text.decode(around.toString())); member.find();) {
+            said.put(member.group(1), member.group(2));
+            remarks.add(member.group(1) + ": " + member.group(2));
+        }
+        // ThingSpeak names its numbered fields in front of the list.
+        List<String> titles = rows.titles().stream().map(key -> key.matches("field\\d") ? said.getOrDefault(key, key) : key).toList();
+        return Sheet.titled(() -> text.encoding() + ", JSON", rows, titles, remarks);
+    }
+
+    /** Whether the file is one object with a list of objects in it. */
+    private boolean wrapsList() throws IOException {
+        try (TextFile.Cursor start = text.open()) {
+            cursor = start;
+            int c = next();
+            while (c >= 0 && c != '{') {
+                c = next();
+            }
+            String first = object();
+            for (c = first == null ? -1 : next(); c >= 0; c = next()) {
+                if (c == '{') {
+                    return false;
+                }
+            }
+            return first == null || Pattern.compile("\\[\\s*\\{").matcher(first).find();
+        }
+    }
+
+    private int next() throws IOException {
+        int c = cursor.read();
+        line += c == '\n' ? 1 : 0;
+        return c;
+    }
+
+    /** @param inList whether only the elements of lists count, and not the objects around them */
+    private void objects(boolean inList) throws IOException {
+        int before = ' ';
+        boolean quoted = false;
+        for (int c = next(); c >= 0; c = next()) {
+            if (!quoted && c == '{' && (!inList || before == '[' || before == ',')) {
+                long first = line;
+                String object = object();
+                if (object == null) {
+                    throw new UnreadableFile("the JSON object in line " + first + " is longer than " + FileLimits.LINE
+                            + " characters: export one object for each reading");
+                }
+                add(first, text.decode(object));
+                before = '}';
+                continue;
+            }
+            if (around.length() < FileLimits.LINE) {
+                around.append((char) c);
+            }
+            quoted ^= c == '"' && before != '\\';
+            before = c == '\\' && before == '\\' ? '/' : Character.isWhitespace(c) ? before : c;
+        }
+    }
+
+    /** The object whose first brace was just read, or what there is of it at the end of the file; null if it is too long. */
+    private String object() throws IOException {
+        StringBuilder object = new StringBuilder("{");
+        boolean quoted = false;
+        boolean escaped = false;
+        for (int depth = 1; depth > 0;) {
+            int c = next();
+            if (c < 0) {
+                break;
+            }
+            if (object.append((char) c).length() > FileLimits.LINE) {
+                return null;
+            }
+            quoted ^= c == '"' && !escaped;
+            escaped = quoted && c == '\\' && !escaped;
+            depth += quoted ? 0 : c == '{' ? 1 : c == '}' ? -1 : 0;
+        }
+        return object.toString();
+    }
+
+    /** Text that is no object becomes a row without cells, so that it is counted. */
+    private void add(long at, String object) throws IOException {
+        if (object.isEmpty()) {
+            return;
+        }
+        Map<String, String> values = new LinkedHashMap<>();
+        try {
+            flatten("", JsonReader.read(object, digits -> digits), values);
+        } catch (IllegalArgumentException e) {
+            values.clear();
+        }
+        rows.add(at, values);
+    }
+
+    private static void flatten(String path, Object value, Map<String, String> into) {
+        if (value instanceof Map<?, ?> object) {
+            object.forEach((name, inner) -> flatten(path.isEmpty() ? name.toString() : path + '.' + name, inner, into));
+        } else if (value != null && !path.isEmpty()) {
+            into.put(path, value instanceof List ? "a list" : value.toString());
+        }
+    }
+}

@@ -1,0 +1,15 @@
+package sensornet.imports.file;
+
+import java.io.IOException;
+
+/** Records that can be read any number of times. */
+@FunctionalInterface
+public interface RecordSource {
+    /** Takes records one by one. */
+    @FunctionalInterface
+    interface Sink {
+        void accept(TextRecord record) throws IOException;
+    }
+
+    void read(Sink sink) throws IOException;
+}

@@ -1,0 +1,160 @@
+package sensornet.imports.file;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import sensornet.imports.cell.NumericTime;
+import sensornet.imports.cell.Title;
+import sensornet.imports.cell.UnitText;
+import sensornet.imports.cell.ZoneText;
+
+/** Sorts records into headers, rows and other lines, in one pass and by their shape. Each pass over a file gives the same tables. */
+final class TableFinder {
+    private static final int MOST_TABLES = 100;
+    /** Lines above a table that are remembered. */
+    private static final int MOST_LINES = 200;
+    private static final int LONGEST_REMARK = 300;
+    private static final Pattern SUMMARY = Pattern.compile(
+            "(?i).*:|(?:min(?:imum)?|max(?:imum)?|avg|average|mean|total|sum(?:me)?|mittel(?:wert)?|highest|lowest|mkt)\\b.*");
+
+    private final boolean timed;
+    private final Sheet.Visitor visitor;
+    /** The lines since the last row. */
+    private final List<TextRecord> pending = new ArrayList<>();
+    /** The first lines of the file, while no table with a header has begun. */
+    private final List<TextRecord> preamble = new ArrayList<>();
+    private final Map<List<List<String>>, TableHead> tables = new HashMap<>();
+    private TableHead current;
+    private List<String> currentSettings = List.of();
+    private boolean beginsWithValue;
+
+    TableFinder(boolean timed, Sheet.Visitor visitor) {
+        this.timed = timed;
+        this.visitor = visitor;
+    }
+
+    void walk(RecordSource records) throws IOException {
+        records.read(this::take);
+        pending.forEach(visitor::other);
+    }
+
+    private void take(TextRecord record) throws IOException {
+        if (record.width() == 0) {
+            return;
+        }
+        boolean continues = current != null && CellKinds.isValue(record.cell(current.anchor())) && !isSummary(record);
+        if (!(continues && pending.isEmpty()) && CellKinds.values(record) > 0 && begin(record, continues) || continues) {
+            pending.forEach(visitor::other);
+            pending.clear();
+            visitor.row(current, record);
+        } else {
+            if (pending.size() == MOST_LINES) {
+                visitor.other(pending.remove(0));
+            }
+            pending.add(record);
+        }
+        if (preamble.size() < MOST_LINES && (current == null || !isSure(current))) {
+            preamble.add(record);
+        }
+    }
+
+    private boolean isSummary(TextRecord record) {
+        return beginsWithValue && current.anchor() > 0 && !record.cell(0).isEmpty() && !Character.isDigit(record.cell(0).charAt(0))
+                && SUMMARY.matcher(record.cell(0)).matches();
+    }
+
+    /** Whether it has a header with a title of time. Anything less may be a block of remarks that looks like a table. */
+    private static boolean isSure(TableHead table) {
+        return Title.of(table.title(table.anchor())).namesTime();
+    }
+
+    /** Begins a table at this record, if it is the first row of one. */
+    private boolean begin(TextRecord row, boolean continues) throws UnreadableFile {
+        if (row.cell(0).endsWith(":") || row.cell(0).startsWith("#")) {
+            return false;
+        }
+        HeaderLines header = HeaderLines.above(pending, row);
+        List<String> titles = header == null ? List.of() : header.titles();
+        int anchor = timed ? timeColumn(titles, row) : numberColumn(row);
+        if (anchor < 0) {
+            return false;
+        }
+        boolean isNamed = anchor < titles.size() && Title.of(titles.get(anchor)).namesTime();
+        boolean isNew = current == null || header != null && (isNamed || !current.hasTitles() || titles.size() != current.titles().size()
+                && !continues || titles.get(0).equals(current.title(0))) || !current.hasTitles() && !continues;
+        if (!isNew || timed && !isNamed && CellKinds.values(row) < 2) {
+            return false;
+        }
+        long line = header == null ? 0 : header.line();
+        List<TextRecord> above = header == null ? List.copyOf(pending) : List.copyOf(pending.subList(0, header.from()));
+        boolean isFirst = current == null || !isSure(current) && preamble.size() < MOST_LINES;
+        List<String> remarks = remarks(isFirst && header != null ? preamble.stream().filter(each -> each.line() < line).toList() : above);
+        List<String> settings = remarks.stream().filter(TableFinder::isSetting).toList();
+        currentSettings = settings.isEmpty() && !isFirst ? currentSettings : settings;
+        List<String> inForce = settings.isEmpty() && !currentSettings.isEmpty() ? current.remarks() : remarks;
+        current = tables.computeIfAbsent(List.of(titles, currentSettings), key -> new TableHead(titles, inForce, line, anchor));
+        if (tables.size() > MOST_TABLES) {
+            throw new UnreadableFile("it has more than " + MOST_TABLES + " different headers: split it");
+        }
+        beginsWithValue = CellKinds.isValue(row.cell(0));
+        pending.retainAll(above);
+        return true;
+    }
+
+    /** Whether the remark may change what the rows below it mean. */
+    private static boolean isSetting(String remark) {
+        return !UnitText.temperature(remark).isEmpty() || !UnitText.pressure(remark).isEmpty() || !ZoneText.find(remark).isEmpty();
+    }
+
+    /** -1 if the row has no time. */
+    private static int timeColumn(List<String> titles, TextRecord row) {
+        for (int i = 0; i < titles.size(); i++) {
+            if (CellKinds.isValue(row.cell(i)) && Title.of(titles.get(i)).namesTime()
+                    && (CellKinds.isDate(row.cell(i)) || row.cells().stream().noneMatch(CellKinds::isDate))) {
+                return i;
+            }
+        }
+        for (int i = 0; i < row.width(); i++) {
+            if (CellKinds.isDate(row.cell(i))) {
+                return i;
+            }
+        }
+        for (int i = 0; i < row.width(); i++) {
+            if (NumericTime.epoch(row.cell(i)) != null) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    private static int numberColumn(TextRecord row) {
+        int first = 0;
+        while (!CellKinds.isValue(row.cell(first))) {
+            first++;
+        }
+        return first == 0 || 2 * CellKinds.values(row) > CellKinds.filled(row) ? first : -1;
+    }
+
+    /** A line of names above a line of as many values also gives one remark for each pair. */
+    private static List<String> remarks(List<TextRecord> lines) {
+        List<String> remarks = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            TextRecord line = lines.get(i);
+            TextRecord next = i + 1 < lines.size() ? lines.get(i + 1) : null;
+            if (next != null && line.width() > 2 && next.width() == line.width() && CellKinds.values(line) == 0
+                    && CellKinds.filled(line) == line.width() && CellKinds.values(next) > 0 && !line.cell(0).endsWith(":")) {
+                for (int column = 0; column < line.width() && remarks.size() < FileLimits.COLUMNS; column++) {
+                    remarks.add(line.cell(column) + ": " + next.cell(column));
+                }
+                i++;
+            } else {
+                remarks.add(String.join(" ", line.cells()).strip());
+            }
+        }
+        remarks.replaceAll(remark -> remark.substring(0, Math.min(remark.length(), LONGEST_REMARK)));
+        return remarks;
+    }
+}

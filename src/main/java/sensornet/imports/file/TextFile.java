@@ -1,0 +1,170 @@
+package sensornet.imports.file;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The text of a file. UTF-16 shows in its first bytes. Otherwise each line is UTF-8 if it can be, and else Windows-1252: the one degree
+ * sign that tells them apart may come late, and files that were joined may have both.
+ */
+final class TextFile {
+    private static final Charset WINDOWS = Charset.forName("windows-1252");
+    private static final int HEAD = 512;
+    private static final int SAMPLE_LINES = 1_000;
+    private static final int SAMPLE_CHARS = 512 << 10;
+
+    /** Opens the bytes anew. */
+    @FunctionalInterface
+    interface Opener {
+        InputStream open() throws IOException;
+    }
+
+    /** Gives lines, and null at the end. */
+    @FunctionalInterface
+    interface LineSource {
+        String next() throws IOException;
+    }
+
+    private final Opener opener;
+    /** ISO 8859-1 stands for bytes that are still to be decoded. */
+    private final Charset charset;
+    private boolean sawWindows;
+
+    TextFile(Opener opener) throws IOException {
+        this.opener = opener;
+        try (InputStream in = opener.open()) {
+            charset = charsetOf(in.readNBytes(HEAD));
+        }
+    }
+
+    private static Charset charsetOf(byte[] head) throws UnreadableFile {
+        String text = new String(head, StandardCharsets.ISO_8859_1);
+        int[] zeros = new int[2];
+        int controls = 0;
+        for (int i = 0; i < head.length; i++) {
+            zeros[i % 2] += head[i] == 0 ? 1 : 0;
+            controls += head[i] > 0 && head[i] < '\t' ? 1 : 0;
+        }
+        if (text.startsWith("\u00ff\u00fe\0\0") || text.startsWith("\0\0\u00fe\u00ff")) {
+            return Charset.forName("UTF-32");
+        }
+        if (text.startsWith("\u00ff\u00fe") || zeros[1] > head.length / 4 && zeros[0] <= head.length / 32) {
+            return StandardCharsets.UTF_16LE;
+        }
+        if (text.startsWith("\u00fe\u00ff") || zeros[0] > head.length / 4 && zeros[1] <= head.length / 32) {
+            return StandardCharsets.UTF_16BE;
+        }
+        if (controls > 2 || head.length > 0 && zeros[0] + zeros[1] == head.length) {
+            throw new UnreadableFile("it is no text: export it as CSV or XLSX with the logger's own program");
+        }
+        return StandardCharsets.ISO_8859_1;
+    }
+
+    /** Final only when all lines were read. */
+    String encoding() {
+        return !charset.equals(StandardCharsets.ISO_8859_1) ? charset.name().replaceAll("[LB]E$", "")
+                : sawWindows ? "Windows-1252" : "UTF-8";
+    }
+
+    Cursor open() throws IOException {
+        return new Cursor(new InputStreamReader(opener.open(), charset));
+    }
+
+    /** The first lines. */
+    List<String> sample() throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (Cursor cursor = open()) {
+            int chars = 0;
+            for (String line = cursor.next(); line != null && lines.size() < SAMPLE_LINES && chars < SAMPLE_CHARS; line = cursor.next()) {
+                lines.add(line);
+                chars += line.length();
+            }
+        }
+        return lines;
+    }
+
+    /** Makes text of characters from {@link Cursor#read}. Byte order marks go, and the zeros that a power cut leaves on a card. */
+    String decode(String raw) {
+        boolean isPlain = true;
+        for (int i = 0; i < raw.length() && isPlain; i++) {
+            isPlain = raw.charAt(i) < 0x80 && raw.charAt(i) != 0 && raw.charAt(i) != 0x1a;
+        }
+        if (isPlain) {
+            return raw;
+        }
+        String text = raw;
+        if (charset.equals(StandardCharsets.ISO_8859_1)) {
+            byte[] bytes = raw.replace("\u00ef\u00bb\u00bf", "").getBytes(StandardCharsets.ISO_8859_1);
+            try {
+                text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            } catch (CharacterCodingException e) {
+                sawWindows = true;
+                text = new String(bytes, WINDOWS);
+            }
+        }
+        return text.replace("\ufeff", "").replace("\0", "").replace("\u001a", "");
+    }
+
+    /** One pass over the text. */
+    final class Cursor implements LineSource, Closeable {
+        private final Reader in;
+        private final char[] buffer = new char[32 << 10];
+        private final StringBuilder line = new StringBuilder();
+        private int at;
+        private int end;
+        private long number;
+
+        private Cursor(Reader in) {
+            this.in = in;
+        }
+
+        private boolean fill() throws IOException {
+            if (at == end) {
+                at = 0;
+                end = Math.max(0, in.read(buffer));
+            }
+            return at < end;
+        }
+
+        /** The next character, not decoded; -1 at the end. */
+        int read() throws IOException {
+            return fill() ? buffer[at++] : -1;
+        }
+
+        @Override
+        public String next() throws IOException {
+            if (!fill()) {
+                return null;
+            }
+            number++;
+            line.setLength(0);
+            do {
+                int from = at;
+                while (at < end && buffer[at] != '\n' && buffer[at] != '\r') {
+                    at++;
+                }
+                if (line.append(buffer, from, at - from).length() > FileLimits.LINE) {
+                    throw FileLimits.longLine(number);
+                }
+            } while (at == end && fill());
+            if (read() == '\r' && fill() && buffer[at] == '\n') {
+                at++;
+            }
+            return decode(line.toString());
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
+        }
+    }
+}

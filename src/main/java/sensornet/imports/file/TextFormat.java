@@ -1,0 +1,79 @@
+package sensornet.imports.file;
+
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import sensornet.imports.cell.Title;
+
+/** Finds out how a text is built, by trying each separator on its first lines: the right one gives the most values in rows of a table. */
+final class TextFormat {
+    /** The first wins a tie. A comma may as well be a decimal mark. */
+    private static final String SEPARATORS = "\t;|,";
+    private static final Map<Character, String> NAMES = Map.of('\t', "tabs", ';', "semicolons", '|', "bars", ',', "commas",
+            DelimitedText.BLANKS, "blanks");
+    /** A table under a title of time beats any number of lines that only look like one. */
+    private static final long SURE = 1L << 32;
+
+    private record Trial(char separator, long score) {
+    }
+
+    private TextFormat() {
+    }
+
+    static Sheet open(TextFile text, InputFile.Scratch scratch) throws IOException {
+        if (JsonRows.isJson(text)) {
+            return new JsonRows(text, new CellFile(scratch.get())).read();
+        }
+        List<String> sample = text.sample();
+        if (sample.stream().anyMatch(line -> line.startsWith("DATA|")) && LabelledLines.fit(sample)) {
+            return LabelledLines.read(text, new CellFile(scratch.get()));
+        }
+        Trial best = best(sample, SEPARATORS, true);
+        if (best.score() < SURE) {
+            Trial blanks = best(sample, String.valueOf(DelimitedText.BLANKS), true);
+            if (blanks.score() < SURE && LabelledLines.fit(sample)) {
+                return LabelledLines.read(text, new CellFile(scratch.get()));
+            }
+            best = blanks.score() >= SURE || best.score() == 0 ? blanks : best;
+        }
+        char separator = (best.score() > 0 ? best : best(sample, SEPARATORS + DelimitedText.BLANKS, false)).separator();
+        return Sheet.searched("", () -> text.encoding() + ", separated by " + NAMES.get(separator), sink -> {
+            try (TextFile.Cursor lines = text.open()) {
+                new DelimitedText(separator).read(lines, sink);
+            }
+        });
+    }
+
+    private static Trial best(List<String> sample, String separators, boolean timed) throws IOException {
+        Trial best = new Trial(separators.charAt(0), 0);
+        UnreadableFile failure = null;
+        for (char separator : separators.toCharArray()) {
+            try {
+                long score = score(sample, separator, timed);
+                best = score > best.score() ? new Trial(separator, score) : best;
+            } catch (UnreadableFile e) { // perhaps only with this separator
+                failure = e;
+            }
+        }
+        if (failure != null && best.score() == 0) {
+            throw failure;
+        }
+        return best;
+    }
+
+    private static long score(List<String> sample, char separator, boolean timed) throws IOException {
+        long[] valuesAndBonus = new long[2];
+        TableHead[] last = new TableHead[1];
+        Iterator<String> lines = sample.iterator();
+        new TableFinder(timed, (table, row) -> {
+            long foreign = row.cells().stream().filter(cell -> cell.indexOf(';') >= 0 || cell.indexOf('\t') >= 0).count();
+            valuesAndBonus[0] += Math.max(0, CellKinds.values(row) - foreign);
+            if (table != last[0] && row.width() <= table.titles().size() && Title.of(table.title(table.anchor())).namesTime()) {
+                valuesAndBonus[1] = SURE;
+            }
+            last[0] = table;
+        }).walk(sink -> new DelimitedText(separator).read(() -> lines.hasNext() ? lines.next() : null, sink));
+        return valuesAndBonus[0] + valuesAndBonus[1];
+    }
+}

@@ -1,0 +1,41 @@
+package sensornet.imports.file;
+
+import java.util.List;
+
+/**
+ * The cells of one line, or of several if a cell has line breaks.
+ *
+ * @param line where it begins, from 1 on
+ * @param cells without blanks around them, and without the empty ones at the end
+ */
+public record TextRecord(long line, List<String> cells) {
+    /** Cleans the cells in place. */
+    static TextRecord of(long line, List<String> cells) throws UnreadableFile {
+        cells.replaceAll(TextRecord::clean);
+        int size = cells.size();
+        while (size > 0 && cells.get(size - 1).isEmpty()) {
+            size--;
+        }
+        FileLimits.checkColumns(size, line);
+        return new TextRecord(line, size == cells.size() ? cells : List.copyOf(cells.subList(0, size)));
+    }
+
+    /** Also without what keeps a spreadsheet from converting a cell: {@code ="007"} and {@code '007}. */
+    private static String clean(String cell) {
+        String text = (cell.indexOf('\u00a0') < 0 ? cell : cell.replace('\u00a0', ' ')).strip();
+        if (text.length() < 2 || text.charAt(0) != '=' && text.charAt(0) != '\'') {
+            return text;
+        }
+        return text.startsWith("=\"") ? text.substring(2).replace("\"", "").strip()
+                : text.charAt(0) == '\'' ? text.substring(1, text.length() - (text.endsWith("'") ? 1 : 0)).strip() : text;
+    }
+
+    /** Empty if the record is shorter. */
+    public String cell(int column) {
+        return column >= 0 && column < cells.size() ? cells.get(column) : "";
+    }
+
+    public int width() {
+        return cells.size();
+    }
+}

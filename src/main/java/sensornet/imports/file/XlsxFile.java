@@ -1,0 +1,152 @@
+package sensornet.imports.file;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+import org.dhatim.fastexcel.reader.Cell;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.ReadingOptions;
+import org.dhatim.fastexcel.reader.Row;
+import org.dhatim.fastexcel.reader.SheetVisibility;
+import sensornet.imports.cell.NumericTime;
+import sensornet.imports.cell.UnitText;
+
+/** Reads the visible sheets of a workbook as text: dates in ISO 8601, and numbers with the unit that their format shows. */
+final class XlsxFile {
+    /** The library streams the sheets, but keeps the shared texts and the other parts in memory. */
+    private static final long MOST_KEPT = 40 << 20;
+    private static final long LONGEST_TEXT = 4L * FileLimits.LINE;
+    /** A spreadsheet stores 21.4 as 21.399999999999999, and shows 15 digits. */
+    private static final MathContext SHOWN = new MathContext(15);
+    private static final int DAYS_1904 = 1462;
+    private static final double LAST_DAY = 2_958_465;
+
+    /** What a number format makes of a number. */
+    private record Style(boolean date, boolean clock, boolean percent, String unit) {
+        static Style of(int id, String format) {
+            String code = format.replaceAll("\"[^\"]*\"|\\\\.|\\[[^]]*]|(?i)general", "").toLowerCase(Locale.ROOT);
+            String literal = format.replaceAll(";.*|[#0.,\"\\\\ ]|\\[[^]]*]|(?i)general", "");
+            boolean isAsianDate = id >= 27 && id <= 36 || id >= 50 && id <= 58;
+            return new Style(id >= 14 && id <= 17 || id == 22 || isAsianDate || code.matches(".*[yd].*"),
+                    id >= 18 && id <= 22 || id >= 45 && id <= 47 || code.matches(".*[hs].*"), id == 9 || id == 10 || code.contains("%"),
+                    UnitText.isUnit(literal) ? ' ' + literal : "");
+        }
+    }
+
+    private final Map<Integer, Style> styles = new HashMap<>();
+    private boolean from1904;
+
+    List<Sheet> read(Path path, ScratchFile scratch) throws IOException {
+        check(path);
+        List<Sheet> sheets = new ArrayList<>();
+        try (ReadableWorkbook book = new ReadableWorkbook(path.toFile(), new ReadingOptions(true, true))) {
+            from1904 = book.isDate1904();
+            for (org.dhatim.fastexcel.reader.Sheet sheet : book.getSheets().toList()) {
+                if (sheet.getVisibility() == SheetVisibility.VISIBLE) {
+                    CellFile cells = new CellFile(scratch);
+                    try (Stream<Row> rows = sheet.openStream()) {
+                        for (Iterator<Row> each = rows.iterator(); each.hasNext();) {
+                            cells.add(record(each.next()));
+                        }
+                    }
+                    sheets.add(Sheet.searched(sheet.getName(), () -> "XLSX", cells));
+                }
+            }
+        } catch (RuntimeException e) { // the library has no checked exception for bad XML
+            throw damaged(e);
+        }
+        return sheets;
+    }
+
+    private static UnreadableFile damaged(Exception cause) {
+        return new UnreadableFile("the workbook is damaged: open it in a spreadsheet and save it again", cause);
+    }
+
+    /** Counts what is really there, since the sizes that an archive states may be wrong. */
+    private static void check(Path path) throws IOException {
+        try (ZipFile zip = new ZipFile(path.toFile())) {
+            if (zip.getEntry("[Content_Types].xml") == null || zip.stream().noneMatch(entry -> entry.getName().startsWith("xl/"))) {
+                throw new UnreadableFile("it is an archive or a document, but no XLSX workbook: unpack it, or save it as XLSX or CSV");
+            }
+            long all = 0;
+            long kept = 0;
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                FileLimits.checkSize(all + entry.getSize(), Files.size(path));
+                if (entry.getName().endsWith(".xml") || entry.getName().endsWith(".rels")) {
+                    long size = measure(zip, entry, all, Files.size(path));
+                    all += size;
+                    kept += entry.getName().matches("xl/(?:worksheets|charts|drawings)/.*|xl/calcChain.xml") ? 0 : size;
+                }
+            }
+            if (kept > MOST_KEPT) {
+                throw new UnreadableFile("the workbook has more than " + (MOST_KEPT >> 20) + " MiB of texts: save it as CSV");
+            }
+        } catch (ZipException | IllegalArgumentException e) {
+            throw damaged(e);
+        }
+    }
+
+    private static long measure(ZipFile zip, ZipEntry entry, long before, long packed) throws IOException {
+        byte[] buffer = new byte[FileLimits.LINE];
+        long size = 0;
+        long lastTag = 0;
+        try (InputStream in = zip.getInputStream(entry)) {
+            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+                int at = n - 1;
+                while (at >= 0 && buffer[at] != '<') {
+                    at--;
+                }
+                lastTag = at < 0 ? lastTag : size + at;
+                size += n;
+                FileLimits.checkSize(before + size, packed);
+                if (size - lastTag > LONGEST_TEXT) {
+                    throw new UnreadableFile("a cell is longer than " + FileLimits.LINE + " characters: remove it");
+                }
+            }
+        }
+        return size;
+    }
+
+    private TextRecord record(Row row) throws UnreadableFile {
+        List<String> cells = new ArrayList<>();
+        for (Cell cell : row) {
+            cells.add(cell == null || cell.getValue() == null ? "" : text(cell));
+        }
+        return TextRecord.of(row.getRowNum(), cells);
+    }
+
+    private String text(Cell cell) {
+        if (!(cell.getValue() instanceof BigDecimal number)) {
+            return cell.getValue().toString().replace('\n', ' ');
+        }
+        Style style = styles.computeIfAbsent(cell.getDataFormatId() == null ? 0 : cell.getDataFormatId(),
+                id -> Style.of(id, cell.getDataFormatString() == null ? "" : cell.getDataFormatString()));
+        double days = number.doubleValue();
+        if ((style.date() || style.clock()) && days >= 0 && days <= LAST_DAY) {
+            LocalDateTime time = NumericTime.ofSerial(days + (from1904 ? DAYS_1904 : 0), 1);
+            LocalDateTime second = NumericTime.ofSerial(days + (from1904 ? DAYS_1904 : 0), 1000);
+            time = time.getNano() <= 5_000_000 || time.getNano() >= 995_000_000 ? second : time; // added up by a formula
+            return days < 1 ? time.toLocalTime().toString() : days == 1 ? "24:00"
+                    : !style.clock() && days == Math.rint(days) ? time.toLocalDate().toString() : time.toString();
+        }
+        BigDecimal shown = number.scale() <= 0 ? number : number.round(SHOWN).stripTrailingZeros();
+        shown = style.percent() ? shown.scaleByPowerOfTen(2) : shown;
+        String digits = Math.abs(shown.scale()) > SHOWN.getPrecision() ? shown.toString() : shown.toPlainString();
+        return digits + (style.percent() ? "%" : style.unit());
+    }
+}

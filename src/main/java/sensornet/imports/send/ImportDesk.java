@@ -1,0 +1,129 @@
+package sensornet.imports.send;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import sensornet.json.JsonWriter;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookFullException;
+import sensornet.submit.KnownReadings;
+import sensornet.submit.ReadingBatch;
+import sensornet.submit.Submitted;
+import sensornet.submit.Submitter;
+
+/**
+ * The peer's side of an import. It keeps no state of an import, so each request may be repeated. Answers are JSON, and say
+ * {@code "done":false} if the group did not answer in time. Any thread.
+ */
+public final class ImportDesk {
+    public static final String CHECK = "/import/check";
+    public static final String DECLARE = "/import/declare";
+    public static final String ROWS = "/import/rows";
+    /** Bytes of a request. */
+    static final int MOST_BYTES = 512 << 10;
+    private static final int MOST_SUMMARY = 500;
+    private static final String NOT_DONE = "{\"done\":false}";
+
+    /** Work that may wait for the group. */
+    private interface Step {
+        String run(Duration left) throws IOException, InterruptedException;
+    }
+
+    private final Submitter submitter;
+    private final KnownReadings known;
+    private final ImportedSpans spans;
+    private final long keepForMs;
+    private final Duration patience;
+    /** A batch takes some megabytes while it is compared. */
+    private final Semaphore turn = new Semaphore(1, true);
+
+    /**
+     * @param keepForMs 0 if nothing expires
+     * @param patience how long a request waits for the group
+     */
+    public ImportDesk(Submitter submitter, KnownReadings known, ImportedSpans spans, long keepForMs, Duration patience) {
+        this.submitter = submitter;
+        this.known = known;
+        this.spans = spans;
+        this.keepForMs = keepForMs;
+        this.patience = patience;
+    }
+
+    /**
+     * @param path {@link #CHECK} and {@link #ROWS} take payloads; {@link #DECLARE} takes a line for the logbook and a line of spans
+     * @throws IllegalArgumentException the body is not what the path takes
+     */
+    public String answer(String path, String author, byte[] body) throws IOException {
+        if (body.length > MOST_BYTES) {
+            throw new IllegalArgumentException("a request of an import has at most " + MOST_BYTES + " bytes");
+        }
+        return inTurn(left -> switch (path) {
+            case CHECK -> check(ReadingBatch.parse(body), left);
+            case DECLARE -> declare(author, new String(body, StandardCharsets.UTF_8).lines().toList(), left);
+            case ROWS -> rows(ReadingBatch.parse(body), left);
+            default -> throw new IllegalArgumentException(path + " is no step of an import");
+        });
+    }
+
+    private String inTurn(Step step) throws IOException {
+        long began = System.nanoTime();
+        try {
+            if (!turn.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+                return NOT_DONE;
+            }
+            try {
+                return step.run(patience.minusNanos(System.nanoTime() - began));
+            } finally {
+                turn.release();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the peer stops");
+        }
+    }
+
+    /** One digit for each row: the ordinal of its match. */
+    private String check(ReadingBatch batch, Duration left) throws IOException, InterruptedException {
+        if (!submitter.awaitRecord(left)) {
+            return NOT_DONE;
+        }
+        StringBuilder matches = new StringBuilder(batch.size());
+        known.match(batch).forEach(match -> matches.append(match.ordinal()));
+        return new JsonWriter().beginObject().member("done", true).member("matches", matches.toString()).member("keep_for_ms", keepForMs)
+                .endObject().toString();
+    }
+
+    private String declare(String author, List<String> lines, Duration left) throws IOException, InterruptedException {
+        if (lines.size() != 2 || lines.get(0).length() > MOST_SUMMARY) {
+            throw new IllegalArgumentException("a declaration has a short summary and a line of spans");
+        }
+        List<ImportSpan> declared = Arrays.stream(lines.get(1).split(" ")).map(text -> ImportSpan.parse(text)
+                .orElseThrow(() -> new IllegalArgumentException("a span is SENSOR,FROM,TO"))).toList();
+        BlockingQueue<Logbook.Outcome> outcome = new ArrayBlockingQueue<>(1);
+        try {
+            spans.declare(author, lines.get(0), declared, outcome::add);
+        } catch (LogbookFullException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        return outcome.poll(left.toNanos(), TimeUnit.NANOSECONDS) == Logbook.Outcome.CONFIRMED ? "{\"done\":true}" : NOT_DONE;
+    }
+
+    private String rows(ReadingBatch batch, Duration left) throws IOException, InterruptedException {
+        for (int i = 0; i < batch.size(); i++) {
+            if (!spans.contains(batch.sensor(i), batch.millis(i))) {
+                throw new IllegalArgumentException("row " + (i + 1) + " of sensor " + batch.sensor(i) + " was not declared as imported");
+            }
+        }
+        Submitted result = submitter.submitNew(batch, left);
+        return new JsonWriter().beginObject().member("done", result.isConfirmed()).member("taken", result.taken())
+                .member("refused", result.refused().size())
+                .member("reason", result.refused().isEmpty() ? "" : result.refused().get(0).message()).endObject().toString();
+    }
+}

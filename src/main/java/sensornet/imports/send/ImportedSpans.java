@@ -1,0 +1,90 @@
+package sensornet.imports.send;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import sensornet.feed.ImportedRows;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+
+/**
+ * Which rows of the record were imported. A reading has no mark of its own, so each import declares its sensors and times in the logbook
+ * before it submits a row. Any thread.
+ */
+public final class ImportedSpans implements ImportedRows {
+    private static final String KIND = "import";
+    private static final String SPANS = "spans";
+
+    private final Logbook logbook;
+    /** For each sensor the ends of its spans by their starts. A span that lies inside another is removed. */
+    private final Map<String, NavigableMap<Long, Long>> bySensor = new ConcurrentHashMap<>();
+
+    private ImportedSpans(Logbook logbook) {
+        this.logbook = logbook;
+    }
+
+    /** Knows what the logbook has now, and what it gets later. */
+    public static ImportedSpans following(Logbook logbook) {
+        ImportedSpans spans = new ImportedSpans(logbook);
+        logbook.addListener(new Logbook.Listener() {
+            @Override
+            public void onEvent(LogbookEvent event) {
+                spans.learn(event);
+            }
+        });
+        logbook.all(KIND).forEach(spans::learn);
+        return spans;
+    }
+
+    @Override
+    public boolean contains(String sensor, long millis) {
+        NavigableMap<Long, Long> spans = bySensor.get(sensor);
+        Map.Entry<Long, Long> span = spans == null ? null : spans.floorEntry(millis);
+        return span != null && millis <= span.getValue();
+    }
+
+    /**
+     * Many spans share an event, since the logbook keeps each in memory for good.
+     *
+     * @param summary a sentence for {@code peer logbook}
+     * @throws sensornet.logbook.LogbookFullException nothing was declared
+     */
+    void declare(String author, String summary, List<ImportSpan> spans, Consumer<Logbook.Outcome> done) {
+        List<Edit> edits = new ArrayList<>();
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < spans.size(); i++) {
+            text.append(spans.get(i).text()).append(' ');
+            if (i + 1 == spans.size() || text.length() + spans.get(i + 1).text().length() >= Edit.MAX_TEXT) {
+                // The key follows from the spans, so a repeat replaces the event, and no other import does.
+                String key = UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8)).toString();
+                edits.add(Edit.put(KIND, key, Map.of(SPANS, text.toString().strip(), Edit.SUMMARY, summary)));
+                text.setLength(0);
+            }
+        }
+        logbook.append(author, edits, done).forEach(this::learn);
+    }
+
+    private synchronized void learn(LogbookEvent event) {
+        if (event.kind().equals(KIND) && event.action() == Edit.Action.PUT) {
+            Arrays.stream(event.field(SPANS).split(" ")).flatMap(text -> ImportSpan.parse(text).stream()).forEach(this::add);
+        }
+    }
+
+    /** No step makes {@link #contains} false for a time for which it was true. */
+    private void add(ImportSpan span) {
+        NavigableMap<Long, Long> spans = bySensor.computeIfAbsent(span.sensor(), sensor -> new ConcurrentSkipListMap<>());
+        Map.Entry<Long, Long> before = spans.floorEntry(span.from());
+        if (before == null || before.getValue() < span.to()) {
+            spans.put(span.from(), span.to());
+            spans.subMap(span.from(), false, span.to(), true).values().removeIf(end -> end <= span.to());
+        }
+    }
+}

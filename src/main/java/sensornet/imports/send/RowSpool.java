@@ -1,0 +1,190 @@
+package sensornet.imports.send;
+
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Set;
+import sensornet.imports.cell.NumberText;
+import sensornet.imports.file.ScratchFile;
+
+/**
+ * The rows of all files, sorted by sensor and time with an external merge sort. Sorted, repeats are neighbours, and the peer can compare
+ * a batch with one short stretch of one file, whatever order the rows had. Not thread-safe.
+ */
+public final class RowSpool implements Closeable {
+    private static final long MEMORY = 16 << 20;
+    /** What a row takes in memory beside its values. */
+    private static final int OVERHEAD = 80;
+    /** Rows of one sensor and time that are compared with each other. The peer finds the repeats among further ones. */
+    private static final int MOST_AT_ONE_TIME = 10_000;
+    private static final Comparator<Entry> ORDER = (one, other) -> {
+        int bySensor = one.sensor.compareTo(other.sensor);
+        return bySensor != 0 ? bySensor : Long.compare(one.nanos, other.nanos);
+    };
+
+    /**
+     * One reading.
+     *
+     * @param nanos since 1970
+     * @param values what follows the time in a payload
+     */
+    public record Entry(String sensor, long nanos, String values) {
+        public long millis() {
+            return Math.floorDiv(nanos, 1_000_000);
+        }
+
+        public String payload() {
+            return "DATA|" + sensor + '|' + Instant.ofEpochSecond(0, nanos) + '|' + values;
+        }
+
+        /** Equal for values that are equal as numbers. */
+        private String content() {
+            StringBuilder text = new StringBuilder();
+            for (String field : values.split("\\|", -1)) {
+                int digits = field.indexOf('=') + 1;
+                text.append(field, 0, digits).append(field.isEmpty() ? Double.NaN : NumberText.valueOf(field.substring(digits)) + 0.0)
+                        .append('|');
+            }
+            return text.toString();
+        }
+    }
+
+    /** Takes the rows in their order. */
+    public interface Reader {
+        void row(Entry row) throws IOException;
+
+        /** A row that equals an earlier one. */
+        default void repeat(Entry row) {
+        }
+    }
+
+    private record Segment(long start, int rows) {
+    }
+
+    private final long memory;
+    private final List<Entry> held = new ArrayList<>();
+    private final List<Segment> segments = new ArrayList<>();
+    private long heldBytes;
+    private long size;
+    /** Null while all rows fit into memory. */
+    private ScratchFile file;
+
+    public RowSpool() {
+        this(MEMORY);
+    }
+
+    RowSpool(long memory) {
+        this.memory = memory;
+    }
+
+    public void add(Entry row) throws IOException {
+        held.add(row);
+        size++;
+        heldBytes += OVERHEAD + row.values.length();
+        if (heldBytes > memory) {
+            spill();
+        }
+    }
+
+    /** With repeats. */
+    public long size() {
+        return size;
+    }
+
+    private void spill() throws IOException {
+        if (file == null) {
+            file = new ScratchFile();
+        }
+        held.sort(ORDER);
+        segments.add(new Segment(file.end(), held.size()));
+        String sensor = "";
+        for (Entry row : held) {
+            file.write(row.sensor.equals(sensor) ? "" : row.sensor);
+            file.out().writeLong(row.nanos);
+            file.write(row.values);
+            sensor = row.sensor;
+        }
+        file.end();
+        held.clear();
+        heldBytes = 0;
+    }
+
+    /** May be called again, and then gives the same. Rows of one sensor and time keep the order in which they were added. */
+    public void read(Reader reader) throws IOException {
+        held.sort(ORDER);
+        PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing((Head head) -> head.row, ORDER).thenComparingInt(h -> h.rank));
+        for (int i = 0; i <= segments.size(); i++) {
+            Head head = new Head(i);
+            if (head.advance()) {
+                heads.add(head);
+            }
+        }
+        Entry first = null;
+        Set<String> seen = new HashSet<>();
+        while (!heads.isEmpty()) {
+            Head head = heads.remove();
+            Entry row = head.row;
+            if (first == null || ORDER.compare(first, row) != 0 || seen.size() >= MOST_AT_ONE_TIME) {
+                first = row;
+                seen = seen.isEmpty() ? seen : new HashSet<>();
+                reader.row(row);
+            } else if (!row.values.equals(first.values) && isNew(row, first, seen)) {
+                reader.row(row);
+            } else {
+                reader.repeat(row);
+            }
+            if (head.advance()) {
+                heads.add(head);
+            }
+        }
+    }
+
+    private static boolean isNew(Entry row, Entry first, Set<String> seen) {
+        if (seen.isEmpty()) {
+            seen.add(first.content());
+        }
+        return seen.add(row.content());
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (file != null) {
+            file.close();
+        }
+    }
+
+    /** The next row of a segment, or of the rows in memory, which rank last. */
+    private final class Head {
+        private final int rank;
+        private final DataInputStream in;
+        private final Iterator<Entry> inMemory = held.iterator();
+        private int left;
+        private Entry row;
+
+        Head(int rank) {
+            this.rank = rank;
+            in = rank < segments.size() ? file.from(segments.get(rank).start) : null;
+            left = rank < segments.size() ? segments.get(rank).rows : held.size();
+        }
+
+        boolean advance() throws IOException {
+            if (left-- == 0) {
+                return false;
+            }
+            if (in == null) {
+                row = inMemory.next();
+            } else {
+                String sensor = ScratchFile.text(in);
+                row = new Entry(sensor.isEmpty() ? row.sensor : sensor, in.readLong(), ScratchFile.text(in));
+            }
+            return true;
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package sensornet.imports.send;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import sensornet.json.JsonReader;
+import sensornet.payload.Payload;
+import sensornet.submit.KnownReadings.Match;
+
+/** The command's side of an import: first {@link #compare}, then {@link #send}. Not thread-safe. */
+public final class Transfer {
+    /** The peer waits 25 s each time, and a group needs 20 s by default to give up a member that hangs. */
+    private static final int ATTEMPTS = 3;
+    private static final int SPANS_AT_ONCE = 1_000;
+    private static final Match[] MATCHES = Match.values();
+
+    /** A running peer, see {@link ImportDesk#answer}. */
+    @FunctionalInterface
+    public interface Desk {
+        String post(String path, byte[] body) throws IOException;
+    }
+
+    /**
+     * How the sending ended.
+     *
+     * @param reason why the first of the refused rows was refused
+     */
+    public record Sent(long recorded, long refused, String reason) {
+    }
+
+    private interface BatchSink {
+        void accept(List<RowSpool.Entry> rows, CharSequence payloads) throws IOException;
+    }
+
+    private final RowSpool spool;
+    private final SortedMap<String, SensorTally> sensors = new TreeMap<>();
+    /** By the place of a row among those that are no repeats. */
+    private final BitSet known = new BitSet();
+    private long keepForMs;
+    private long expiring;
+    private int place;
+    private long recorded;
+    private long refused;
+    private String reason = "";
+
+    public Transfer(RowSpool spool) {
+        this.spool = spool;
+    }
+
+    /**
+     * Counts the rows of each sensor. Call it once.
+     *
+     * @param desk null if there is no peer; then all rows count as new
+     * @param progress gets the number of rows that are done
+     */
+    public void compare(Desk desk, long now, LongConsumer progress) throws IOException {
+        Batcher batcher = new Batcher((rows, payloads) -> {
+            Map<?, ?> answer = desk == null ? Map.of() : ask(desk, ImportDesk.CHECK, payloads);
+            String matches = answer.get("matches") instanceof String digits ? digits : "0".repeat(rows.size());
+            keepForMs = number(answer, "keep_for_ms");
+            for (int i = 0; i < rows.size(); i++) {
+                Match match = MATCHES[matches.charAt(i) - '0'];
+                tally(rows.get(i)).add(rows.get(i), match == Match.KNOWN, match == Match.SAME_TIME);
+                known.set(place++, match == Match.KNOWN);
+                expiring += match != Match.KNOWN && keepForMs > 0 && rows.get(i).millis() < now - keepForMs ? 1 : 0;
+            }
+            progress.accept(place);
+        });
+        spool.read(new RowSpool.Reader() {
+            @Override
+            public void row(RowSpool.Entry row) throws IOException {
+                batcher.add(row);
+            }
+
+            @Override
+            public void repeat(RowSpool.Entry row) {
+                tally(row).addRepeat();
+            }
+        });
+        batcher.flush();
+    }
+
+    private SensorTally tally(RowSpool.Entry row) {
+        return sensors.computeIfAbsent(row.sensor(), sensor -> new SensorTally());
+    }
+
+    public SortedMap<String, SensorTally> sensors() {
+        return Collections.unmodifiableSortedMap(sensors);
+    }
+
+    /** The group's {@code --keep-for}; 0 without. */
+    public long keepForMs() {
+        return keepForMs;
+    }
+
+    /** New rows that are older than that. */
+    public long expiring() {
+        return expiring;
+    }
+
+    /** Rows that the peer has taken so far. */
+    public long recorded() {
+        return recorded;
+    }
+
+    /**
+     * Declares and sends the new rows, and returns when every member has them.
+     *
+     * @param summary one short line for the logbook
+     */
+    public Sent send(Desk desk, String summary, LongConsumer progress) throws IOException {
+        List<ImportSpan> spans = sensors.entrySet().stream().filter(each -> each.getValue().fresh() > 0)
+                .map(each -> each.getValue().span(each.getKey())).toList();
+        for (int from = 0; from < spans.size(); from += SPANS_AT_ONCE) {
+            ask(desk, ImportDesk.DECLARE, summary + '\n' + spans.subList(from, Math.min(spans.size(), from + SPANS_AT_ONCE)).stream()
+                    .map(ImportSpan::text).collect(Collectors.joining(" ")));
+        }
+        place = 0;
+        Batcher batcher = new Batcher((rows, payloads) -> {
+            Map<?, ?> answer = ask(desk, ImportDesk.ROWS, payloads);
+            refused += number(answer, "refused");
+            reason = reason.isEmpty() ? String.valueOf(answer.get("reason")) : reason;
+            progress.accept(place);
+        });
+        if (!spans.isEmpty()) {
+            spool.read(row -> {
+                if (!known.get(place++)) {
+                    batcher.add(row);
+                }
+            });
+        }
+        batcher.flush();
+        return new Sent(recorded, refused, reason);
+    }
+
+    private Map<?, ?> ask(Desk desk, String path, CharSequence body) throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            if (JsonReader.read(desk.post(path, body.toString().getBytes(StandardCharsets.UTF_8))) instanceof Map<?, ?> answer) {
+                recorded += number(answer, "taken");
+                if (Boolean.TRUE.equals(answer.get("done"))) {
+                    return answer;
+                }
+            }
+        }
+        throw new IOException("the group does not confirm (peer status shows why)");
+    }
+
+    private static long number(Map<?, ?> answer, String name) {
+        return answer.get(name) instanceof Number number ? number.longValue() : 0;
+    }
+
+    /** Joins rows into requests. */
+    private static final class Batcher {
+        private final BatchSink sink;
+        private final List<RowSpool.Entry> rows = new ArrayList<>();
+        private final StringBuilder payloads = new StringBuilder();
+
+        Batcher(BatchSink sink) {
+            this.sink = sink;
+        }
+
+        void add(RowSpool.Entry row) throws IOException {
+            if (!rows.isEmpty()) {
+                payloads.append((char) Payload.SEPARATOR);
+            }
+            payloads.append(row.payload());
+            rows.add(row);
+            if (payloads.length() + Payload.MAX_LENGTH >= ImportDesk.MOST_BYTES) {
+                flush();
+            }
+        }
+
+        void flush() throws IOException {
+            if (!rows.isEmpty()) {
+                sink.accept(rows, payloads);
+                rows.clear();
+                payloads.setLength(0);
+            }
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package sensornet.sensor.text;
+
+import java.util.Optional;
+import sensornet.sensor.source.Quantity;
+
+/** Converts values of one unit as live lines are converted, so that a reading has the same digits whichever way it comes. */
+public final class UnitConversion {
+    private final Unit unit;
+
+    private UnitConversion(Unit unit) {
+        this.unit = unit;
+    }
+
+    /** @param unit in lower case and without signs, such as {@code f} or {@code inhg} */
+    public static Optional<UnitConversion> of(Quantity quantity, String unit) {
+        return Optional.ofNullable(unit.isEmpty() ? null : Unit.said(quantity, unit)).map(UnitConversion::new);
+    }
+
+    /** Whether values keep their digits. */
+    public boolean isIdentity() {
+        return unit.isOurs();
+    }
+
+    /** The value in the unit of the record; null if it has too many digits. */
+    public String convert(String number) {
+        return unit.convert(number);
+    }
+}

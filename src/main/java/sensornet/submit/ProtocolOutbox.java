@@ -1,0 +1,58 @@
+package sensornet.submit;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import sensornet.journal.JournalState;
+import sensornet.protocol.PeerProtocol;
+
+/** The outbox of a running peer. */
+public final class ProtocolOutbox implements OutboxPort {
+    private static final long UNKNOWN = -1;
+
+    private final PeerProtocol protocol;
+    private final LongSupplier delivered;
+
+    /** @param delivered the last sequence number in the CSV files */
+    public ProtocolOutbox(PeerProtocol protocol, LongSupplier delivered) {
+        this.protocol = protocol;
+        this.delivered = delivered;
+    }
+
+    @Override
+    public boolean tryPut(byte[] payloads, int count) {
+        return protocol.tryPut(payloads, count);
+    }
+
+    @Override
+    public BooleanSupplier barrier() {
+        synchronized (protocol.group()) {
+            return new Barrier(protocol.lastTaken());
+        }
+    }
+
+    private final class Barrier implements BooleanSupplier {
+        private final long counter;
+        /** Where the journal ended when it first had the readings. It stays there, since in a flood the files never reach the end. */
+        private long sequence = UNKNOWN;
+        private long cuts;
+
+        Barrier(long counter) {
+            this.counter = counter;
+        }
+
+        @Override
+        public boolean getAsBoolean() {
+            synchronized (protocol.group()) {
+                JournalState journal = protocol.group().journal();
+                if (journal.resets() != cuts) { // a merge gives the readings other numbers
+                    cuts = journal.resets();
+                    sequence = UNKNOWN;
+                }
+                if (sequence == UNKNOWN && protocol.group().active() && protocol.isInJournal(counter)) {
+                    sequence = journal.last();
+                }
+                return sequence != UNKNOWN && journal.committed() >= sequence && delivered.getAsLong() >= sequence;
+            }
+        }
+    }
+}
