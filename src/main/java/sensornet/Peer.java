@@ -23,7 +23,6 @@ import sensornet.base.PauseAwareClock;
 import sensornet.base.TimerThread;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
-import sensornet.feed.ImportedRows;
 import sensornet.feed.JournalViews;
 import sensornet.feed.RecordFeed;
 import sensornet.group.Effects;
@@ -92,6 +91,7 @@ public final class Peer {
     private HttpFront http;
     private SensorHistory history;
     private RecordFeed feed;
+    private PeerImports imports;
     private PeerAlarms alarms;
     /** Null with {@code --http-port off}. */
     private SensorTable currentValues;
@@ -184,9 +184,9 @@ public final class Peer {
         storeThread = new StoreThread(store, protocol, groupCommit::release);
         logbook = logbookFile.start(protocol);
         space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
+        limit = new SensorLimit(config.peerDir(), config.maxSensors(), new CaughtUp(this::endOfRecord, storeThread::deliveredUpTo));
         follow();
         rates = new Rates(storeThread::deliveredUpTo);
-        limit = new SensorLimit(config.peerDir(), config.maxSensors(), new CaughtUp(this::endOfRecord, storeThread::deliveredUpTo));
         space.start();
         if (http != null) {
             keepStatus(store);
@@ -209,11 +209,12 @@ public final class Peer {
         feed = new RecordFeed(config.peerDir(), JournalViews.of(protocol.group(), protocol.group().journal()), storeThread::deliveredUpTo,
                 new CsvReadings(history));
         storeThread.onDelivered(feed::wake);
+        imports = new PeerImports(protocol, storeThread::deliveredUpTo, limit, feed, logbook);
         if (http != null) {
             currentValues = SensorTable.following(feed, history);
             history.start(feed);
         }
-        alarms = new PeerAlarms(logbook, new Lookback(feed.past(), ImportedRows.NONE, SensorNames.IDS),
+        alarms = new PeerAlarms(logbook, new Lookback(feed.past(), imports.rows(), SensorNames.IDS),
                 new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), config.notifySettings(),
                 () -> PageLink.of(http == null ? "" : http.browserAddress()));
         feed.add(alarms.follower());
@@ -330,6 +331,7 @@ public final class Peer {
         PeerPages.serve(http, status, config.peerDir(), history, feed, currentValues, alarms, disk, config.broadcastPort(), version,
                 new HttpText(config.tls()));
         http.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
+        imports.serve(http);
         allowChanges();
         if (config.mdns()) {
             http.answerAs(GroupName.of(config.group()));
