@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import sensornet.client.HttpText;
 import sensornet.feed.RecordFeed;
 import sensornet.query.CsvReadings;
@@ -24,10 +24,8 @@ public final class PeerPages {
     private static final int MOST_SENSORS = 10_000;
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "js", "text/javascript; charset=utf-8",
             "css", "text/css; charset=utf-8", "svg", "image/svg+xml");
-    /** The page's own files. */
-    private static final Set<String> FILES = Set.of("/index.html", "/favicon.svg", "/app.css", "/uPlot.min.css", "/uPlot.iife.min.js",
-            "/app.js", "/charts.js", "/dom.js", "/download.js", "/group.js", "/health.js", "/history.js", "/panel.js", "/server.js", "/state.js",
-            "/story.js", "/tiles.js", "/units.js");
+    /** The page's own files. No slash or second dot in a row, so nothing outside their directory can be named. */
+    private static final Pattern FILES = Pattern.compile("/(\\w{1,32}\\.){1,3}(html|js|css|svg)");
 
     private final StatusSource status;
     private final SensorTable sensors;
@@ -99,7 +97,7 @@ public final class PeerPages {
     private void file(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         String file = path.equals("/") ? "/index.html" : path;
-        if (!FILES.contains(file)) {
+        if (!FILES.matcher(file).matches() || PeerPages.class.getResource("/page" + file) == null) {
             Answers.text(exchange, 404,
                     "not found: there are /, /status, /sensors, /history, /query, /readings, /metrics, /healthz, /readyz\n");
             return;
