@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * What an event says. The constructor throws IllegalArgumentException, with one line for the user, for anything past a limit.
@@ -22,7 +21,7 @@ public record Edit(Action action, String kind, String key, Map<String, String> f
     public static final int MAX_BYTES = 8_192;
     /** The field with a sentence for people, which {@code peer logbook} prints in place of the others. */
     public static final String SUMMARY = "summary";
-    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_.-]{0,31}");
+    private static final int MAX_NAME = 32;
 
     /** What an event does to the state of its kind and key. */
     public enum Action {
@@ -69,7 +68,12 @@ public record Edit(Action action, String kind, String key, Map<String, String> f
     }
 
     private static void checkName(String name) {
-        if (!NAME.matcher(name).matches()) {
+        boolean fine = !name.isEmpty() && name.length() <= MAX_NAME;
+        for (int i = 0; fine && i < name.length(); i++) { // no regular expression: a start checks every event
+            char c = name.charAt(i);
+            fine = c >= 'a' && c <= 'z' || i > 0 && (c >= '0' && c <= '9' || c == '_' || c == '.' || c == '-');
+        }
+        if (!fine) {
             throw new IllegalArgumentException("a kind or field of the logbook is named with 1-32 of a-z 0-9 _ . -");
         }
     }
