@@ -135,6 +135,14 @@ public final class LogbookFile implements AutoCloseable {
         starts.forEach(this::index);
     }
 
+    /** Writes the file again if another program has removed it since the last append. */
+    public void keepInPlace() throws IOException {
+        if (file != null) {
+            prepare();
+            force();
+        }
+    }
+
     /** Leaves the open file under its name, with just the bytes that count. */
     private void prepare() throws IOException {
         if (file == null) {

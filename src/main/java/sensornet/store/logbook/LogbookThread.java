@@ -89,10 +89,11 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
                 batch.forEach(this::runGuarded);
                 flush();
             }
+            file.keepInPlace();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
-            LOG.debug("closing the logbook", e);
+            LOG.warn("The logbook may be incomplete on this host: {}", e.getMessage());
         }
     }
 

@@ -135,6 +135,8 @@ class LogbookFileTest {
         file.append(churnTexts(1, 1, 2));
         disk.remove(NAME);
         file.append(churnTexts(1, 3, 3));
+        disk.remove(NAME);
+        file.keepInPlace();
         open();
         assertEquals(churnTexts(1, 1, 3), found);
     }
