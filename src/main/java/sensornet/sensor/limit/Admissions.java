@@ -28,6 +28,8 @@ final class Admissions {
     private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
     private static final int WINDOW_DIVISOR = 20;
     private static final int JOINING_WINDOW_DIVISOR = 1000;
+    /** So many new sensors go on measuring without a group, however small the limit is. */
+    private static final int LEAST_STALLED_WINDOW = 100;
     /** The pause after reading the directory is so many times as long as that took. */
     private static final int PAUSE_FACTOR = 10;
     private static final long LEAST_PAUSE_NANOS = 5_000_000;
@@ -48,7 +50,7 @@ final class Admissions {
     private final Map<String, Long> pending = new HashMap<>();
     /** Whether the peer had caught up when the directory was read. */
     private boolean isCurrent;
-    /** Whether a wait was in vain. Nobody waits again until the group works. */
+    /** Whether a wait was in vain. Until the group works, only a flood of new ids waits again. */
     private boolean isStalled;
     private long nextListing;
     private final AtomicInteger generation = new AtomicInteger();
@@ -79,6 +81,9 @@ final class Admissions {
         }
         if (isFull) {
             return Verdict.FULL;
+        }
+        if (mayWait && !isCurrent && pending.size() >= Math.max(LEAST_STALLED_WINDOW, max / WINDOW_DIVISOR)) {
+            return Verdict.WAIT; // a long join must not double the record
         }
         pending.put(id, nanos.getAsLong());
         return Verdict.ADMITTED;

@@ -35,6 +35,7 @@ public final class SensorLimit {
     private static final int CACHE_BITS = 10;
     private static final long HASH_FACTOR = 0x9E3779B97F4A7C15L;
     private static final long WAIT_MILLIS = 10;
+    private static final long BLOCKED_MILLIS = 250;
     private static final long WARNING_NANOS = Duration.ofDays(1).toNanos();
 
     /** The stopped ids, and a cache of ids that have passed them. They are replaced together. */
@@ -75,9 +76,9 @@ public final class SensorLimit {
         rules.set(new Rules(ids, count.generation()));
     }
 
-    /** A sink for sources that have nobody to tell about a refusal. */
+    /** A sink for sources that have nobody to tell about a refusal. Without a group, a flood of new ids blocks. */
     public ReadingSink before(ReadingSink outbox) {
-        return (payloads, n) -> submit(payloads, outbox, PATIENCE);
+        return (payloads, n) -> submit(payloads, outbox, PATIENCE, true);
     }
 
     /**
@@ -88,6 +89,10 @@ public final class SensorLimit {
      * @return the readings that were refused; usually none
      */
     public List<Refusal> submit(byte[] payloads, ReadingSink outbox, Duration patience) throws InterruptedException {
+        return submit(payloads, outbox, patience, false);
+    }
+
+    private List<Refusal> submit(byte[] payloads, ReadingSink outbox, Duration patience, boolean mayBlock) throws InterruptedException {
         int generation = count.generation();
         Rules now = rules.updateAndGet(old -> old.generation == generation ? old : new Rules(old.stopped, generation));
         List<Refusal> refused = new ArrayList<>();
@@ -101,7 +106,7 @@ public final class SensorLimit {
             if (cached == null || !Arrays.equals(cached, 0, cached.length, payloads, from + ID_START, idEnd)) {
                 byte[] id = Arrays.copyOfRange(payloads, from + ID_START, idEnd);
                 String sensor = new String(id, StandardCharsets.US_ASCII);
-                Refusal.Reason reason = judge(sensor, now, batch, patience);
+                Refusal.Reason reason = judge(sensor, now, batch, patience, mayBlock);
                 if (reason != null) {
                     refused.add(new Refusal(index, sensor, reason));
                     from = end + 1;
@@ -117,7 +122,8 @@ public final class SensorLimit {
     }
 
     /** Null if the sensor is admitted. */
-    private Refusal.Reason judge(String sensor, Rules now, AdmittedBatch batch, Duration patience) throws InterruptedException {
+    private Refusal.Reason judge(String sensor, Rules now, AdmittedBatch batch, Duration patience, boolean mayBlock)
+            throws InterruptedException {
         if (now.stopped.test(sensor)) {
             stopped.incrementAndGet();
             return Refusal.Reason.RECORDING_STOPPED;
@@ -125,7 +131,7 @@ public final class SensorLimit {
         Admissions.Verdict verdict = count.admit(sensor, !patience.isZero());
         if (verdict == Admissions.Verdict.WAIT) {
             batch.flush(); // it may hold the very ids whose files are awaited
-            verdict = await(sensor, patience);
+            verdict = await(sensor, patience, mayBlock);
         }
         if (verdict == Admissions.Verdict.ADMITTED) {
             return null;
@@ -136,7 +142,7 @@ public final class SensorLimit {
         return Refusal.Reason.TOO_MANY_SENSORS;
     }
 
-    private Admissions.Verdict await(String sensor, Duration patience) throws InterruptedException {
+    private Admissions.Verdict await(String sensor, Duration patience, boolean mayBlock) throws InterruptedException {
         long began = nanos.getAsLong();
         while (nanos.getAsLong() - began < patience.toNanos()) {
             Thread.sleep(WAIT_MILLIS);
@@ -146,7 +152,11 @@ public final class SensorLimit {
             }
         }
         count.stalled();
-        return count.admit(sensor, false);
+        Admissions.Verdict verdict = count.admit(sensor, mayBlock);
+        for (; verdict == Admissions.Verdict.WAIT; verdict = count.admit(sensor, true)) {
+            Thread.sleep(BLOCKED_MILLIS);
+        }
+        return verdict;
     }
 
     /** The refused readings since the start, by the names of their counters. */

@@ -109,6 +109,20 @@ class SensorLimitTest {
     }
 
     @Test
+    void aFloodOfNewIdsWaitsForALongJoin() throws Exception {
+        AtomicInteger askedAtHundred = new AtomicInteger();
+        SensorLimit limit = limit(300, () -> {
+            boolean hasJoined = ids().size() >= 100 && askedAtHundred.incrementAndGet() > 25;
+            if (hasJoined) {
+                IntStream.range(0, 300).forEach(i -> file("theirs" + i));
+            }
+            return hasJoined;
+        });
+        limit.before(taken).put(batch(IntStream.range(0, 110).mapToObj(i -> "s" + i).toArray(String[]::new)), 110);
+        assertEquals(100, ids().size());
+    }
+
+    @Test
     void hostsThatAddSensorsAtOnceSeeEachOther() throws Exception {
         AtomicInteger theirs = new AtomicInteger();
         ReadingSink busy = (payloads, count) -> {
