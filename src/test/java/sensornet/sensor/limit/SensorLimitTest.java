@@ -112,8 +112,8 @@ class SensorLimitTest {
     void aFloodOfNewIdsWaitsForALongJoin() throws Exception {
         AtomicInteger askedAtHundred = new AtomicInteger();
         SensorLimit limit = limit(300, () -> {
-            boolean hasJoined = ids().size() >= 100 && askedAtHundred.incrementAndGet() > 25;
-            if (hasJoined) {
+            boolean hasJoined = ids().size() >= 100 && askedAtHundred.incrementAndGet() >= 28;
+            if (askedAtHundred.get() == 28) {
                 IntStream.range(0, 300).forEach(i -> file("theirs" + i));
             }
             return hasJoined;
