@@ -53,7 +53,7 @@ final class RecordingCheck {
         }
         isAwaited = false;
         for (Stamped<Alarm> open : result.open(Alarm.Kind.IDLE)) {
-            if (lastHeard > open.at(result.now)) {
+            if (lastHeard >= open.at(result.now)) {
                 recovered(result, open, lastHeard);
             } else {
                 isAwaited = true;

@@ -1,0 +1,72 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static sensornet.alarm.AlarmGroup.BEGIN;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import sensornet.http.AlarmService;
+
+/** Refusals, and trials of a rule. */
+class AlarmDeskTest {
+    private final AlarmGroup g = new AlarmGroup().start("c", "pi1");
+
+    private void refused(String line, AlarmService.Request request) {
+        assertEquals(line, assertThrows(RuleException.class, () -> g.ask(request)).getMessage());
+    }
+
+    @Test
+    void whatMatchesNothingIsRefusedWithTheNearestName() throws RuleException {
+        g.reports("freezer", 0);
+        g.reports("c", "tank", "level_pct", 50);
+        refused("no sensor matches frezer*: did you mean freezer?", (desk, now) -> desk.add("frezer* above 5", now));
+        refused("tank has no level: did you mean level_pct?", (desk, now) -> desk.add("tank level below 5", now));
+        refused("tank has no temperature_c: did you mean level_pct?", (desk, now) -> desk.add("tank below 5", now));
+        refused("no host matches pi: did you mean pi1?", (desk, now) -> desk.add("host pi missing", now));
+        refused("no host has a channel named opps: did you mean ops? Otherwise start a peer with --notify opps=URL",
+                (desk, now) -> desk.add("freezer above 5 to opps", now));
+        refused("no host matches pi2: did you mean pi1?", (desk, now) -> desk.retire("pi2", false, now));
+        refused("no sensor or host matches tnk: did you mean tank?", (desk, now) -> desk.snooze("tnk", "1h", now));
+        refused("no alarm is open for freezer: none is open at all", (desk, now) -> desk.acknowledge("freezer", "", now));
+        g.add("freezer above -15");
+        refused("no alarm is open for freezr: did you mean freezer?", (desk, now) -> desk.acknowledge("freezr", "", now));
+        refused("the group has no rule 'freezer above -16': did you mean 'freezer above -15'?",
+                (desk, now) -> desk.remove("freezer above -16", now));
+        refused("there is no rule 2 among the 1 of the group: see alarm list", (desk, now) -> desk.remove("2", now));
+    }
+
+    @Test
+    void theSameRuleInAnotherSpellingIsNotAddedTwice() throws RuleException {
+        g.reports("freezer", 0);
+        g.add("freezer above 5 for 60s");
+        g.add("freezer temperature above 41F for 1m");
+        List<Rule> rules = AlarmRecords.rules(g.member("pi1").logbook);
+        assertEquals(List.of("freezer above 5 for 60s"), rules.stream().map(Rule::text).toList());
+        assertEquals(rules, AlarmRecords.limits(rules, "freezer", Rule.TEMPERATURE, SensorNames.IDS));
+        assertEquals(List.of(), AlarmRecords.limits(rules, "freezer", "humidity_pct", SensorNames.IDS));
+    }
+
+    private List<RuleTrial.Ring> trial(String rule) throws RuleException {
+        return RuleTrial.run(RuleParser.parse(rule), BEGIN - 30 * 24 * HOUR, g.lookback("c"), g.member("c").now()).rings();
+    }
+
+    @Test
+    void aTrialSaysWhenItWouldHaveRung() throws RuleException {
+        long day = BEGIN - 24 * HOUR;
+        g.reports("s", 9);
+        for (int minute = 0; minute < 120; minute++) { // older than the row before them, as after an import
+            g.record("c", "s", day + minute * MINUTE, Rule.TEMPERATURE,
+                    minute >= 10 && minute < 15 ? 20 : minute >= 60 && minute < 90 ? minute : 0);
+        }
+        assertEquals(List.of(new RuleTrial.Ring("s", day + HOUR, day + 80 * MINUTE, day + 90 * MINUTE, 89)), trial("s above 8 for 20m"));
+        assertEquals(List.of(20.0, 89.0, 9.0), trial("s above 8").stream().map(RuleTrial.Ring::worst).toList());
+        assertEquals(RuleTrial.OPEN, trial("s above 8").get(2).until());
+        assertEquals(List.of(day + 75 * MINUTE), trial("s above 8 during 04:15-05:00 UTC").stream().map(RuleTrial.Ring::rang).toList());
+        assertEquals(List.of(new RuleTrial.Ring("s", day + 119 * MINUTE, day + 179 * MINUTE, BEGIN, Double.NaN)), trial("s silent for 1h"));
+        assertEquals(List.of(day + 55 * MINUTE, day + 130 * MINUTE),
+                trial("s unchanged for 40m").stream().map(RuleTrial.Ring::rang).toList());
+    }
+}

@@ -1,0 +1,194 @@
+package sensornet.alarm;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.ImportedRows;
+import sensornet.http.AlarmService;
+import sensornet.logbook.MemoryLogbooks;
+import sensornet.notify.Notice;
+import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.SendResult;
+
+/** Hosts a, b and c with one webhook, on virtual time that begins at 03:00 UTC. The first host of a view is its watcher. */
+final class AlarmGroup {
+    static final long BEGIN = Instant.parse("2026-11-02T03:00:00Z").toEpochMilli();
+    static final long SECOND = 1_000;
+    static final long MINUTE = 60 * SECOND;
+    static final long HOUR = 60 * MINUTE;
+
+    private record Source(String host, String quantity, double value) {
+    }
+
+    final Map<String, Long> clockErrors = new HashMap<>();
+    final Map<String, String> diskWarnings = new HashMap<>();
+    final Set<String> withoutKeepData = new HashSet<>();
+    final List<Notice> received = new ArrayList<>();
+    List<ChannelSpec> channels = List.of(ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0));
+    SensorNames names = SensorNames.IDS;
+    ImportedRows imported = ImportedRows.NONE;
+
+    private final Map<String, AlarmMember> running = new LinkedHashMap<>();
+    private final Map<String, MemoryReadings> records = new HashMap<>();
+    private final Map<String, Source> sources = new LinkedHashMap<>();
+    private final MemoryLogbooks logbooks = new MemoryLogbooks(() -> wall(this.acting));
+    private String acting = "";
+    private long time;
+    private int taken;
+
+    AlarmGroup start(String... ids) {
+        for (String id : ids) {
+            long started = time;
+            running.put(id, new AlarmMember(logbooks.restart(id, true), lookback(id),
+                    new OwnHost(!withoutKeepData.contains(id), () -> diskWarnings.get(id)), channels,
+                            () -> new Now(time - started, wall(id))));
+        }
+        view(running.keySet().toArray(String[]::new));
+        return this;
+    }
+
+    Lookback lookback(String id) {
+        return new Lookback(records.computeIfAbsent(id, host -> new MemoryReadings()), imported, names);
+    }
+
+    /** The others do not notice before {@link #view}. */
+    void freeze(String... ids) {
+        for (String id : ids) {
+            running.remove(id);
+            logbooks.restart(id, true);
+        }
+    }
+
+    void kill(String... ids) {
+        freeze(ids);
+        view(running.keySet().toArray(String[]::new));
+    }
+
+    void view(String... ids) {
+        logbooks.view(ids);
+        settle();
+    }
+
+    /** Two views at once. */
+    void cut(List<String> one, List<String> other) {
+        logbooks.view(one, one, true);
+        logbooks.view(other, other, true);
+        settle();
+    }
+
+    void belowQuorum(String... ids) {
+        logbooks.view(List.of(ids), List.of(ids), false);
+        settle();
+    }
+
+    long wall(String host) {
+        return BEGIN + time + clockErrors.getOrDefault(host, 0L);
+    }
+
+    AlarmMember member(String id) {
+        return running.get(id);
+    }
+
+    /** From now on the sensor reports that temperature every ten seconds, from host c. */
+    void reports(String sensor, double value) {
+        reports("c", sensor, Rule.TEMPERATURE, value);
+    }
+
+    void reports(String host, String sensor, String quantity, double value) {
+        sources.put(sensor, new Source(host, quantity, value));
+        record(host, sensor, wall(host), quantity, value);
+        settle();
+    }
+
+    void stops(String sensor) {
+        sources.remove(sensor);
+    }
+
+    /** One reading reaches every member of that host's view; nobody steps yet. */
+    void record(String host, String sensor, long at, String quantity, double value) {
+        if (running.containsKey(host) && member(host).logbook.roster().recording()) {
+            List<String> view = member(host).logbook.roster().members();
+            records.forEach((id, record) -> {
+                if (view.contains(id) || !running.containsKey(id)) {
+                    CommittedReading reading = record.add(host, sensor, at, quantity, value);
+                    if (running.containsKey(id) && !imported.contains(sensor, at)) {
+                        member(id).take(reading);
+                    }
+                }
+            });
+        }
+    }
+
+    void run(long ms) {
+        for (long end = time + ms; time < end; ) {
+            long next = Math.min(end, (time / (10 * SECOND) + 1) * 10 * SECOND);
+            for (AlarmMember member : running.values()) {
+                next = Math.min(next, time + Math.min(HOUR, member.dueAt() - member.now().steady()));
+            }
+            time = Math.max(time + 1, next);
+            if (time % (10 * SECOND) == 0) {
+                sources.forEach((sensor, source) -> record(source.host(), sensor, wall(source.host()), source.quantity(), source.value()));
+            }
+            settle();
+        }
+    }
+
+    /** No process runs meanwhile. */
+    void pause(long ms) {
+        time += ms;
+    }
+
+    void settle() {
+        for (int round = 0; round < 10_000; round++) {
+            logbooks.settle();
+            List<String> due = running.keySet().stream().filter(id -> member(id).dueAt() <= member(id).now().steady()).toList();
+            if (due.isEmpty()) {
+                return;
+            }
+            for (String id : due) {
+                acting = id;
+                member(id).run().forEach(send -> {
+                    received.addAll(send.notices());
+                    member(id).finished(send, SendResult.SENT);
+                });
+            }
+        }
+        throw new AssertionError("the members never come to rest");
+    }
+
+    String ask(String host, AlarmService.Request request) throws RuleException {
+        acting = host;
+        AlarmDesk.Accepted accepted = request.put(new AlarmDesk(member(host).watcher), member(host).now());
+        if (!accepted.edits().isEmpty()) {
+            member(host).logbook.append("anna", accepted.edits(), outcome -> { });
+        }
+        settle();
+        return accepted.text();
+    }
+
+    /** At the first host that runs. */
+    String ask(AlarmService.Request request) throws RuleException {
+        return ask(running.keySet().iterator().next(), request);
+    }
+
+    String add(String rule) throws RuleException {
+        return ask((desk, now) -> desk.add(rule, now));
+    }
+
+    AlarmBoard board(String host) {
+        return member(host).watcher.board(member(host).now());
+    }
+
+    /** The messages since the last call, each as its state and sentence. */
+    List<String> news() {
+        List<String> news = received.subList(taken, received.size()).stream().map(n -> n.state().word() + ": " + n.text()).toList();
+        taken = received.size();
+        return news;
+    }
+}

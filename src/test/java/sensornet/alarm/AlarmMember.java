@@ -1,0 +1,97 @@
+package sensornet.alarm;
+
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.SensorClock;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.logbook.Roster;
+import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.Delivery;
+import sensornet.notify.delivery.SendResult;
+
+/**
+ * The watcher and the delivery of one process, with this in place of their threads. As there, each steps only when it has asked to or
+ * was woken, so a deadline that is forgotten shows as a missing message.
+ */
+public final class AlarmMember implements Logbook.Listener {
+    public final AlarmWatcher watcher;
+    public final Logbook logbook;
+    private final Delivery delivery;
+    private final Supplier<Now> clock;
+    private final Map<String, SensorClock> sensorClocks = new HashMap<>();
+    private Set<String> channelNames = Set.of();
+    private long watchAt;
+    private long deliverAt;
+    private int steps;
+
+    public AlarmMember(Logbook logbook, Lookback lookback, OwnHost own, List<ChannelSpec> channels, Supplier<Now> clock) {
+        this.logbook = logbook;
+        this.clock = clock;
+        watcher = new AlarmWatcher(logbook, lookback, () -> channelNames, own, ZoneOffset.UTC);
+        delivery = new Delivery(logbook, channels, watcher::isHushed, () -> watcher.hearsSensors(clock.get()));
+        logbook.addListener(this);
+    }
+
+    @Override
+    public void onEvent(LogbookEvent event) {
+        watchAt = AlarmWatcher.dependsOn(event.kind()) ? 0 : watchAt;
+        deliverAt = 0;
+    }
+
+    @Override
+    public void onRoster(Roster roster) {
+        wake();
+    }
+
+    public void wake() {
+        watchAt = 0;
+        deliverAt = 0;
+    }
+
+    public Now now() {
+        return clock.get();
+    }
+
+    public void take(CommittedReading reading) {
+        SensorClock sensor = sensorClocks.computeIfAbsent(reading.sensor(), id -> new SensorClock());
+        watchAt = Math.min(watchAt, watcher.onReading(reading, sensor.judge(reading.millis(), now().wall()), now()));
+    }
+
+    /** The steady time at which {@link #run} has something to do. */
+    public long dueAt() {
+        return Math.min(watchAt, deliverAt);
+    }
+
+    /** Returns the requests to begin. */
+    public List<Delivery.Send> run() {
+        Now now = now();
+        if (watchAt <= now.steady()) {
+            steps++;
+            watchAt = watcher.step(now);
+            deliverAt = 0;
+        }
+        if (deliverAt > now.steady()) {
+            return List.of();
+        }
+        Delivery.Step step = delivery.step(now.steady(), now.wall());
+        deliverAt = step.wakeAt();
+        channelNames = step.state().channelNames();
+        return step.sends();
+    }
+
+    public void finished(Delivery.Send send, SendResult result) {
+        delivery.finished(send, result, now().steady());
+        deliverAt = 0;
+    }
+
+    /** How often the watcher has stepped. */
+    public int steps() {
+        return steps;
+    }
+}

@@ -1,0 +1,58 @@
+package sensornet.alarm;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.PastReadings;
+
+/** One host's record, in memory. As in the files, past readings have no origin. */
+public final class MemoryReadings implements PastReadings {
+    private final Map<String, List<CommittedReading>> bySensor = new HashMap<>();
+    private long last;
+
+    /** Appends a reading with one value, and returns it as the feed would hand it over. */
+    public CommittedReading add(String host, String sensor, long time, String quantity, double value) {
+        CommittedReading reading = new CommittedReading(++last, sensor, Instant.ofEpochMilli(time).toString(),
+                List.of(new CommittedReading.Value(quantity, Double.toString(value))), host + "/1", last);
+        bySensor.computeIfAbsent(sensor, id -> new ArrayList<>())
+                .add(new CommittedReading(last, sensor, reading.timestamp(), reading.values(), "", 0));
+        return reading;
+    }
+
+    public void cutTo(long sequence) {
+        bySensor.values().forEach(rows -> rows.removeIf(row -> row.sequence() > sequence));
+        bySensor.values().removeIf(List::isEmpty);
+        last = sequence;
+    }
+
+    @Override
+    public List<String> sensors() {
+        return List.copyOf(bySensor.keySet());
+    }
+
+    @Override
+    public List<CommittedReading> recent(String sensor, int most, long now) {
+        List<CommittedReading> rows = new ArrayList<>();
+        for (CommittedReading row : after(sensor, 0, 4 * most)) {
+            if (rows.isEmpty() || row.millis() >= rows.get(rows.size() - 1).millis()) {
+                rows.add(row);
+            }
+        }
+        return rows.subList(Math.max(0, rows.size() - most), rows.size());
+    }
+
+    @Override
+    public List<CommittedReading> after(String sensor, long sequence, int most) {
+        List<CommittedReading> rows = bySensor.getOrDefault(sensor, List.of());
+        return rows.subList(Math.max(0, rows.size() - most), rows.size()).stream().filter(row -> row.sequence() > sequence).toList();
+    }
+
+    @Override
+    public void between(String sensor, long from, long to, Consumer<CommittedReading> sink) {
+        bySensor.getOrDefault(sensor, List.of()).stream().filter(row -> row.millis() >= from && row.millis() < to).forEach(sink);
+    }
+}

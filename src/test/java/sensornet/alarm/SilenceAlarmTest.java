@@ -1,0 +1,204 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.AlarmGroup.SECOND;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Sensors and hosts that stop, and the alarms that need no rule. */
+class SilenceAlarmTest {
+    private final AlarmGroup g = new AlarmGroup();
+
+    /** Nothing before that time, and these at it. */
+    private void after(long ms, String... messages) {
+        g.run(ms - SECOND);
+        assertEquals(List.of(), g.news());
+        g.run(SECOND);
+        assertEquals(List.of(messages), g.news());
+    }
+
+    private void tenSensorsOnC(String rule) throws RuleException {
+        g.start("a", "b", "c");
+        for (int i = 0; i < 10; i++) {
+            g.reports("s" + i, 4);
+        }
+        g.add(rule);
+        g.run(5 * MINUTE);
+    }
+
+    @Test
+    void aSensorThatARuleNamesIsWatchedForSilence() throws RuleException {
+        tenSensorsOnC("s1 above 8");
+        g.stops("s1");
+        g.stops("s2");
+        after(40 * SECOND);
+        assertEquals(List.of("s1"), g.board("b").quiet().stream().map(AlarmBoard.QuietSensor::id).toList());
+        after(20 * SECOND, "raised: s1 has been silent since 03:05; it was last at 4 °C");
+        g.run(10 * MINUTE);
+        g.reports("s1", 5);
+        assertEquals(List.of("cleared: s1 reports again after 11 min of silence, and is at 5 °C"), g.news());
+    }
+
+    @Test
+    void aDeadProbeOfALivingSensorIsSilence() throws RuleException {
+        tenSensorsOnC("s1 above 8");
+        g.add("s1 silent for 1d");
+        g.reports("c", "s1", "battery_pct", 80);
+        g.run(2 * MINUTE);
+        assertEquals(List.of("raised: s1 has sent no temperature since 03:05; it was last at 4 °C"), g.news());
+    }
+
+    @Test
+    void aRuleAboutSilenceReplacesTheUsualLimitAndItsTimerSurvivesARestart() throws RuleException {
+        tenSensorsOnC("s1 above 8");
+        g.add("s1 silent for 30m");
+        g.stops("s1");
+        after(20 * MINUTE);
+        assertEquals(List.of(), g.board("a").quiet());
+        g.freeze("a", "b", "c");
+        g.start("a", "b", "c");
+        after(10 * MINUTE, "raised: s1 has been silent since 03:05");
+    }
+
+    @Test
+    void aSensorThatIsAlreadySilentRingsWhenTheRuleIsAdded() throws RuleException {
+        tenSensorsOnC("s1 above 8");
+        g.stops("s2");
+        g.run(HOUR);
+        g.add("s2 silent for 30m");
+        assertEquals(List.of("raised: s2 has been silent since 03:05"), g.news());
+    }
+
+    @Test
+    void anOutageOrAPauseOfAllIsNotTheSilenceOfEachSensor() throws RuleException {
+        tenSensorsOnC("s* silent for 5m");
+        g.freeze("a", "b", "c");
+        g.pause(HOUR);
+        g.start("a", "b", "c");
+        after(10 * MINUTE);
+        g.pause(HOUR + SECOND);
+        after(10 * MINUTE);
+    }
+
+    @Test
+    void aDeadHostWithTenSensorsIsOneMessageUntilItIsRetired() throws RuleException {
+        tenSensorsOnC("s* above 8");
+        g.kill("c");
+        after(2 * MINUTE, "raised: Host c has been missing since 03:05, and with it 10 sensors: s0, s1, s2, s3 and 6 more");
+        assertEquals(List.of("c", ""), List.of(g.received.get(0).host(), g.received.get(0).sensor()));
+        g.freeze("a", "b");
+        g.start("b", "a");
+        after(30 * MINUTE);
+        assertEquals(1, g.board("a").alarms().size());
+        g.reports("a", "other", Rule.TEMPERATURE, 1);
+        g.ask((desk, now) -> desk.retire("c", false, now));
+        assertEquals(List.of("cleared: The alarm for host c has ended after 32 min without an all-clear: it was retired"), g.news());
+        g.freeze("a", "b");
+        g.start("b", "a");
+        after(2 * HOUR);
+        g.ask((desk, now) -> desk.retire("c", true, now));
+        assertTrue(g.news().get(0).startsWith("raised: Host c has been missing since 03:05"));
+    }
+
+    @Test
+    void aRuleAboutSilenceAlsoGivesOneMessageForAHost() throws RuleException {
+        tenSensorsOnC("s* silent for 30s");
+        g.kill("c");
+        after(30 * SECOND, "raised: Host c has been missing since 03:05, and with it 10 sensors: s0, s1, s2, s3 and 6 more");
+        after(20 * MINUTE);
+        g.start("c");
+        assertEquals(List.of("cleared: Host c is back after 20 min 30 s"), g.news());
+        after(20 * MINUTE);
+    }
+
+    @Test
+    void aHostThatStaysAwayAfterAnOutageOfAllIsMissed() throws RuleException {
+        tenSensorsOnC("s* above 8");
+        g.freeze("a", "b", "c");
+        g.pause(HOUR);
+        g.start("a", "b");
+        after(2 * MINUTE, "raised: Host c has been missing since 04:05, and with it 10 sensors: s0, s1, s2, s3 and 6 more");
+        g.freeze("a", "b");
+        g.start("a", "b");
+        after(30 * MINUTE);
+    }
+
+    @Test
+    void onlyHostsThatKeepTheirDataAreMissedAndARebootIsNoAlarm() {
+        g.withoutKeepData.add("b");
+        g.start("c", "a", "b").reports("s", 1);
+        g.kill("a", "b");
+        after(110 * SECOND);
+        g.start("a");
+        after(10 * MINUTE + 10 * SECOND);
+        g.kill("a");
+        after(MINUTE);
+        g.freeze("c");
+        g.start("c");
+        after(MINUTE, "raised: Host a has been missing since 03:12");
+    }
+
+    @Test
+    void aRuleForAHostSetsItsOwnTime() throws RuleException {
+        g.withoutKeepData.add("b");
+        g.start("c", "a", "b").reports("s", 1);
+        g.add("host a missing for 10m");
+        g.add("host b missing for 5s");
+        g.kill("a", "b");
+        after(5 * SECOND, "raised: Host b has been missing since 03:00");
+        after(10 * MINUTE - 5 * SECOND, "raised: Host a has been missing since 03:00");
+    }
+
+    @Test
+    void aGroupThatRecordsNothingRings() {
+        g.start("c").reports("s", 1);
+        g.run(MINUTE);
+        g.stops("s");
+        after(2 * MINUTE, "raised: The group has recorded nothing since 03:01: no sensor reports");
+        assertFalse(g.member("c").watcher.hearsSensors(g.member("c").now()));
+        g.reports("s", 1);
+        assertEquals(List.of("cleared: The group records again after 2 min"), g.news());
+        g.belowQuorum("c");
+        after(2 * MINUTE, "raised: The group has recorded nothing since 03:03: too few hosts are running for its --quorum");
+        g.view("c");
+        assertEquals(List.of("cleared: The group records again after 2 min"), g.news());
+    }
+
+    @Test
+    void aGroupWithASlowSensorIsNotIdle() {
+        g.start("c");
+        for (int i = 0; i < 10; i++) {
+            g.record("c", "s", g.wall("c"), Rule.TEMPERATURE, 1);
+            after(30 * MINUTE);
+        }
+        after(HOUR, "raised: The group has recorded nothing since 07:30: no sensor reports");
+    }
+
+    @Test
+    void aDiskWarningOfAnyHostRings() {
+        g.start("a", "b", "c").reports("s", 1);
+        g.diskWarnings.put("b", "only 90 MB of the disk are free (1 %)");
+        after(15 * SECOND, "raised: On host b, only 90 MB of the disk are free (1 %)");
+        g.diskWarnings.clear();
+        after(15 * SECOND, "cleared: The disk of host b has room again after 15 s");
+    }
+
+    @Test
+    void withoutRulesAndChannelsNothingIsWrittenAndNobodyWakes() {
+        g.channels = List.of();
+        g.diskWarnings.put("a", "full");
+        g.start("a", "b", "c").reports("s", 1);
+        g.kill("b");
+        int steps = g.member("a").steps();
+        g.run(HOUR);
+        assertEquals(steps, g.member("a").steps());
+        g.member("a").logbook.history(event -> {
+            throw new AssertionError(event);
+        });
+    }
+}

@@ -1,0 +1,393 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.AlarmGroup.SECOND;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import sensornet.notify.Notice;
+
+/** Rules about values, from the reading to the message. */
+class ValueAlarmTest {
+    private final AlarmGroup g = new AlarmGroup().start("a", "b", "c");
+
+    private void hears(String... messages) {
+        assertEquals(List.of(messages), g.news());
+    }
+
+    private void heard(String... states) {
+        assertEquals(List.of(states), g.news().stream().map(message -> message.substring(0, message.indexOf(':'))).toList());
+    }
+
+    private void watch(String rule) throws RuleException {
+        g.reports("freezer", -20);
+        g.add(rule);
+    }
+
+    /** Nothing before that time, and these at it. */
+    private void after(long ms, String... states) {
+        g.run(ms - SECOND);
+        heard();
+        g.run(SECOND);
+        heard(states);
+    }
+
+    @Test
+    void ringsAfterForAndClearsWithTheDurationAndTheWorstValue() throws RuleException {
+        watch("freezer above -15 for 20m");
+        g.run(12 * MINUTE);
+        g.reports("freezer", -12.5);
+        g.run(20 * MINUTE - SECOND);
+        hears();
+        g.run(SECOND);
+        hears("raised: freezer is at -12.5 °C, above -15 °C since 03:12");
+        assertEquals(AlarmGroup.BEGIN + 12 * MINUTE, g.received.get(0).since());
+        g.reports("freezer", -3);
+        g.run(3 * MINUTE);
+        g.reports("freezer", -18);
+        g.run(5 * MINUTE - SECOND);
+        hears();
+        g.run(SECOND);
+        hears("cleared: freezer is back at -18 °C after 23 min above -15 °C; the worst was -3 °C");
+        assertEquals(List.of(), g.board("c").alarms());
+    }
+
+    @Test
+    void oneGoodReadingRestartsTheTimerAndTheLimitItselfIsGood() throws RuleException {
+        watch("freezer above -15 for 1m");
+        g.reports("freezer", -10);
+        g.run(50 * SECOND);
+        g.reports("freezer", -15);
+        g.reports("freezer", -10);
+        after(MINUTE, "raised");
+    }
+
+    @Test
+    void theTimerRunsOnWithoutReadingsAndADeadSensorNeverRecovers() throws RuleException {
+        watch("freezer above -15 for 30s");
+        g.run(MINUTE);
+        g.reports("freezer", -10);
+        g.stops("freezer");
+        after(30 * SECOND, "raised");
+        g.run(30 * MINUTE);
+        hears("raised: freezer has been silent since 03:01; it was last at -10 °C");
+        assertEquals(2, g.board("b").alarms().size());
+    }
+
+    @Test
+    void oneGoodReadingBeforeASilenceDoesNotClear() throws RuleException {
+        watch("freezer above -15 for 5m");
+        g.reports("freezer", -10);
+        after(5 * MINUTE, "raised");
+        g.reports("freezer", -20);
+        g.stops("freezer");
+        g.run(20 * MINUTE);
+        heard("raised");
+    }
+
+    @Test
+    void aSensorThatIsAlreadyBadRingsWhenTheRuleIsAdded() throws RuleException {
+        g.reports("freezer", -20);
+        g.run(10 * MINUTE);
+        g.reports("freezer", -10);
+        g.run(2 * HOUR);
+        g.add("freezer above -15 for 20m");
+        hears("raised: freezer is at -10 °C, above -15 °C since 03:10");
+        g.add("freezer above -12 for 3h");
+        after(HOUR - SECOND);
+        g.run(SECOND);
+        assertEquals(List.of("raised", "reminder"), g.news().stream().map(m -> m.split(":")[0]).sorted().toList());
+    }
+
+    @Test
+    void untilNeitherStartsNorClears() throws RuleException {
+        g.reports("c", "tank", "level_pct", 25);
+        g.add("tank level_pct below 20 until 30");
+        g.reports("c", "tank", "level_pct", 19);
+        hears("raised: tank (level) is at 19 %, below 20 % since 03:00");
+        g.reports("c", "tank", "level_pct", 29);
+        g.run(20 * MINUTE);
+        g.kill("a", "b", "c");
+        g.start("a", "b", "c");
+        g.run(40 * MINUTE);
+        hears("reminder: Not cleared yet, after 1 h: tank (level) was at 19 %, below 20 % since 03:00");
+        g.reports("c", "tank", "level_pct", 30);
+        heard("cleared");
+    }
+
+    @Test
+    void hoursLimitWhenItRings() throws RuleException {
+        watch("freezer above -15 for 10m during 04:20-04:40 Europe/Berlin");
+        g.reports("freezer", -10);
+        after(30 * MINUTE, "raised");
+        after(2 * HOUR);
+        g.pause(21 * HOUR);
+        after(50 * MINUTE, "reminder");
+    }
+
+    @Test
+    void aStuckValueRingsAndAChangeClears() throws RuleException {
+        watch("freezer unchanged for 30m");
+        g.run(30 * MINUTE);
+        hears("raised: freezer is at -20 °C, unchanged since 03:00");
+        g.reports("freezer", -20.5);
+        hears("cleared: freezer changes again and is at -20.5 °C, after 30 min unchanged");
+    }
+
+    @Test
+    void anExcursionBetweenTwoStepsStillRings() throws RuleException {
+        watch("freezer above -15");
+        g.record("c", "freezer", g.wall("c"), Rule.TEMPERATURE, -1);
+        g.record("c", "freezer", g.wall("c"), Rule.TEMPERATURE, -20);
+        g.settle();
+        heard("raised", "cleared");
+        g.kill("a");
+        g.run(MINUTE);
+        heard();
+    }
+
+    @Test
+    void anExcursionWhileTheWatcherHangsIsToldByTheNext() throws RuleException {
+        watch("freezer above -15");
+        g.freeze("a");
+        g.reports("freezer", -1);
+        g.run(10 * SECOND);
+        g.reports("freezer", -20);
+        g.run(10 * SECOND);
+        heard();
+        g.view("b", "c");
+        heard("raised", "cleared");
+    }
+
+    @Test
+    void oldRowsAndABacklogRaiseNothing() throws RuleException {
+        watch("freezer above -15");
+        g.record("c", "freezer", g.wall("c") - HOUR, Rule.TEMPERATURE, 5);
+        g.stops("freezer");
+        g.run(50 * SECOND);
+        for (int second = 40; second >= 0; second -= 10) {
+            g.record("c", "freezer", g.wall("c") - second * SECOND, Rule.TEMPERATURE, second == 30 ? 5 : -20);
+            g.settle();
+        }
+        g.run(30 * SECOND);
+        heard();
+    }
+
+    @Test
+    void importedRowsAreNotThePresentWhenARuleIsAdded() throws RuleException {
+        AlarmGroup other = new AlarmGroup();
+        other.imported = (sensor, millis) -> true;
+        other.start("a").record("a", "logger", other.wall("a"), Rule.TEMPERATURE, 30);
+        other.add("logger above 8");
+        other.run(100 * SECOND);
+        assertEquals(List.of(), other.news());
+    }
+
+    @Test
+    void aSensorWithAWrongClockRingsOnTime() throws RuleException {
+        for (long error : List.of(-48 * HOUR, 48 * HOUR)) {
+            g.clockErrors.put("c", error);
+            String sensor = "s" + error;
+            g.reports(sensor, -20);
+            g.run(MINUTE);
+            g.add(sensor + " above -15 for 2m");
+            g.run(MINUTE);
+            g.reports(sensor, -10);
+            after(2 * MINUTE, "raised");
+            g.stops(sensor);
+            g.ask((desk, now) -> desk.remove("1", now));
+            heard("cleared");
+        }
+    }
+
+    @Test
+    void remindsEachHourUntilAcknowledged() throws RuleException {
+        watch("freezer above -15");
+        g.reports("freezer", -10);
+        heard("raised");
+        after(HOUR, "reminder");
+        after(HOUR, "reminder");
+        assertEquals(3, g.received.stream().map(Notice::key).distinct().count());
+        g.ask("c", (desk, now) -> desk.acknowledge("freezer", "on my way", now));
+        g.kill("a", "b", "c");
+        g.start("c", "b", "a");
+        g.run(3 * HOUR);
+        heard();
+        assertEquals("on my way", g.board("a").alarms().get(0).acknowledgement().comment());
+        g.reports("freezer", -20);
+        heard("cleared");
+        g.run(HOUR);
+        g.reports("freezer", -10);
+        g.run(HOUR);
+        heard("raised", "reminder");
+        AlarmRecords.PastAlarm past = AlarmRecords.history(g.member("b").logbook, alarm -> true, 10).get(0);
+        assertEquals(List.of("anna", 5 * HOUR), List.of(past.acknowledgements().get(0).author(), past.ending().lastedMs()));
+    }
+
+    @Test
+    void aSnoozeHoldsAlarmsAndRemindersAndEnds() throws RuleException {
+        watch("freezer above -15");
+        g.ask((desk, now) -> desk.snooze("freezer", "30m", now));
+        g.reports("freezer", -10);
+        assertTrue(g.board("b").alarms().get(0).isSnoozed());
+        after(30 * MINUTE, "raised");
+        g.ask((desk, now) -> desk.snooze("free*", "3h", now));
+        g.run(HOUR);
+        g.kill("a", "b", "c");
+        g.start("b", "c", "a");
+        after(2 * HOUR, "reminder");
+        after(HOUR, "reminder");
+        g.ask((desk, now) -> desk.snooze("freezer", "3h", now));
+        g.reports("freezer", -20);
+        heard("cleared");
+    }
+
+    @Test
+    void aFlappingSensorGivesOneAlarmAndOneAllClearInTenMinutes() throws RuleException {
+        watch("freezer above -15");
+        for (int i = 0; i < 118; i++) {
+            g.reports("freezer", i % 2 == 0 ? -10 : -20);
+            assertEquals(1 - i % 2, g.board("b").alarms().size());
+            g.run(5 * SECOND);
+        }
+        heard("raised", "cleared");
+        g.reports("freezer", -10);
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        after(10 * SECOND, "raised");
+        assertNotNull(g.board("c").alarms().get(0).acknowledgement());
+        assertNotEquals(g.received.get(0).alarm(), g.received.get(2).alarm());
+        g.reports("freezer", -20);
+        assertEquals(List.of(), g.board("c").alarms());
+        after(5 * SECOND, "cleared");
+        g.run(HOUR);
+        heard();
+        assertEquals(List.of(), List.of(AlarmBook.RAISED, AlarmBook.CLEARED, AlarmBook.ACK).stream()
+                .flatMap(kind -> g.member("a").logbook.all(kind).stream()).toList());
+    }
+
+    @Test
+    void timersAndTheWorstValueSurviveARestartOfAll() throws RuleException {
+        watch("freezer above -15 for 20m");
+        g.reports("freezer", -10);
+        g.run(10 * MINUTE);
+        g.kill("a", "b", "c");
+        g.pause(5 * MINUTE);
+        g.start("a", "b", "c");
+        after(5 * MINUTE, "raised");
+        g.reports("freezer", 4);
+        g.reports("freezer", -10);
+        g.run(10 * MINUTE);
+        g.kill("a", "b", "c");
+        g.start("a", "b", "c");
+        g.reports("freezer", -20);
+        g.run(5 * MINUTE);
+        hears("cleared: freezer is back at -20 °C after 30 min above -15 °C; the worst was 4 °C");
+    }
+
+    @Test
+    void aWatcherWithAnotherWallClockKeepsTheTimers() throws RuleException {
+        for (long error : List.of(-5 * HOUR, 5 * HOUR)) {
+            AlarmGroup other = new AlarmGroup();
+            other.clockErrors.put("b", error);
+            other.withoutKeepData.add("a");
+            other.start("a", "b", "c").reports("freezer", -20);
+            other.add("freezer above -15");
+            other.run(MINUTE);
+            other.reports("freezer", -10);
+            other.run(10 * MINUTE);
+            other.kill("a");
+            other.run(50 * MINUTE - SECOND);
+            assertEquals(1, other.news().size());
+            other.run(SECOND);
+            assertEquals(1, other.news().size());
+            other.ask("c", (desk, now) -> desk.snooze("freezer", "2h", now));
+            other.run(2 * HOUR - SECOND);
+            assertEquals(List.of(), other.news());
+            other.reports("freezer", -20);
+            assertTrue(other.news().get(0).contains("after 2 h 59 min"));
+        }
+    }
+
+    @Test
+    void bothSidesOfACutRaiseTheSameAlarmAndTheMergeClearsItOnce() throws RuleException {
+        watch("freezer above -15 for 20s");
+        g.reports("freezer", -10);
+        g.cut(List.of("a"), List.of("b", "c"));
+        g.run(20 * SECOND);
+        heard("raised", "raised");
+        assertEquals(g.received.get(0).key(), g.received.get(1).key());
+        g.reports("freezer", -20);
+        g.run(30 * SECOND);
+        heard("cleared");
+        g.view("a", "b", "c");
+        assertEquals(List.of(), g.board("a").alarms(), "a has not seen the good readings, and must not undo the all-clear");
+        g.run(20 * MINUTE);
+        heard();
+    }
+
+    @Test
+    void removingARuleEndsItsAlarmAndAddingItAgainRingsAgain() throws RuleException {
+        watch("freezer above -15");
+        g.reports("freezer", -10);
+        g.ask((desk, now) -> desk.remove("freezer  temperature ABOVE -15.0", now));
+        g.add("freezer above -15");
+        heard("raised", "cleared", "raised");
+        assertNotEquals(g.received.get(0).key(), g.received.get(2).key());
+    }
+
+    @Test
+    void aPatternTakesInANewSensorAndManyAlarmsAreBounded() throws RuleException {
+        watch("f* above -15");
+        for (int i = 0; i < Assessment.MAX_OPEN_PER_RULE + 5; i++) {
+            g.record("c", "f" + i, g.wall("c"), Rule.TEMPERATURE, 0);
+        }
+        AlarmMember watcher = g.member("a");
+        watcher.watcher.step(watcher.now());
+        assertEquals(Assessment.MAX_OPEN_PER_RULE, g.board("a").alarms().size());
+        assertTrue(g.board("a").troubles().get(0).startsWith("more is wrong than can be raised"));
+    }
+
+    @Test
+    void calmReadingsWakeNobody() throws RuleException {
+        watch("freezer above -15");
+        int steps = g.member("a").steps();
+        for (int i = 0; i < 1_000; i++) {
+            g.reports("freezer", -20 - i % 7);
+        }
+        assertEquals(steps, g.member("a").steps());
+    }
+
+    @Test
+    void twoIdsWithOneNameAreOneSensorAndHiddenOnesLeavePatterns() throws RuleException {
+        AlarmGroup named = new AlarmGroup();
+        named.names = new SensorNames() {
+            @Override
+            public String name(String id) {
+                return id.startsWith("r") ? "Freezer 1" : id;
+            }
+
+            @Override
+            public List<String> ids(String id) {
+                return id.startsWith("r") ? List.of("r1", "r2") : List.of(id);
+            }
+
+            @Override
+            public boolean isHidden(String id) {
+                return id.equals("junk");
+            }
+        };
+        named.start("c").reports("junk", 50);
+        named.reports("r1", -10);
+        named.add("* above -15");
+        named.stops("r1");
+        named.reports("r2", -20);
+        named.run(HOUR);
+        assertEquals(List.of("raised: Freezer 1 is at -10 °C, above -15 °C since 03:00",
+                "cleared: Freezer 1 is back at -20 °C after 0 s above -15 °C; the worst was -10 °C"), named.news());
+    }
+}

@@ -1,0 +1,169 @@
+package sensornet.sim;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleBiFunction;
+import sensornet.alarm.AlarmMember;
+import sensornet.alarm.Lookback;
+import sensornet.alarm.MemoryReadings;
+import sensornet.alarm.Now;
+import sensornet.alarm.OwnHost;
+import sensornet.alarm.Rule;
+import sensornet.alarm.SensorNames;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.ImportedRows;
+import sensornet.logbook.Edit;
+import sensornet.logbook.EventId;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.logbook.Roster;
+import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.Delivery;
+
+/** Puts the real watcher and delivery on each simulated process, over its real logbook and the readings that its protocol commits. */
+final class AlarmHosts {
+    /** One process. */
+    final class Host {
+        final String name;
+        final SimPeer peer;
+        final AlarmMember member;
+        private final MemoryReadings record = new MemoryReadings();
+        private final List<Integer> rows = new ArrayList<>();
+
+        private Host(String name) {
+            this.name = name;
+            peer = g.peer(name);
+            long started = g.nowMs();
+            member = new AlarmMember(new Dated(g.sim.logbooks.of(peer.host()).logbook, peer),
+                    new Lookback(record, ImportedRows.NONE, SensorNames.IDS), new OwnHost(true, () -> null),
+                    List.of(ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0)),
+                            () -> new Now(g.nowMs() - started, g.sim.time.of(peer.host())));
+            follow(reading -> { });
+        }
+
+        boolean isAlive() {
+            return peer.host().peer() == peer;
+        }
+
+        /** For each sensor of this host's record that has been above the limit, the time of its first such reading. */
+        Map<String, Long> firstAbove(double limit) {
+            Map<String, Long> first = new TreeMap<>();
+            record.sensors().forEach(sensor -> record.after(sensor, 0, Integer.MAX_VALUE).stream()
+                    .filter(row -> row.number(Rule.TEMPERATURE) > limit).findFirst().ifPresent(row -> first.put(sensor, row.millis())));
+            return first;
+        }
+
+        private void follow(Consumer<CommittedReading> follower) {
+            int committed = g.delivered(name);
+            int same = Math.min(committed, rows.size());
+            while (same > 0 && rows.get(same - 1) != peer.host().journal().at(same)) {
+                same--;
+            }
+            if (same < rows.size()) {
+                rows.subList(same, rows.size()).clear();
+                record.cutTo(same);
+                member.watcher.onRewound(same);
+            }
+            while (rows.size() < committed) {
+                rows.add(peer.host().journal().at(rows.size() + 1));
+                Ledger.Reading reading = g.sim.ledger.reading(rows.get(rows.size() - 1));
+                String origin = reading.origin().id();
+                long time = Instant.parse(reading.payload().split("\\|")[2]).toEpochMilli();
+                follower.accept(record.add(origin, sensorOf(origin), time, Rule.TEMPERATURE, world.applyAsDouble(origin, time)));
+            }
+        }
+    }
+
+    /** The simulated logbooks draw a new error of their clock at each start. This gives events the time of their host instead. */
+    private final class Dated implements Logbook {
+        private final Logbook real;
+        private final SimPeer peer;
+
+        Dated(Logbook real, SimPeer peer) {
+            this.real = real;
+            this.peer = peer;
+        }
+
+        private LogbookEvent dated(LogbookEvent e) {
+            return new LogbookEvent(e.id(), e.clock(), times.getOrDefault(e.id(), e.timeMs()), e.host(), e.author(), e.replaces(),
+                    e.edit());
+        }
+
+        @Override
+        public Optional<LogbookEvent> get(String kind, String key) {
+            return real.get(kind, key).map(this::dated);
+        }
+
+        @Override
+        public List<LogbookEvent> all(String kind) {
+            return real.all(kind).stream().map(this::dated).toList();
+        }
+
+        @Override
+        public Roster roster() {
+            return real.roster();
+        }
+
+        @Override
+        public void addListener(Listener listener) {
+            real.addListener(listener);
+        }
+
+        @Override
+        public List<LogbookEvent> append(String author, List<Edit> edits, Consumer<Outcome> done) {
+            List<LogbookEvent> made = real.append(author, edits, done);
+            made.forEach(event -> times.put(event.id(), g.sim.time.of(peer.host())));
+            made.forEach(onAppend);
+            return made;
+        }
+
+        @Override
+        public void history(Predicate<LogbookEvent> reader) {
+            real.history(reader);
+        }
+    }
+
+    private final ScenarioGroup g;
+    private final ToDoubleBiFunction<String, Long> world;
+    private final Consumer<LogbookEvent> onAppend;
+    private final Map<String, Host> hosts = new HashMap<>();
+    private final Map<EventId, Long> times = new HashMap<>();
+
+    /** @param world the temperature at a host, by its id, when its clock shows that time */
+    AlarmHosts(ScenarioGroup g, ToDoubleBiFunction<String, Long> world, Consumer<LogbookEvent> onAppend) {
+        this.g = g;
+        this.world = world;
+        this.onAppend = onAppend;
+    }
+
+    static String sensorOf(String hostId) {
+        return "freezer-" + hostId;
+    }
+
+    /** Null while no process runs there. */
+    Host of(String name) {
+        if (g.host(name).peer() == null) {
+            return null;
+        }
+        if (!hosts.containsKey(name) || !hosts.get(name).isAlive()) {
+            hosts.put(name, new Host(name));
+        }
+        return hosts.get(name);
+    }
+
+    /** Does what the threads of that host would do now. */
+    void run(Host host, BiConsumer<Host, Delivery.Send> begin) {
+        host.follow(host.member::take);
+        if (host.member.dueAt() <= host.member.now().steady()) {
+            host.peer.call(() -> host.member.run().forEach(send -> begin.accept(host, send)));
+        }
+    }
+}
