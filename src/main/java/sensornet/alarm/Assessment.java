@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import sensornet.notify.Notice;
 
 /** What is wrong at one moment and what is well again, as the checks find it. It decides nothing: {@link Decisions} does. */
 final class Assessment {

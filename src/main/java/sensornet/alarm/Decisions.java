@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sensornet.logbook.Edit;
-import sensornet.notify.Notice;
 
 /**
  * Turns an assessment into the watcher's edits of the logbook. A message always stands before the edit that records it: after a crash

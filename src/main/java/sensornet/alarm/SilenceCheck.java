@@ -113,16 +113,17 @@ final class SilenceCheck {
         return sensor.tracks.stream().mapToLong(track -> track.interval.silenceMs()).max().orElse(0);
     }
 
-    /** Since when a reading of that sensor could have come. */
-    private long audibleFrom(WatchedSensor sensor) {
-        return Math.max(presence.recordingChanged(), presence.isMember(sensor.host()) ? presence.came(sensor.host()) : Now.LONG_AGO);
+    /** Since when its next reading could have come. The last one may have come late, or from a clock that is behind. */
+    private long audibleFrom(WatchedSensor sensor, Track track) {
+        return Math.max(Math.max(presence.recordingChanged(), track.newest.arrived()),
+                presence.isMember(sensor.host()) ? presence.came(sensor.host()) : Now.LONG_AGO);
     }
 
     private void judge(Rule rule, Overdue overdue, String goneHost) {
         Track track = overdue.track();
         long limit = rule.forMs() > 0 ? rule.forMs() : track.interval.silenceMs();
         long due = Math.max(track.newest.heard(), result.inForceFrom(rule, now.steady())) + limit;
-        long grace = audibleFrom(overdue.sensor()) + Math.min(limit, track.interval.graceMs());
+        long grace = audibleFrom(overdue.sensor(), track) + Math.min(limit, track.interval.graceMs());
         if (!result.isDue(Math.max(Math.max(due, grace), track.newest.countsFrom()))) {
             return;
         }
@@ -139,9 +140,7 @@ final class SilenceCheck {
             result.isDue(now.steady() + limit);
             return; // the whole sensor is silent, and a rule says how long it may be
         }
-        // The wait from the start of the watch lets a sensor with a wrong clock show that it lives.
-        if (result.isDue(Math.max(Math.max(track.newest.heard(), audibleFrom(sensor)) + limit,
-                sensor.watchedFrom + Math.min(limit, track.interval.graceMs()))) && result.isDue(track.newest.countsFrom())) {
+        if (result.isDue(Math.max(track.newest.heard(), audibleFrom(sensor, track)) + limit)) {
             Alarm.Source source = new Alarm.Source(Alarm.Kind.QUIET, new Selector(sensor.id) + " silent", sensor.id, track.rules.quantity(),
                     "", "");
             found(source, "", new Overdue(sensor, track), sensorHeard - track.newest.heard() >= limit);

@@ -18,11 +18,13 @@ import sensornet.feed.SensorClock;
 final class Tracker {
     /** Bounds memory when many rules meet many bad sensors. */
     static final int MAX_STREAKS = 50_000;
-    private static final WatchedSensor UNWATCHED = new WatchedSensor("", "", 0);
+    private static final WatchedSensor UNWATCHED = new WatchedSensor("", "");
 
     private final Lookback lookback;
     private final SensorNames names;
     private final Map<String, WatchedSensor> byId = new HashMap<>();
+    /** How far behind the clocks of sensors are, where they are wrong. */
+    private final Map<String, Long> clockErrors = new HashMap<>();
     private final Map<List<Rule>, List<RuleSet>> sharedSets = new HashMap<>();
     private Map<String, WatchedSensor> byName = new LinkedHashMap<>();
     private List<Rule> rules = List.of();
@@ -70,7 +72,7 @@ final class Tracker {
         WatchedSensor sensor = byName.get(name);
         if (sensor == null) {
             List<Rule> own = rules.stream().filter(rule -> names.selects(rule.subject(), id)).toList();
-            sensor = own.isEmpty() ? UNWATCHED : before != null ? before : new WatchedSensor(name, id, now.steady());
+            sensor = own.isEmpty() ? UNWATCHED : before != null ? before : new WatchedSensor(name, id);
             if (sensor != UNWATCHED) {
                 equip(sensor, sharedSets.computeIfAbsent(own, Tracker::byQuantity), upTo, now);
                 byName.put(name, sensor);
@@ -120,14 +122,15 @@ final class Tracker {
                 continue;
             }
             long time = row.millis();
+            long heard = Math.min(now.wall(), time + clockErrors.getOrDefault(row.sensor(), 0L));
             sensor.id = row.sensor();
             sensor.sequence = Math.max(sensor.sequence, row.sequence());
             for (Track track : tracks) {
                 double value = lookback.value(row, track.rules.quantity());
                 if (!Double.isNaN(value)) {
                     track.interval.take(time);
-                    track.newest = new Sample(row.sequence(), time, value, now.toSteady(Math.min(time, now.wall())), started,
-                            Math.abs(now.wall() - time) <= SensorClock.PUNCTUAL_MS);
+                    track.newest = new Sample(row.sequence(), time, value, now.toSteady(heard), started,
+                            now.wall() - heard <= SensorClock.PUNCTUAL_MS);
                 }
             }
         }
@@ -135,6 +138,8 @@ final class Tracker {
 
     /** @return the earliest steady time at which this reading can lead to a decision */
     long take(CommittedReading reading, Arrival arrival, Now now) {
+        long time = reading.millis();
+        noteClock(reading.sensor(), time, arrival);
         if (rules.isEmpty()) {
             return Long.MAX_VALUE;
         }
@@ -159,7 +164,6 @@ final class Tracker {
             sensor.id = reading.sensor();
         }
         sensor.sequence = reading.sequence();
-        long time = reading.millis();
         long next = Long.MAX_VALUE;
         for (Track track : sensor.tracks) {
             double value = lookback.value(reading, track.rules.quantity());
@@ -169,6 +173,17 @@ final class Tracker {
             }
         }
         return next;
+    }
+
+    /** The files have only the sensor's own times. Without this, a rule that is added later would take a slow clock for a silence. */
+    private void noteClock(String id, long time, Arrival arrival) {
+        if (time != CommittedReading.NO_TIME && Math.abs(arrival.heard() - time) > SensorClock.PUNCTUAL_MS) {
+            if (clockErrors.size() < MAX_STREAKS) {
+                clockErrors.put(id, arrival.heard() - time);
+            }
+        } else if (!clockErrors.isEmpty()) {
+            clockErrors.remove(id);
+        }
     }
 
     private long take(Track track, Sample sample) {

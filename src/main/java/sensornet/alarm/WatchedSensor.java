@@ -11,14 +11,11 @@ final class WatchedSensor {
     String origin = "";
     /** The number of the last reading taken, so that one which was read from the files does not count again. */
     long sequence;
-    /** When the watch began, in steady time. */
-    final long watchedFrom;
     List<Track> tracks = List.of();
 
-    WatchedSensor(String name, String id, long watchedFrom) {
+    WatchedSensor(String name, String id) {
         this.name = name;
         this.id = id;
-        this.watchedFrom = watchedFrom;
     }
 
     /** Empty if it is not known. */

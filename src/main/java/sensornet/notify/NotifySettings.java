@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import sensornet.alarm.Notice;
 import sensornet.notify.channel.ChannelOption;
 import sensornet.notify.channel.Sender;
 import sensornet.notify.channel.WebhookSender;

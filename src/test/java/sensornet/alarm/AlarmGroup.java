@@ -12,7 +12,6 @@ import sensornet.feed.CommittedReading;
 import sensornet.feed.ImportedRows;
 import sensornet.http.AlarmService;
 import sensornet.logbook.MemoryLogbooks;
-import sensornet.notify.Notice;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.SendResult;
 

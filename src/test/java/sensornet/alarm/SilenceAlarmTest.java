@@ -75,6 +75,17 @@ class SilenceAlarmTest {
     }
 
     @Test
+    void aClockThatIsBehindIsNoSilence() throws RuleException {
+        g.clockErrors.put("c", -48 * HOUR);
+        tenSensorsOnC("s* above 8");
+        g.reports("c", "t", "level_pct", 1);
+        g.run(10 * MINUTE);
+        g.add("t silent for 5m");
+        g.reports("s-new", 4);
+        after(10 * MINUTE);
+    }
+
+    @Test
     void anOutageOrAPauseOfAllIsNotTheSilenceOfEachSensor() throws RuleException {
         tenSensorsOnC("s* silent for 5m");
         g.freeze("a", "b", "c");

@@ -10,7 +10,6 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import sensornet.notify.Notice;
 
 /** Rules about values, from the reading to the message. */
 class ValueAlarmTest {

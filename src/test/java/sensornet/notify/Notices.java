@@ -3,8 +3,9 @@ package sensornet.notify;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import sensornet.alarm.Notice;
+import sensornet.alarm.Notice.State;
 import sensornet.cli.Durations;
-import sensornet.notify.Notice.State;
 import sensornet.notify.channel.Sender;
 
 /** Messages and channels for tests. */

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.alarm.Notice;
 import sensornet.base.Threads;
 import sensornet.json.JsonReader;
 import sensornet.notify.delivery.SendResult;

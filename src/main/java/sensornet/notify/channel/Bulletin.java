@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import sensornet.notify.Notice;
-import sensornet.notify.Notice.State;
+import sensornet.alarm.Notice;
+import sensornet.alarm.Notice.State;
 
 /** One message for people, made of one notice or of a burst. It tells the present state of each alarm, open ones first. */
 final class Bulletin {

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import sensornet.alarm.Notice;
 import sensornet.base.Threads;
-import sensornet.notify.Notice;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 
@@ -55,7 +55,7 @@ final class CommandSender implements Sender {
             return SendResult.failed("the shell cannot be started");
         }
         // On a thread of its own, because a full pipe would block past the time limit.
-        Threads.start("notify-stdin", () -> feed(process, notices.get(0).json(link) + "\n"));
+        Threads.start("notify-stdin", () -> feed(process, NoticeJson.of(notices.get(0), link) + "\n"));
         try {
             if (process.waitFor(limitMs, TimeUnit.MILLISECONDS)) {
                 return judge(process.exitValue());

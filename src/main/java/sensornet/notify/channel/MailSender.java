@@ -3,7 +3,7 @@ package sensornet.notify.channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import sensornet.notify.Notice;
+import sensornet.alarm.Notice;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 

@@ -5,7 +5,7 @@ import static sensornet.notify.channel.ChannelUrl.require;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import sensornet.notify.Notice;
+import sensornet.alarm.Notice;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 

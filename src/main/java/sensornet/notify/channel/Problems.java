@@ -6,7 +6,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import javax.net.ssl.SSLException;
-import sensornet.notify.Notice;
+import sensornet.alarm.Notice;
 
 /** Words for what went wrong. They go into the logbook, so they hold no message of an exception: those quote URLs. */
 final class Problems {

@@ -1,7 +1,7 @@
 package sensornet.notify.channel;
 
 import java.util.List;
-import sensornet.notify.Notice;
+import sensornet.alarm.Notice;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.SendResult;
 

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sensornet.notify.Notice;
+import sensornet.alarm.Notice;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 
@@ -55,7 +55,7 @@ public final class WebhookSender implements Sender {
     @Override
     public SendResult send(List<Notice> notices, String link) {
         WebCall call = kind == Kind.PING ? new WebCall(uri, "", null)
-                : new WebCall(uri, "application/json", notices.get(0).json(link)).header("Idempotency-Key", notices.get(0).key());
+                : new WebCall(uri, "application/json", NoticeJson.of(notices.get(0), link)).header("Idempotency-Key", notices.get(0).key());
         // The body of an error page often repeats the path, which is the secret of a webhook.
         return call.header("Authorization", authorization).send(reply -> reply.result(""));
     }

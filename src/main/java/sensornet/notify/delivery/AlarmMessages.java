@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import sensornet.notify.Notice;
-import sensornet.notify.Notice.State;
+import sensornet.alarm.Notice;
+import sensornet.alarm.Notice.State;
 
 /** The messages of one alarm or test: raised, the reminders, cleared. */
 record AlarmMessages(List<Seen<Notice>> messages) {

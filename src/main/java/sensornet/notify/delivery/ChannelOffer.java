@@ -4,9 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import sensornet.alarm.Notice;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
-import sensornet.notify.Notice;
 
 /**
  * The channels of one host. Each start writes them anew, so the logical clock of the event names that start, and orders the hosts

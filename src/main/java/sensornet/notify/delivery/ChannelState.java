@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import sensornet.alarm.Notice;
+import sensornet.alarm.Notice.State;
 import sensornet.notify.ChannelHealth;
-import sensornet.notify.Notice;
-import sensornet.notify.Notice.State;
 import sensornet.notify.Receipt;
 import sensornet.notify.delivery.SendResult.Verdict;
 

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import sensornet.alarm.Notice;
 import sensornet.logbook.Roster;
 import sensornet.notify.ChannelHealth;
-import sensornet.notify.Notice;
 import sensornet.notify.Receipt;
 
 /** Channels, messages and their records at one moment. Nothing changes it once it is made, so any thread may read it. */

@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import sensornet.notify.Notice;
-import sensornet.notify.Notice.State;
+import sensornet.alarm.Notice;
+import sensornet.alarm.Notice.State;
 import sensornet.notify.delivery.ChannelState.Due;
 import sensornet.notify.delivery.SendResult.Verdict;
 

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import sensornet.alarm.Notice;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
-import sensornet.notify.Notice;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import sensornet.alarm.Notice;
 import sensornet.logbook.Edit;
-import sensornet.notify.Notice;
 
 /** Removes what delivery no longer needs from the logbook's state, which is limited. The history keeps it. */
 final class Sweeper {

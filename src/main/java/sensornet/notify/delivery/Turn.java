@@ -2,9 +2,9 @@ package sensornet.notify.delivery;
 
 import java.util.Map;
 import java.util.Optional;
+import sensornet.alarm.Notice;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
-import sensornet.notify.Notice;
 
 /**
  * Which host sends on a channel. Only the host that has the turn passes it on, and never while it sends.

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.alarm.Notice;
 import sensornet.base.Threads;
 import sensornet.json.JsonReader;
-import sensornet.notify.Notice;
 import sensornet.notify.StandIn;
 import sensornet.notify.delivery.SendResult;
 
@@ -98,7 +98,7 @@ class ChannelsTest {
                 List.of("Idempotency-Key", "Authorization", "Content-Type").stream().map(got.headers()::getFirst).toList());
         assertEquals(Map.of("key", ONE.get(0).key(), "alarm", "f", "state", "raised", "rule", "* above -15", "sensor", "f", "value", -12.5,
                 "since", "1970-01-01T00:00:00Z", "text", "f raised", "link", "http://page/"), JsonReader.read(got.body(), Double::valueOf));
-        String host = new Notice("h", Notice.State.RAISED, 0, "r", "", "pi", null, 0, "t", "").json("");
+        String host = NoticeJson.of(new Notice("h", Notice.State.RAISED, 0, "r", "", "pi", null, 0, "t", ""), "");
         assertTrue(host.contains("\"host\":\"pi\"") && !host.contains("sensor"), host);
     }
 
@@ -198,7 +198,7 @@ class ChannelsTest {
     void aCommandReadsTheJsonAndItsExitCodeDecides(@TempDir Path directory) throws IOException {
         Notice notice = saying("f", "$(touch " + directory + "/ran)");
         assertEquals(SendResult.SENT, sender("run:cat > '" + directory + "/in'").send(List.of(notice), ""));
-        assertEquals(notice.json("") + "\n", Files.readString(directory.resolve("in")));
+        assertEquals(NoticeJson.of(notice, "") + "\n", Files.readString(directory.resolve("in")));
         assertFalse(Files.exists(directory.resolve("ran")));
         assertEquals(SendResult.failed("the command ended with exit code 3"), sender("run:exit 3").send(ONE, ""));
         assertEquals(SendResult.Verdict.REFUSED, sender("run:" + directory + "/missing").send(ONE, "").verdict());

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import sensornet.notify.Notice;
-import sensornet.notify.Notice.State;
+import sensornet.alarm.Notice;
+import sensornet.alarm.Notice.State;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendingGroup.Try;
 

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import sensornet.alarm.Notice;
+import sensornet.alarm.Notice.State;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
-import sensornet.notify.Notice;
-import sensornet.notify.Notice.State;
 import sensornet.notify.Receipt;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import sensornet.alarm.Notice;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.logbook.Roster;
 import sensornet.notify.ChannelHealth;
-import sensornet.notify.Notice;
 
 /** Hosts that deliver on virtual time. Each steps only when the contract says so, which shows a forgotten timer. */
 final class SendingGroup {

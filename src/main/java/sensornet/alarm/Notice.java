@@ -1,15 +1,13 @@
-package sensornet.notify;
+package sensornet.alarm;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import sensornet.json.JsonWriter;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
@@ -104,27 +102,5 @@ public record Notice(String alarm, State state, long number, String rule, String
     public static String digest(String text) {
         UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().toHexDigits(hash.getMostSignificantBits() ^ hash.getLeastSignificantBits());
-    }
-
-    /**
-     * The body of the webhook.
-     *
-     * @param link the address of the page, or empty
-     */
-    public String json(String link) {
-        JsonWriter json = new JsonWriter().beginObject().member("key", key()).member("alarm", alarm).member("state", state.word())
-                .member("rule", rule);
-        if (host.isEmpty() || !sensor.isEmpty()) {
-            json.member("sensor", sensor);
-        }
-        if (!host.isEmpty()) {
-            json.member("host", host);
-        }
-        json.member("value", value == null ? Double.NaN : value.doubleValue());
-        json.member("since", Instant.ofEpochMilli(since).toString()).member("text", text);
-        if (!link.isEmpty()) {
-            json.member("link", link);
-        }
-        return json.endObject().toString();
     }
 }

@@ -1,0 +1,29 @@
+package sensornet.notify.channel;
+
+import java.time.Instant;
+import sensornet.alarm.Notice;
+import sensornet.json.JsonWriter;
+
+/** A message for programs: the body of a webhook, and the input of a command. */
+final class NoticeJson {
+    private NoticeJson() {
+    }
+
+    /** @param link the address of the page, or empty */
+    static String of(Notice notice, String link) {
+        JsonWriter json = new JsonWriter().beginObject().member("key", notice.key()).member("alarm", notice.alarm())
+                .member("state", notice.state().word()).member("rule", notice.rule());
+        if (notice.host().isEmpty() || !notice.sensor().isEmpty()) {
+            json.member("sensor", notice.sensor());
+        }
+        if (!notice.host().isEmpty()) {
+            json.member("host", notice.host());
+        }
+        json.member("value", notice.value() == null ? Double.NaN : notice.value().doubleValue());
+        json.member("since", Instant.ofEpochMilli(notice.since()).toString()).member("text", notice.text());
+        if (!link.isEmpty()) {
+            json.member("link", link);
+        }
+        return json.endObject().toString();
+    }
+}

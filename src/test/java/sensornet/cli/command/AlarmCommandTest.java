@@ -1,0 +1,93 @@
+package sensornet.cli.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.InProcessPeer;
+import sensornet.cli.Subcommand;
+import sensornet.cli.Subcommands;
+import sensornet.cli.UsageException;
+import sensornet.json.JsonReader;
+import sensornet.notify.StandIn;
+import sensornet.process.Await;
+
+/** The commands and routes against a whole peer. */
+class AlarmCommandTest {
+    @TempDir
+    Path dir;
+    private InProcessPeer peer;
+    private int code;
+
+    private String run(Subcommand command, String... words) throws IOException, UsageException {
+        List<String> args = new ArrayList<>(List.of(words));
+        args.addAll(List.of("--peer", "127.0.0.1:" + peer.httpPort()));
+        if (!(command instanceof StatusCommand)) {
+            args.addAll(List.of("--data-dir", dir.resolve("data").toString()));
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        code = Subcommands.execute(command, args, out, out);
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    private String alarm(String... words) throws IOException, UsageException {
+        return run(new AlarmCommand(), words);
+    }
+
+    private static void has(String text, String... parts) {
+        List.of(parts).forEach(part -> assertTrue(text.contains(part), part + " in " + text));
+    }
+
+    private void reports(double value) throws IOException {
+        peer.record(List.of("{\"sensor\":\"f\",\"time\":\"" + Instant.now() + "\",\"temperature\":" + value + "}"));
+    }
+
+    @Test
+    void anAlarmFromItsRuleToItsHistory() throws IOException, UsageException {
+        try (StandIn webhook = new StandIn(); InProcessPeer started = InProcessPeer.ready(dir, "--notify",
+                "ops=http://" + webhook.address())) {
+            peer = started;
+            reports(-20);
+            has(assertThrows(UsageException.class, () -> alarm("add", "a-g above -15")).getMessage(), "did you mean a-f?");
+            has(assertThrows(UsageException.class, () -> alarm("try", "a-g above -15")).getMessage(), "did you mean a-f?");
+            assertEquals("Alarm when a-f is above -15 °C.\n", alarm("add", "a-f", "above", "-15"));
+            reports(-12.5);
+            Await.until("the message", () -> !webhook.requests().isEmpty());
+            Map<?, ?> message = (Map<?, ?>) JsonReader.read(webhook.last().body());
+            has(peer.get("/alarms"), "\"rules\":[{\"rule\":\"a-f above -15\"", "\"alarm\":\"" + message.get("alarm"), "\"sensor\":\"a-f\"",
+                    "\"state\":\"raised\"", "\"since\":\"" + message.get("since"));
+            has(peer.get("/alarms/limits?sensor=a-f"), "\"low\":null,\"high\":-15");
+            has(peer.get("/metrics"), "sensornet_alarms_raised 1.0", "sensor_id=\"a-f\",state=\"raised\"} 1.0");
+            has(run(new StatusCommand()), "ALARM: a-f is at -12.5 °C", "only a has channel ops");
+            assertEquals(3, code);
+
+            alarm("ack", "a-f", "--comment", "@|red \u001b[2J|@");
+            has(run(new StatusCommand()), "acknowledged by", "@|red ?[2J|@");
+            assertEquals(0, code);
+            alarm("snooze", "a-f", "2h");
+            has(alarm("list"), "1  a-f above -15", "snoozed: a-f until");
+            has(alarm("try", "a-f above -13"), "would have rung 1 time in 2 readings");
+            has(alarm("test"), "ops      sent");
+            has(run(new RetireCommand(), "a"), "Retired");
+            has(peer.get("/alarms"), "\"retired\":[\"a\"]");
+
+            alarm("remove", "1");
+            Await.until("the end", () -> peer.get("/alarms/history").contains("its rule was removed"));
+            has(alarm("history"), "cleared", "-12.5 °C", "@|red");
+            webhook.answer(404, "");
+            assertThrows(IOException.class, () -> alarm("test"));
+        }
+    }
+}
