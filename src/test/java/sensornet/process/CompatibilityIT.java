@@ -94,6 +94,11 @@ class CompatibilityIT {
                 CompatibilityIT::members));
         answers.put("verify", parts("200 " + run(launch, "verify", peer.dataDir().resolve(peer.id()).toString(), "--format", "json"),
                 CompatibilityIT::members));
+        if (release == OldRelease.V0_1_0) {
+            // A corrected result: InfluxDB overwrites a point of the same time, so since 0.2.0 the nanoseconds tell readings apart.
+            answers.replaceAll((asked, parts) -> !asked.contains("influx") ? parts
+                    : parts.stream().map(part -> part.replaceAll("(?m)\\d{6}$", "")).toList());
+        }
         return answers;
     }
 

@@ -156,7 +156,7 @@ class HttpRoutesTest {
                 + "{\"time\":\"2026-03-01T10:01:00Z\",\"count\":0,\"mean\":null,\"min\":null,\"max\":null},"
                 + "{\"time\":\"2026-03-01T10:02:00Z\",\"count\":1,\"mean\":19.0,\"min\":19.0,\"max\":19.0}]",
                 peer.get(asked));
-        assertEquals("400 unknown parameter color: there are sensor, quantity, from, to, points, format\n",
+        assertEquals("400 unknown parameter color: there are sensor, quantity, from, to, points, format, empty\n",
                 peer.get("/query?sensor=s&color=red"));
         assertEquals("400 sensor must be given: the id of a sensor\n", peer.get("/query"));
         assertEquals("400 points must be a whole number from 1 on, and is '0'\n", peer.get("/query?sensor=s&points=0"));
