@@ -111,13 +111,13 @@ class SensorLimitTest {
     @Test
     void aFloodOfNewIdsWaitsForALongJoin() throws Exception {
         AtomicInteger askedAtHundred = new AtomicInteger();
-        SensorLimit limit = limit(300, () -> {
-            boolean hasJoined = ids().size() >= 100 && askedAtHundred.incrementAndGet() >= 28;
-            if (askedAtHundred.get() == 28) {
+        SensorLimit limit = new SensorLimit(dir, 300, () -> {
+            boolean hasJoined = ids().size() >= 100 && askedAtHundred.incrementAndGet() >= 4;
+            if (askedAtHundred.get() == 4) {
                 IntStream.range(0, 300).forEach(i -> file("theirs" + i));
             }
             return hasJoined;
-        });
+        }, () -> System.nanoTime() * 1000); // the patience ends after a single pause
         limit.before(taken).put(batch(IntStream.range(0, 110).mapToObj(i -> "s" + i).toArray(String[]::new)), 110);
         assertEquals(100, ids().size());
     }
