@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import sensornet.alarm.RuleFuzz;
 import sensornet.mdns.DnsFuzz;
 import sensornet.net.DatagramFuzz;
 import sensornet.notify.ChannelUrlFuzz;
@@ -21,6 +22,7 @@ enum FuzzTarget {
     STDIN(StdinFuzz.class, StdinFuzz::fuzzerTestOneInput, StdinFuzz::seeds, 5_000),
     JSON(JsonFuzz.class, JsonFuzz::fuzzerTestOneInput, JsonFuzz::seeds, 3_000),
     JOURNAL(JournalFuzz.class, JournalFuzz::fuzzerTestOneInput, JournalFuzz::seeds, 2_000),
+    RULE(RuleFuzz.class, RuleFuzz::fuzzerTestOneInput, RuleFuzz::seeds, 500),
     MDNS(DnsFuzz.class, DnsFuzz::fuzzerTestOneInput, DnsFuzz::seeds, 1_000),
     KEY(KeyFuzz.class, KeyFuzz::fuzzerTestOneInput, KeyFuzz::seeds, 500),
     LOGBOOK(LogbookFuzz.class, LogbookFuzz::fuzzerTestOneInput, LogbookFuzz::seeds, 2_000),
