@@ -58,6 +58,28 @@ public final class HttpText {
         }
     }
 
+    /** The peer has answered a GET with another status than 200. */
+    public static final class StatusException extends IOException {
+        private static final long serialVersionUID = 1;
+        private final int status;
+        private final String reason;
+
+        StatusException(String url, int status, String reason) {
+            super(url + " answers with status " + status + (reason.isEmpty() ? "" : ": " + reason));
+            this.status = status;
+            this.reason = reason;
+        }
+
+        public int status() {
+            return status;
+        }
+
+        /** The beginning of the peer's own line; may be empty. */
+        public String reason() {
+            return reason;
+        }
+    }
+
     /** @param tls null: without TLS */
     public HttpText(Tls tls) {
         this(tls, null);
@@ -236,15 +258,17 @@ public final class HttpText {
         if (code == 401 && tls == null) {
             throw new TokenNeeded(base + " asks other hosts for a token: run this command on its own host, or with the group's --key-file");
         }
-        throw new IOException(code == 401 || tls != null && code == 403 ? base + " accepts only clients with a certificate from its group's CA"
-                : base + path.replaceFirst("\\?.*", "") + " answers with status " + code + why);
+        if (code == 401 || tls != null && code == 403) {
+            throw new IOException(base + " accepts only clients with a certificate from its group's CA");
+        }
+        throw new StatusException(base + path.replaceFirst("\\?.*", ""), code, why);
     }
 
     /** What a peer says about its refusal. A stranger may say anything, so only the beginning of one line is shown. */
     private static String why(HttpAnswer refusal) {
         try {
             String text = new String(refusal.readNBytes(MOST_WHY), StandardCharsets.UTF_8).lines().findFirst().orElse("").strip();
-            return text.isEmpty() || text.startsWith("<") ? "" : ": " + text.replaceAll("\\p{C}", "?");
+            return text.isEmpty() || text.startsWith("<") ? "" : text.replaceAll("\\p{C}", "?");
         } catch (IOException e) {
             return "";
         }

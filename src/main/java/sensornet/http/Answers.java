@@ -16,6 +16,9 @@ final class Answers {
     private static final Pattern HOST = Pattern.compile(
             "((localhost|\\d{1,3}(\\.\\d{1,3}){3})\\.?|\\[[0-9a-f:.]{2,45}])(:\\d{0,5})?", Pattern.CASE_INSENSITIVE);
     private static final int MOST_QUERY = 2_000;
+    /** These may name thousands of sensors. */
+    private static final Pattern LONG_QUERIES = Pattern.compile("/(export|report)/?");
+    private static final int MOST_LONG_QUERY = 64 * 1024;
 
     private Answers() {
     }
@@ -38,7 +41,8 @@ final class Answers {
             text(exchange, 405, "only GET and HEAD\n");
         } else if (!anyName && (host == null || !HOST.matcher(host).matches() && !OwnNames.include(host))) {
             text(exchange, 403, "ask by address, as localhost, or by the name of this host\n");
-        } else if (exchange.getRequestURI().toString().length() > MOST_QUERY) {
+        } else if (exchange.getRequestURI().toString().length()
+                > (LONG_QUERIES.matcher(exchange.getRequestURI().getPath()).matches() ? MOST_LONG_QUERY : MOST_QUERY)) {
             text(exchange, 414, "too long\n");
         } else {
             return true;

@@ -71,6 +71,9 @@ final class StalledAnswers implements AutoCloseable {
 
         @Override
         public void write(byte[] bytes, int from, int length) throws IOException {
+            if (length == 0) { // a handler that reads for long before it has something to say shows so that it works
+                progress.computeIfPresent(Thread.currentThread(), (t, since) -> System.nanoTime());
+            }
             for (int done = 0; done < length; done += PIECE) {
                 out.write(bytes, from + done, Math.min(PIECE, length - done));
                 progress.computeIfPresent(Thread.currentThread(), (t, since) -> System.nanoTime());

@@ -188,12 +188,12 @@ public final class SensorHistory implements AutoCloseable {
         return isShort(sensor) || with(sensor, (csv, index) -> index.extend(deadline));
     }
 
-    private boolean isShort(String sensor) throws IOException {
+    boolean isShort(String sensor) throws IOException {
         return Files.size(directory.resolve(CsvName.of(sensor))) < 2 * CsvBlocks.BLOCK;
     }
 
     /** With an index that is up to date. */
-    private <T> T withWhole(String sensor, long deadline, Work<T> work) throws IOException {
+    <T> T withWhole(String sensor, long deadline, Work<T> work) throws IOException {
         return with(sensor, (csv, index) -> {
             if (!index.extend(deadline)) {
                 throw new NotReady(index.covered(), csv.size());
@@ -202,7 +202,7 @@ public final class SensorHistory implements AutoCloseable {
         });
     }
 
-    private interface Work<T> {
+    interface Work<T> {
         T on(CsvBlocks csv, BlockIndex index) throws IOException;
     }
 
