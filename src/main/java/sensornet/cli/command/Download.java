@@ -1,0 +1,160 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.base.Threads;
+import sensornet.cli.PathText;
+import sensornet.cli.PeerOptions;
+import sensornet.cli.UsageException;
+import sensornet.client.HttpText;
+import sensornet.export.table.RequestOptions;
+
+/** What {@code export} and {@code report} share: their options become a query, and a peer's answer goes to a file or to stdout. */
+final class Download {
+    /** A peer may read years of rows, or build their index, before it has a byte to send. */
+    private static final int WAIT_MS = 15 * 60_000;
+    /** A peer that hangs must not cost that long. */
+    private static final int ALIVE_MS = 10_000;
+    private static final int ROUNDS_WHILE_BUSY = 6;
+    private static final long PAUSE_MS = 2_000;
+    private static final int BUFFER = 64 * 1_024;
+
+    private final ParseResult line;
+    private final Map<String, List<String>> values = new LinkedHashMap<>();
+    /** Null for stdout. */
+    private final Path output;
+
+    /**
+     * @param names of the options that the peer gets
+     * @param formats without {@code --format}, the one that the file's name ends in is taken
+     */
+    Download(ParseResult line, List<String> names, List<String> formats) throws UsageException {
+        this.line = line;
+        for (String name : names) {
+            if (line.hasMatchedOption("--" + name)) {
+                values.put(name, line.matchedOption("--" + name).originalStringValues());
+            }
+        }
+        values.replaceAll((name, given) -> given.isEmpty() ? List.of("") : given);
+        values.putIfAbsent(RequestOptions.ZONE, List.of("local"));
+        values.computeIfPresent(RequestOptions.ZONE, // the peer's own zone may be another
+                (name, zone) -> zone.equals(List.of("local")) ? List.of(ZoneId.systemDefault().getId()) : zone);
+        String file = line.matchedOptionValue("--output", "-");
+        output = file.equals("-") ? null : PathText.of("--output " + file, file);
+        formats.stream().filter(format -> file.toLowerCase(Locale.ROOT).endsWith("." + format))
+                .forEach(format -> values.putIfAbsent("format", List.of(format)));
+    }
+
+    /** Adds the options that choose sensors and quantities. */
+    static void addChoice(CommandSpec spec) {
+        spec.addOption(OptionSpec.builder("--sensor").type(List.class).auxiliaryTypes(String.class).paramLabel("ID")
+                .description("An id, a name, or a pattern with *. Repeatable. Default: all that are not hidden.").build());
+        spec.addOption(OptionSpec.builder("--quantity").type(List.class).auxiliaryTypes(String.class).paramLabel("NAME")
+                .description("A column such as temperature_c. Repeatable. Default: all that were measured.").build());
+        addFlag(spec, "--hidden", "Also hidden sensors.");
+    }
+
+    /** Adds the options that say how and where to write, and those that find a peer. */
+    static void addOutput(CommandSpec spec, List<String> formats) {
+        addText(spec, "--time-zone", "ZONE", "Such as Europe/Berlin or UTC. Default: that of this machine.");
+        addText(spec, "--format", String.join("|", formats), "Default: as the name of the file ends, or else " + formats.get(0) + ".");
+        addText(spec, "--output", "FILE", "Written, or replaced, only when it is complete. Default: standard output.");
+        PeerOptions.addTo(spec);
+    }
+
+    static void addText(CommandSpec spec, String name, String label, String description) {
+        spec.addOption(OptionSpec.builder(name).type(String.class).paramLabel(label).description(description).build());
+    }
+
+    static void addFlag(CommandSpec spec, String name, String description) {
+        spec.addOption(OptionSpec.builder(name).type(boolean.class).description(description).build());
+    }
+
+    RequestOptions options() {
+        return new RequestOptions(values);
+    }
+
+    boolean isToFile() {
+        return output != null;
+    }
+
+    /** Asks for that route, and writes the answer. */
+    void run(String route, PrintStream out) throws UsageException, IOException {
+        StringJoiner path = new StringJoiner("&", route + "?", "");
+        values.forEach((name, given) -> given.forEach(value -> path.add(name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8))));
+        try (OutputFile file = output == null ? null : new OutputFile(output); HttpText.Stream answer = open(path.toString())) {
+            byte[] buffer = new byte[BUFFER];
+            for (int n = read(answer.body(), buffer); n > 0; n = read(answer.body(), buffer)) {
+                if (file != null) {
+                    file.write(buffer, n);
+                } else {
+                    out.write(buffer, 0, n);
+                    if (out.checkError()) {
+                        throw new IOException("standard output takes no more, so the result is incomplete");
+                    }
+                }
+            }
+            if (file != null) {
+                file.commit();
+            }
+        }
+    }
+
+    private int read(InputStream body, byte[] buffer) throws IOException {
+        try {
+            return body.readNBytes(buffer, 0, buffer.length);
+        } catch (IOException e) {
+            throw new IOException("the peer's answer broke off (" + e.getMessage() + "), so "
+                    + (output == null ? "the result is incomplete" : output + " was not written") + ": see its log, and try again", e);
+        }
+    }
+
+    /** The answer of the first peer that gives one. */
+    private HttpText.Stream open(String path) throws UsageException, IOException {
+        HttpText client = PeerOptions.client(line);
+        List<String> peers = PeerOptions.find(line);
+        IOException failure = new IOException("no peer was asked");
+        for (int round = 0; !peers.isEmpty() && round < ROUNDS_WHILE_BUSY && (round == 0 || Threads.sleep(PAUSE_MS)); round++) {
+            List<String> busy = new ArrayList<>();
+            for (String peer : peers) {
+                try {
+                    client.get(peer, "/healthz", ALIVE_MS, BUFFER);
+                    return client.open(peer, path, WAIT_MS);
+                } catch (HttpText.StatusException e) {
+                    failure = explained(e, peer);
+                    if (e.status() == 503) {
+                        busy.add(peer);
+                    }
+                } catch (IOException e) {
+                    failure = e;
+                }
+            }
+            peers = busy;
+        }
+        throw failure;
+    }
+
+    /** @throws UsageException every peer would refuse it */
+    private static IOException explained(HttpText.StatusException e, String peer) throws UsageException {
+        return switch (e.status()) {
+            case 400 -> throw new UsageException(e.reason());
+            case 414 -> throw new UsageException("the list of sensors is too long: use a pattern such as --sensor 'freezer*'");
+            case 404 -> new IOException("the peer at " + peer + " runs a release without this command: upgrade it, or use `tail`", e);
+            default -> e;
+        };
+    }
+}

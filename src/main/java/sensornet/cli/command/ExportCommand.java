@@ -1,0 +1,49 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.cli.PeerCommand;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.export.table.ExportRequest;
+import sensornet.export.table.RequestRefused;
+import sensornet.http.ExportRoutes;
+
+/** {@code export}: the readings as one table for a spreadsheet. */
+public final class ExportCommand implements Subcommand {
+    private static final List<String> FORMATS = List.of("csv", "xlsx");
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("export");
+        Download.addChoice(spec);
+        Download.addText(spec, "--from", "T", "A day or a time, such as 2026-11-01 or 2026-11-01T08:00. Default: the first reading.");
+        Download.addText(spec, "--to", "T", "The same; it is not included. Default: up to the last reading.");
+        Download.addText(spec, "--every", "D", "A row for each round interval, such as 15m, 1h or 1d. Default: the readings themselves.");
+        spec.addOption(OptionSpec.builder("--stat").type(List.class).auxiliaryTypes(String.class).paramLabel("mean,min,max")
+                .description("With --every: some of mean, min, max and count. Default: mean.").build());
+        Download.addOutput(spec, FORMATS);
+        spec.usageMessage().header("Writes the readings as one table: the time, and a column for each sensor and quantity.", "",
+                        "  java -jar peer.jar export --from 2026-11-01 --every 1h --stat mean,min,max --output hours.xlsx", "")
+                .footer("", "Exit codes: 0 done, 1 no peer answers or the answer is incomplete, 2 bad usage or too large for Excel.");
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        Download download = new Download(line, ExportRequest.OPTIONS, FORMATS);
+        try {
+            if (ExportRequest.of(download.options()).isXlsx() && !download.isToFile() && System.console() != null) {
+                throw new UsageException("--format xlsx is not for a terminal: add --output FILE");
+            }
+        } catch (RequestRefused e) {
+            throw new UsageException(e.getMessage());
+        }
+        download.run(ExportRoutes.EXPORT, out);
+        return PeerCommand.OK;
+    }
+}

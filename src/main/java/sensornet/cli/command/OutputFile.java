@@ -1,0 +1,83 @@
+package sensornet.cli.command;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.util.UUID;
+
+/** A file that gets its name only when it is complete. Until then, a file that has the name stays as it is. */
+final class OutputFile implements Closeable {
+    private final Path target;
+    /** Null if the target is a device or a pipe, which must not be replaced. */
+    private final Path part;
+    private final FileChannel channel;
+
+    OutputFile(Path file) throws IOException {
+        target = Files.isRegularFile(file) ? file.toRealPath() : file;
+        boolean isSpecial = Files.exists(target) && !Files.isRegularFile(target);
+        part = isSpecial ? null : target.resolveSibling(".sensornet-" + UUID.randomUUID() + ".part");
+        try {
+            channel = part == null ? FileChannel.open(target, StandardOpenOption.WRITE)
+                    : FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw failed(e);
+        }
+        if (part != null) {
+            part.toFile().deleteOnExit(); // Ctrl-C
+        }
+    }
+
+    void write(byte[] bytes, int length) throws IOException {
+        try {
+            for (ByteBuffer rest = ByteBuffer.wrap(bytes, 0, length); rest.hasRemaining(); ) {
+                channel.write(rest);
+            }
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    void commit() throws IOException {
+        if (part == null) {
+            return;
+        }
+        try {
+            channel.force(true);
+            channel.close();
+            keepPermissions();
+            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    private void keepPermissions() throws IOException {
+        if (Files.exists(target) && Files.getFileAttributeView(target, PosixFileAttributeView.class) != null
+                && !Files.getPosixFilePermissions(target).equals(Files.getPosixFilePermissions(part))) {
+            Files.setPosixFilePermissions(part, Files.getPosixFilePermissions(target));
+        }
+    }
+
+    private IOException failed(IOException e) {
+        String why = e instanceof NoSuchFileException ? "its directory does not exist" : e instanceof AccessDeniedException
+                ? "permission denied" : e instanceof FileSystemException known ? known.getReason() : e.getMessage();
+        return new IOException("cannot write " + target + " (" + why + "): choose another --output", e);
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+        if (part != null) {
+            Files.deleteIfExists(part);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package sensornet.export.table;
+
+import java.util.List;
+
+/** Tells whether a time lies in an excluded stretch of a sensor. The times that it is asked must not fall. */
+public final class Exclusions {
+    private final List<SensorRemark> stretches;
+    private int next;
+    /** The greatest end of the stretches that have begun. */
+    private long until = Long.MIN_VALUE;
+
+    public Exclusions(NamedSensor sensor) {
+        stretches = sensor.remarks().stream().filter(SensorRemark::excludes).toList();
+    }
+
+    public boolean contains(long time) {
+        while (next < stretches.size() && stretches.get(next).from() <= time) {
+            until = Math.max(until, stretches.get(next++).to());
+        }
+        return time < until;
+    }
+
+    /** The first later time at which the answer of {@link #contains} may be another. */
+    public long nextChange(long time) {
+        return contains(time) ? until : next < stretches.size() ? stretches.get(next).from() : Long.MAX_VALUE;
+    }
+}

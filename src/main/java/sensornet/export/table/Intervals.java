@@ -1,0 +1,69 @@
+package sensornet.export.table;
+
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.zone.ZoneOffsetTransition;
+
+/**
+ * Divides time into intervals that are round on the clocks of a zone. Those shorter than a day are counted from each midnight. Where the
+ * clocks change, a day has 23 or 25 intervals of an hour, and one interval of six hours has five or seven. Times are milliseconds since
+ * 1970.
+ *
+ * @param length in milliseconds; less than a day, or whole days
+ * @param firstDay longer intervals are counted from this day, except that weeks begin on Monday
+ */
+public record Intervals(long length, ZoneId zone, LocalDate firstDay) {
+    public static final long DAY = 86_400_000;
+
+    /** The beginning of the interval that holds this time. */
+    public long start(long time) {
+        if (length >= DAY) {
+            return midnight(firstDayOf(time));
+        }
+        long start = time - Math.floorMod(local(time), DAY) % length;
+        ZoneOffsetTransition change = zone.getRules().previousTransition(Instant.ofEpochMilli(time + 1));
+        long changed = change == null ? Long.MIN_VALUE : change.getInstant().toEpochMilli();
+        return changed < start ? start : begins(changed) ? changed : start(changed - 1);
+    }
+
+    /** The end of the interval that holds this time, exclusive. */
+    public long end(long time) {
+        if (length >= DAY) {
+            LocalDate next = firstDayOf(time).plusDays(length / DAY);
+            return midnight(next) > time ? midnight(next) : midnight(next.plusDays(length / DAY)); // clocks were set back across midnight
+        }
+        long end = time + toNextRound(local(time));
+        ZoneOffsetTransition change = zone.getRules().nextTransition(Instant.ofEpochMilli(time));
+        long changed = change == null ? Long.MAX_VALUE : change.getInstant().toEpochMilli();
+        return changed > end ? end : begins(changed) ? changed : end(changed);
+    }
+
+    /** Whether the clocks, which change then, land on a round time or jump over one. */
+    private boolean begins(long changed) {
+        long before = local(changed - 1);
+        long after = local(changed);
+        return Math.floorMod(after, DAY) % length == 0 || before + toNextRound(before) <= after;
+    }
+
+    private long toNextRound(long local) {
+        long ofDay = Math.floorMod(local, DAY);
+        return Math.min(DAY, ofDay - ofDay % length + length) - ofDay;
+    }
+
+    private long local(long time) {
+        return time + zone.getRules().getOffset(Instant.ofEpochMilli(time)).getTotalSeconds() * 1_000L;
+    }
+
+    private LocalDate firstDayOf(long time) {
+        long days = length / DAY;
+        LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(time), zone);
+        LocalDate origin = days % 7 == 0 ? firstDay.with(DayOfWeek.MONDAY) : firstDay;
+        return day.minusDays(Math.floorMod(day.toEpochDay() - origin.toEpochDay(), days));
+    }
+
+    private long midnight(LocalDate day) {
+        return day.atStartOfDay(zone).toInstant().toEpochMilli();
+    }
+}

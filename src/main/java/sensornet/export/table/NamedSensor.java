@@ -1,0 +1,22 @@
+package sensornet.export.table;
+
+import java.util.List;
+
+/**
+ * A sensor as people know it, with what was chosen of it.
+ *
+ * @param name its id if it has no other
+ * @param ids those that have readings
+ * @param earliest the time of its first reading, in milliseconds since 1970
+ * @param remarks by their beginning
+ */
+public record NamedSensor(String name, List<String> ids, List<String> quantities, long earliest, List<SensorRemark> remarks) {
+    /** The same with only the notes about that span of time. */
+    public NamedSensor during(long from, long to) {
+        return new NamedSensor(name, ids, quantities, earliest, remarks.stream().filter(remark -> remark.touches(from, to)).toList());
+    }
+
+    public boolean hasExclusions() {
+        return remarks.stream().anyMatch(SensorRemark::excludes);
+    }
+}

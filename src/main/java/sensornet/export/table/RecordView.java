@@ -1,0 +1,112 @@
+package sensornet.export.table;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import sensornet.alarm.Selector;
+import sensornet.alarm.SensorNames;
+import sensornet.feed.CommittedReading.Value;
+import sensornet.query.CsvReadings;
+import sensornet.query.Heartbeat;
+import sensornet.query.SensorExtent;
+import sensornet.query.SensorHistory;
+import sensornet.query.TimeOrderedRows;
+
+/**
+ * The record up to one sequence number, by the sensors that people know. It serves one export or report.
+ *
+ * @param remarks the notes about the sensor that has this id
+ */
+public record RecordView(SensorHistory history, long lastSequence, SensorNames names, Function<String, List<SensorRemark>> remarks,
+        Heartbeat heartbeat) {
+    /** For the rows that wait for their turn, of all sensors together. */
+    private static final int MEMORY = 6 << 20;
+
+    /**
+     * The chosen sensors: in the order of the choice, and otherwise of their names.
+     *
+     * @throws RequestRefused a sensor or a quantity that was named has no readings
+     */
+    public List<NamedSensor> sensors(SensorChoice choice) throws IOException {
+        Map<String, List<String>> byName = new TreeMap<>(SensorExtent.NAME_ORDER);
+        for (String id : new CsvReadings(history).sensors()) {
+            byName.computeIfAbsent(names.name(id), name -> new ArrayList<>()).add(id);
+        }
+        Set<String> chosen = new LinkedHashSet<>();
+        for (String wanted : choice.sensors().isEmpty() ? List.of("*") : choice.sensors()) {
+            List<String> found = matching(wanted, byName, choice.withHidden());
+            if (found.isEmpty() && !choice.sensors().isEmpty()) {
+                throw new RequestRefused("--sensor " + RequestRefused.shown(wanted)
+                        + " matches no sensor with readings: `status` lists them");
+            }
+            chosen.addAll(found);
+        }
+        List<NamedSensor> sensors = new ArrayList<>();
+        for (String name : chosen) {
+            survey(name, byName.get(name), choice.quantities()).ifPresent(sensors::add);
+        }
+        for (String quantity : choice.quantities()) {
+            if (sensors.stream().noneMatch(sensor -> sensor.quantities().contains(quantity))) {
+                throw new RequestRefused("--quantity " + RequestRefused.shown(quantity)
+                        + " is none that these sensors have: give the name of a column, such as temperature_c");
+            }
+        }
+        return sensors;
+    }
+
+    private List<String> matching(String wanted, Map<String, List<String>> byName, boolean withHidden) {
+        if (byName.containsKey(wanted)) {
+            return List.of(wanted);
+        }
+        Selector selector = new Selector(wanted);
+        return byName.entrySet().stream()
+                .filter(sensor -> selector.matches(sensor.getKey()) || sensor.getValue().stream().anyMatch(selector::matches))
+                .filter(sensor -> withHidden || !selector.isPattern() || !sensor.getValue().stream().allMatch(names::isHidden))
+                .map(Map.Entry::getKey).toList();
+    }
+
+    private Optional<NamedSensor> survey(String name, List<String> ids, List<String> wanted) throws IOException {
+        List<String> held = new ArrayList<>();
+        Set<String> measured = new LinkedHashSet<>();
+        long earliest = Long.MAX_VALUE;
+        for (String id : ids.stream().sorted().toList()) {
+            Optional<SensorExtent> extent = SensorExtent.of(history, id, heartbeat);
+            if (extent.isPresent()) {
+                held.add(id);
+                measured.addAll(extent.get().quantities());
+                earliest = Math.min(earliest, extent.get().earliest());
+            }
+        }
+        List<String> quantities = wanted.isEmpty()
+                ? measured.stream().sorted(Comparator.comparing(quantity -> new Value(quantity, ""), Value.ORDER)).toList()
+                : wanted.stream().filter(measured::contains).toList();
+        if (quantities.isEmpty()) {
+            return Optional.empty();
+        }
+        List<SensorRemark> notes = remarks.apply(held.get(0)).stream().sorted(Comparator.comparingLong(SensorRemark::from)).toList();
+        return Optional.of(new NamedSensor(name, held, quantities, earliest, notes));
+    }
+
+    /**
+     * The readings of each sensor, to be read side by side.
+     *
+     * @param from milliseconds since 1970
+     * @param to the same, exclusive
+     */
+    public List<SensorRows> rows(List<NamedSensor> sensors, long from, long to) throws IOException {
+        int memory = MEMORY / Math.max(1, sensors.stream().mapToInt(sensor -> sensor.ids().size()).sum());
+        List<SensorRows> rows = new ArrayList<>();
+        for (NamedSensor sensor : sensors) {
+            rows.add(new SensorRows(sensor, (id, quantities) -> new TimeOrderedRows(history,
+                    new TimeOrderedRows.Question(id, quantities, from, to, lastSequence), memory, heartbeat)));
+        }
+        return rows;
+    }
+}

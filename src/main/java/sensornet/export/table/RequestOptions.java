@@ -1,0 +1,83 @@
+package sensornet.export.table;
+
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import sensornet.imports.cell.ZoneText;
+import sensornet.query.Moments;
+
+/**
+ * The options of a command, or the parameters of its route, which have the same names. Both sides parse them: the command so that bad
+ * usage needs no peer.
+ *
+ * @param values by name without dashes; a flag has an empty text
+ */
+public record RequestOptions(Map<String, List<String>> values) {
+    public static final String ZONE = "time-zone";
+
+    public List<String> all(String name) {
+        return values.getOrDefault(name, List.of());
+    }
+
+    public boolean has(String name) {
+        return !all(name).isEmpty();
+    }
+
+    /** @throws RequestRefused it is given twice */
+    public String text(String name, String byDefault) throws RequestRefused {
+        if (all(name).size() > 1) {
+            throw new RequestRefused("--" + name + " is given " + all(name).size() + " times");
+        }
+        return has(name) ? all(name).get(0) : byDefault;
+    }
+
+    /** One of the words; the first is the default. */
+    public String choice(String name, String... words) throws RequestRefused {
+        String text = text(name, words[0]);
+        if (!List.of(words).contains(text)) {
+            throw refuse(name, "must be one of " + String.join(", ", words));
+        }
+        return text;
+    }
+
+    public boolean flag(String name) throws RequestRefused {
+        String text = text(name, "false");
+        return text.isEmpty() || text.equals("1") || !text.equals("0") && choice(name, "false", "true").equals("true");
+    }
+
+    /** For an option that is given. */
+    public RequestRefused refuse(String name, String why) {
+        return new RequestRefused("--" + name + " " + RequestRefused.shown(String.join(",", all(name))) + " " + why);
+    }
+
+    public ZoneId zone() throws RequestRefused {
+        try {
+            return ZoneText.given(text(ZONE, "local").replace(' ', '+')); // a plus in a query means a space
+        } catch (IllegalArgumentException e) {
+            throw refuse(ZONE, "is no zone: give one such as Europe/Berlin, UTC or +01:00");
+        }
+    }
+
+    /** In milliseconds since 1970. A time without an offset is in {@link #zone}, and a day means its beginning. */
+    public OptionalLong time(String name) throws RequestRefused {
+        if (!has(name)) {
+            return OptionalLong.empty();
+        }
+        String text = text(name, "").strip();
+        String iso = text.replace(' ', 'T');
+        try {
+            long absolute = Moments.parse(name, text).toEpochMilli();
+            if (!iso.matches("[\\d-]{10}(T[\\d:.]+)?")) {
+                return OptionalLong.of(absolute);
+            }
+            return OptionalLong.of((iso.contains("T") ? LocalDateTime.parse(iso).atZone(zone()) : LocalDate.parse(iso).atStartOfDay(zone()))
+                    .toInstant().toEpochMilli());
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw refuse(name, "is no time: give one such as 2026-03-01, 2026-03-01T09:30 or 2026-03-01T09:30:00Z");
+        }
+    }
+}

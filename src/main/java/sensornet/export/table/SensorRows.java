@@ -1,0 +1,81 @@
+package sensornet.export.table;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.function.BiFunction;
+import sensornet.query.TimeOrderedRows;
+import sensornet.query.TimedRow;
+
+/** A cursor over the readings of all ids of one sensor, in the order of time. Readings without a wanted quantity are passed over. */
+public final class SensorRows {
+    private record Head(TimedRow row, TimeOrderedRows rest) {
+    }
+
+    private final NamedSensor sensor;
+    private final PriorityQueue<Head> heads = new PriorityQueue<>((a, b) -> TimedRow.compare(a.row, b.row));
+    private TimedRow row;
+
+    /** @param files opens the rows of an id with some quantities */
+    SensorRows(NamedSensor sensor, BiFunction<String, List<String>, TimeOrderedRows> files) throws IOException {
+        this.sensor = sensor;
+        for (String id : sensor.ids()) {
+            queueNext(files.apply(id, sensor.quantities()));
+        }
+        advance();
+    }
+
+    private void queueNext(TimeOrderedRows rows) throws IOException {
+        TimedRow next = rows.next();
+        if (next != null) {
+            heads.add(new Head(next, rows));
+        }
+    }
+
+    public void advance() throws IOException {
+        do {
+            Head head = heads.poll();
+            row = head == null ? null : head.row;
+            if (head != null) {
+                queueNext(head.rest);
+            }
+        } while (row != null && !hasValue());
+    }
+
+    private boolean hasValue() {
+        for (int q = 0; q < sensor.quantities().size(); q++) {
+            if (!Double.isNaN(value(q))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public NamedSensor sensor() {
+        return sensor;
+    }
+
+    public boolean isDone() {
+        return row == null;
+    }
+
+    /** Milliseconds since 1970; {@link Long#MAX_VALUE} after the last reading. */
+    public long time() {
+        return row == null ? Long.MAX_VALUE : row.time();
+    }
+
+    /** Within that millisecond. */
+    int nanos() {
+        return row.nanos();
+    }
+
+    /** Of the sensor's quantity with this index; NaN if the reading lacks it. */
+    public double value(int quantity) {
+        return row.value(quantity);
+    }
+
+    /** The same as text; empty if the reading lacks it. */
+    String digits(int quantity) {
+        return row.digits(quantity);
+    }
+}

@@ -1,0 +1,12 @@
+package sensornet.export.table;
+
+import java.util.Locale;
+
+/** What a column says about the readings of an interval. */
+public enum Statistic {
+    MEAN, MIN, MAX, COUNT;
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,74 @@
+package sensornet.export.table;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** One export. The constructor refuses what cannot be done, so that a refusal never follows half a table. */
+public final class TableExport {
+    private final ExportRequest request;
+    private final RecordView record;
+    private final List<NamedSensor> sensors;
+    private final List<String> titles = new ArrayList<>();
+
+    /** @throws RequestRefused a sensor is unknown, or the table is too large for its format */
+    public TableExport(ExportRequest request, RecordView record) throws IOException {
+        this.request = request;
+        this.record = record;
+        sensors = record.sensors(request.choice()).stream().map(sensor -> sensor.during(request.start(), request.end())).toList();
+        Set<String> taken = new HashSet<>();
+        for (NamedSensor sensor : sensors) {
+            for (String title : request.everyMs() == 0 ? ReadingRows.titles(sensor) : IntervalRows.titles(sensor, request.statistics())) {
+                String unique = title;
+                for (int n = 2; !taken.add(unique.toLowerCase(Locale.ROOT)); n++) { // databases ignore the case of a column's name
+                    unique = title + " " + n;
+                }
+                titles.add(unique);
+            }
+        }
+        if (request.isXlsx()) {
+            checkFitsIntoSheet();
+        }
+    }
+
+    private void checkFitsIntoSheet() throws IOException {
+        if (titles.size() > XlsxTable.MAX_COLUMNS) {
+            throw new RequestRefused("the table has " + titles.size() + " columns, and Excel takes 16,384: choose fewer with --sensor or"
+                    + " --quantity, or use --format csv");
+        }
+        long[] rows = {0};
+        writeRows((time, cells) -> {
+            if (++rows[0] > XlsxTable.MAX_ROWS) {
+                throw new RequestRefused("the table has more than the 1,048,576 rows that Excel takes: use "
+                        + (request.everyMs() == 0 ? "--every (such as --every 15m)" : "a longer --every")
+                        + ", a shorter time with --from and --to, or --format csv");
+            }
+        });
+    }
+
+    /** Leaves the stream open. */
+    public void writeTo(OutputStream out) throws IOException {
+        if (request.isXlsx()) {
+            XlsxTable table = new XlsxTable(out, titles, request.zone());
+            writeRows(table);
+            table.finish(sensors);
+        } else {
+            CsvTable table = new CsvTable(out, titles, request.zone(), request.everyMs() == 0 || request.everyMs() % 1_000 != 0);
+            writeRows(table);
+            table.finish();
+        }
+    }
+
+    private void writeRows(TableSink sink) throws IOException {
+        List<SensorRows> rows = record.rows(sensors, request.start(), request.end());
+        if (request.everyMs() == 0) {
+            ReadingRows.write(rows, sink);
+        } else {
+            IntervalRows.write(request, rows, sink);
+        }
+    }
+}

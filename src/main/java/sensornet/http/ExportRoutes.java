@@ -1,0 +1,107 @@
+package sensornet.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import sensornet.alarm.SensorNames;
+import sensornet.export.table.ExportRequest;
+import sensornet.export.table.RecordView;
+import sensornet.export.table.RequestOptions;
+import sensornet.export.table.RequestRefused;
+import sensornet.export.table.TableExport;
+import sensornet.logbook.Logbook;
+import sensornet.query.SensorHistory;
+import sensornet.status.DiskSpace;
+
+/** {@code /export} and {@code /report}. Their parameters are the options of the commands with these names. */
+public final class ExportRoutes {
+    public static final String EXPORT = "/export";
+    public static final String REPORT = "/report";
+    /** Each takes a processor, and up to a quarter of the smallest heap. */
+    private static final int AT_ONCE = 2;
+    private static final long WAIT_MS = 10_000;
+    private static final byte[] NOTHING = {};
+    private static final String CSV = "text/csv; charset=utf-8";
+    private static final String XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
+    private final SensorHistory history;
+    private final Logbook logbook;
+    private final LongSupplier delivered;
+    private final Supplier<DiskSpace.Held> held;
+    private final Semaphore free = new Semaphore(AT_ONCE, true);
+
+    /** @param delivered the number of the last row in the CSV files */
+    public ExportRoutes(SensorHistory history, Logbook logbook, LongSupplier delivered, Supplier<DiskSpace.Held> held) {
+        this.history = history;
+        this.logbook = logbook;
+        this.delivered = delivered;
+        this.held = held;
+    }
+
+    public void serve(HttpFront front) {
+        front.serve(EXPORT, exchange -> inTurn(exchange, this::export));
+    }
+
+    private void inTurn(HttpExchange exchange, HttpHandler handler) throws IOException {
+        if (!held.get().current()) {
+            busy(exchange, "the peer is in no view, so its record may be incomplete");
+            return;
+        }
+        try {
+            // Only a few may wait, because each holds one of the front's threads.
+            if (!free.tryAcquire(free.getQueueLength() < AT_ONCE ? WAIT_MS : 0, TimeUnit.MILLISECONDS)) {
+                busy(exchange, "the peer is busy with " + AT_ONCE + " other exports or reports");
+                return;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the peer is stopping");
+        }
+        try {
+            handler.handle(exchange);
+        } catch (RequestRefused e) {
+            throw new Query.Refused(e.getMessage());
+        } finally {
+            free.release();
+        }
+    }
+
+    private static void busy(HttpExchange exchange, String why) throws IOException {
+        exchange.getResponseHeaders().set("Retry-After", "5");
+        Answers.text(exchange, 503, why + ": ask again in a moment\n");
+    }
+
+    private void export(HttpExchange exchange) throws IOException {
+        ExportRequest request = ExportRequest.of(options(exchange, ExportRequest.OPTIONS));
+        TableExport export = new TableExport(request, record(exchange));
+        attach(exchange, request.isXlsx() ? "readings.xlsx" : "readings.csv");
+        if (Answers.begin(exchange, request.isXlsx() ? XLSX : CSV)) {
+            export.writeTo(exchange.getResponseBody());
+        }
+    }
+
+    private static RequestOptions options(HttpExchange exchange, List<String> names) throws Query.Refused {
+        Query query = new Query(exchange, names.toArray(String[]::new));
+        Map<String, List<String>> values = new HashMap<>();
+        names.forEach(name -> values.put(name, query.all(name)));
+        return new RequestOptions(values);
+    }
+
+    /** An empty write tells the front that the answer is being worked on, so that it does not end it as stalled. */
+    private RecordView record(HttpExchange exchange) {
+        return new RecordView(history, delivered.getAsLong(), SensorNames.IDS, id -> List.of(),
+                () -> exchange.getResponseBody().write(NOTHING));
+    }
+
+    private static void attach(HttpExchange exchange, String file) {
+        exchange.getResponseHeaders().set("Content-Disposition", "attachment; filename=\"" + file + "\"");
+    }
+}

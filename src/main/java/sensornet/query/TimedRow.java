@@ -1,0 +1,92 @@
+package sensornet.query;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvRow;
+
+/** A reading with the quantities that were asked for, in the order of the question. Rows are ordered by time, then by sequence number. */
+public final class TimedRow {
+    /** Where the fourth digit of the fraction stands in a timestamp. */
+    private static final int FINER_DIGITS_AT = "0000-00-00T00:00:00.000".length();
+    private static final int FINER_DIGITS = 6;
+    /** Object headers, fields, and a slot in a list. */
+    private static final int OVERHEAD_BYTES = 96;
+
+    private final long time;
+    private final int nanos;
+    private final long sequence;
+    private final double[] values;
+    private final int[] columns;
+    /** The fields of the row from its first value on. */
+    private final byte[] fields;
+
+    /** @param columns for each wanted quantity its place among those of the file, or -1; not changed later */
+    TimedRow(byte[] block, CsvRow row, long time, int[] columns) {
+        this.time = time;
+        this.columns = columns;
+        sequence = row.sequence();
+        int finer = 0;
+        int zone = row.to(1) - 1;
+        for (int i = 0, at = row.from(1) + FINER_DIGITS_AT; i < FINER_DIGITS; i++, at++) {
+            finer = finer * 10 + (at < zone ? block[at] - '0' : 0);
+        }
+        nanos = finer;
+        values = new double[columns.length];
+        for (int q = 0; q < columns.length; q++) {
+            values[q] = columns[q] < 0 ? Double.NaN : row.value(columns[q]);
+        }
+        fields = Arrays.copyOfRange(block, row.from(CsvHeader.BEFORE_VALUES), row.to(row.fields() - 1));
+    }
+
+    /** Milliseconds since 1970. */
+    public long time() {
+        return time;
+    }
+
+    /** Nanoseconds within that millisecond. */
+    public int nanos() {
+        return nanos;
+    }
+
+    /** NaN if the reading lacks it. */
+    public double value(int quantity) {
+        return values[quantity];
+    }
+
+    /** As the sensor sent them; empty if the reading lacks the quantity. */
+    public String digits(int quantity) {
+        if (Double.isNaN(values[quantity])) {
+            return "";
+        }
+        int from = 0;
+        for (int skipped = 0; skipped < columns[quantity]; skipped++) {
+            from = endOfField(from) + 1;
+        }
+        return new String(fields, from, endOfField(from) - from, StandardCharsets.US_ASCII);
+    }
+
+    private int endOfField(int from) {
+        int end = from;
+        while (end < fields.length && fields[end] != ',') {
+            end++;
+        }
+        return end;
+    }
+
+    /** As in a {@link java.util.Comparator}. */
+    public static int compare(TimedRow a, TimedRow b) {
+        if (a.time != b.time) {
+            return Long.compare(a.time, b.time);
+        }
+        return a.nanos != b.nanos ? Integer.compare(a.nanos, b.nanos) : Long.compare(a.sequence, b.sequence);
+    }
+
+    long sequence() {
+        return sequence;
+    }
+
+    int bytes() {
+        return OVERHEAD_BYTES + Double.BYTES * values.length + fields.length;
+    }
+}

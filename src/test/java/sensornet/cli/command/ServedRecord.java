@@ -1,0 +1,90 @@
+package sensornet.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import sensornet.base.Counters;
+import sensornet.cli.Subcommand;
+import sensornet.cli.Subcommands;
+import sensornet.cli.UsageException;
+import sensornet.http.ExportRoutes;
+import sensornet.http.HttpFront;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.MemoryLogbooks;
+import sensornet.query.SensorHistory;
+import sensornet.status.DiskSpace;
+
+/** CSV files and a logbook behind the real routes of export and report. */
+final class ServedRecord implements AutoCloseable {
+    private static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa,co2_ppm\n";
+
+    final MemoryLogbooks logbooks = new MemoryLogbooks(() -> Instant.parse("2025-11-03T10:30:00Z").toEpochMilli());
+    final Logbook logbook = logbooks.host("attic");
+    final HttpFront front;
+    final Path dir;
+    private final AtomicLong sequence = new AtomicLong();
+
+    ServedRecord(Path dir) throws IOException {
+        this.dir = Files.createDirectories(dir);
+        front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
+        new ExportRoutes(new SensorHistory(dir), logbook, sequence::get, () -> new DiskSpace.Held(true, 0, sequence.get())).serve(front);
+        front.serve("/healthz", exchange -> exchange.sendResponseHeaders(200, -1));
+        front.start();
+    }
+
+    /** @param values temperature, humidity, pressure and CO2 with commas between them; the last ones may be missing */
+    void add(String sensor, String time, String values) throws IOException {
+        append(sensor, row(sensor, time, values));
+    }
+
+    /** @param values by the number of the reading; null leaves it out */
+    void add(String sensor, String first, Duration step, int count, IntFunction<String> values) throws IOException {
+        StringBuilder rows = new StringBuilder();
+        for (int i = 0; i < count; i++) {
+            if (values.apply(i) != null) {
+                rows.append(row(sensor, Instant.parse(first).plus(step.multipliedBy(i)).toString(), values.apply(i)));
+            }
+        }
+        append(sensor, rows.toString());
+    }
+
+    private String row(String sensor, String time, String values) {
+        return sequence.incrementAndGet() + "," + time + "," + sensor + "," + values + ",".repeat(4 - values.split(",", -1).length) + "\n";
+    }
+
+    private void append(String sensor, String rows) throws IOException {
+        Path file = dir.resolve(sensor + ".csv");
+        Files.writeString(file, (Files.exists(file) ? "" : HEADER) + rows, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    /** What the command prints; in UTC unless the arguments name a zone. */
+    String run(Subcommand command, String... arguments) throws IOException, UsageException {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        all.addAll(List.of("--peer", front.address()));
+        if (!all.contains("--time-zone")) {
+            all.addAll(List.of("--time-zone", "UTC"));
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, UTF_8);
+        assertEquals(0, Subcommands.execute(command, all, out, out));
+        return bytes.toString(UTF_8);
+    }
+
+    @Override
+    public void close() {
+        front.close();
+    }
+}
