@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +33,22 @@ public final class ExportRoutes {
     private static final String CSV = "text/csv; charset=utf-8";
     private static final String XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
+    private final String group;
+    private final Path directory;
     private final SensorHistory history;
     private final Logbook logbook;
     private final LongSupplier delivered;
     private final Supplier<DiskSpace.Held> held;
     private final Semaphore free = new Semaphore(AT_ONCE, true);
 
-    /** @param delivered the number of the last row in the CSV files */
-    public ExportRoutes(SensorHistory history, Logbook logbook, LongSupplier delivered, Supplier<DiskSpace.Held> held) {
+    /**
+     * @param directory of the peer's data
+     * @param delivered the number of the last row in the CSV files
+     */
+    public ExportRoutes(String group, Path directory, SensorHistory history, Logbook logbook, LongSupplier delivered,
+            Supplier<DiskSpace.Held> held) {
+        this.group = group;
+        this.directory = directory;
         this.history = history;
         this.logbook = logbook;
         this.delivered = delivered;

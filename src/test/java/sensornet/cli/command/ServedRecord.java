@@ -40,7 +40,8 @@ final class ServedRecord implements AutoCloseable {
     ServedRecord(Path dir) throws IOException {
         this.dir = Files.createDirectories(dir);
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
-        new ExportRoutes(new SensorHistory(dir), logbook, sequence::get, () -> new DiskSpace.Held(true, 0, sequence.get())).serve(front);
+        new ExportRoutes("lab", dir, new SensorHistory(dir), logbook, sequence::get, () -> new DiskSpace.Held(true, 0, sequence.get()))
+                .serve(front);
         front.serve("/healthz", exchange -> exchange.sendResponseHeaders(200, -1));
         front.start();
     }
