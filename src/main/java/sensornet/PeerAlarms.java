@@ -60,6 +60,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         this.lookback = lookback;
         watcher = new AlarmWatcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());
         notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::hearsSensors);
+        notifier.sendOnlyIf(watcher::isInformed);
         thread = new AlarmThread(watcher, notifier::wake);
     }
 

@@ -17,7 +17,7 @@ import sensornet.logbook.Roster;
 
 /**
  * The alarm logic of one member. Every member follows the readings and the logbook, and so reaches the same findings; only the view's
- * watcher writes them down. A takeover therefore hands nothing over. Not thread-safe, except for {@link #isHushed}.
+ * watcher writes them down. A takeover therefore hands nothing over. Not thread-safe, except where a method says so.
  */
 public final class AlarmWatcher {
     /** A step that comes this much too late shows that the process was stopped. */
@@ -36,6 +36,7 @@ public final class AlarmWatcher {
     private final RecordingCheck recording;
     private Roster roster;
     private long expected = Long.MAX_VALUE;
+    private volatile boolean isInformed;
     private volatile Set<String> snoozed = Set.of();
 
     /**
@@ -90,7 +91,7 @@ public final class AlarmWatcher {
             edits.addAll(own.edits(roster.self(), book, now));
             result.isDue(own.nextLook(now));
         }
-        if (roster.isWatcher()) {
+        if (result.isDue(presence.informedFrom()) && roster.isWatcher()) {
             edits.addAll(new Decisions(result).make(presence, checked.missed()));
         }
         if (!edits.isEmpty()) {
@@ -110,6 +111,7 @@ public final class AlarmWatcher {
         roster = logbook.roster();
         book.read(logbook, now, roster.caughtUp() && roster.equals(before));
         presence.see(roster, now);
+        isInformed = presence.informedFrom() <= now.steady();
         tracker.watch(book.ruleList(), now);
     }
 
@@ -150,6 +152,13 @@ public final class AlarmWatcher {
     /** Whether the alarm is acknowledged or snoozed. An acknowledgement counts as soon as this member's logbook has it. Any thread. */
     public boolean isHushed(String alarm) {
         return snoozed.contains(alarm) || logbook.get(AlarmBook.ACK, alarm).isPresent();
+    }
+
+    /**
+     * False for some seconds after a start, while hosts that may know more have not been met. No message should go out then. Any thread.
+     */
+    public boolean isInformed() {
+        return isInformed;
     }
 
     /** False if no sensor has reported for much longer than usual. */

@@ -14,6 +14,7 @@ final class Presence {
     private static final int MAX_HOSTS = 1_024;
     /** After a start, the others get this long to come, however long they have been gone. */
     private static final long START_GRACE_MS = 30_000;
+    private static final long MEETING_MS = 10_000;
 
     private final AlarmBook book;
     /** When each host last came or went. */
@@ -72,6 +73,17 @@ final class Presence {
     /** Whether it has been in a view with this member since that started. */
     boolean hasSeen(String host) {
         return changed.containsKey(host);
+    }
+
+    /**
+     * The time from which this member may act on its logbook. When power returns, each host is a group of its own for a moment, and one
+     * that had died earlier would ring for an alarm that the others have long sent and acknowledged. So it waits a little for the hosts
+     * that were there when it last ran.
+     */
+    long informedFrom() {
+        boolean awaitsOthers = book.permanent.keys().stream().anyMatch(host -> !hasSeen(host) && !book.gone.has(host)
+                && !book.retired.has(host));
+        return awaitsOthers ? started + MEETING_MS : Now.LONG_AGO;
     }
 
     /** When a member came. */

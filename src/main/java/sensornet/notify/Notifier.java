@@ -68,6 +68,11 @@ public final class Notifier implements AutoCloseable {
         delivery = new Delivery(logbook, settings.specs(), hushed, recording);
     }
 
+    /** Nothing is sent while this is false. Call this before {@link #start}, and {@link #wake} when it has become true. */
+    public void sendOnlyIf(BooleanSupplier condition) {
+        delivery.sendOnlyIf(condition);
+    }
+
     public void start() {
         logbook.addListener(new Logbook.Listener() {
             // Also for events of other kinds: the end of a snooze makes an escalation due.

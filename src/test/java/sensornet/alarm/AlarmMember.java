@@ -35,6 +35,7 @@ public final class AlarmMember implements Logbook.Listener {
         this.clock = clock;
         watcher = new AlarmWatcher(logbook, lookback, () -> channelNames, own, ZoneOffset.UTC);
         delivery = new Delivery(logbook, channels, watcher::isHushed, () -> watcher.hearsSensors(clock.get()));
+        delivery.sendOnlyIf(watcher::isInformed);
         logbook.addListener(this);
     }
 

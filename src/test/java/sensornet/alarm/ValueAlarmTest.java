@@ -12,30 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Rules about values, from the reading to the message. */
-class ValueAlarmTest {
-    private final AlarmGroup g = new AlarmGroup().start("a", "b", "c");
-
-    private void hears(String... messages) {
-        assertEquals(List.of(messages), g.news());
-    }
-
-    private void heard(String... states) {
-        assertEquals(List.of(states), g.news().stream().map(message -> message.substring(0, message.indexOf(':'))).toList());
-    }
-
-    private void watch(String rule) throws RuleException {
-        g.reports("freezer", -20);
-        g.add(rule);
-    }
-
-    /** Nothing before that time, and these at it. */
-    private void after(long ms, String... states) {
-        g.run(ms - SECOND);
-        heard();
-        g.run(SECOND);
-        heard(states);
-    }
-
+class ValueAlarmTest extends FreezerScenario {
     @Test
     void ringsAfterForAndClearsWithTheDurationAndTheWorstValue() throws RuleException {
         watch("freezer above -15 for 20m");
@@ -151,19 +128,6 @@ class ValueAlarmTest {
     }
 
     @Test
-    void anExcursionWhileTheWatcherHangsIsToldByTheNext() throws RuleException {
-        watch("freezer above -15");
-        g.freeze("a");
-        g.reports("freezer", -1);
-        g.run(10 * SECOND);
-        g.reports("freezer", -20);
-        g.run(10 * SECOND);
-        heard();
-        g.view("b", "c");
-        heard("raised", "cleared");
-    }
-
-    @Test
     void oldRowsAndABacklogRaiseNothing() throws RuleException {
         watch("freezer above -15");
         g.record("c", "freezer", g.wall("c") - HOUR, Rule.TEMPERATURE, 5);
@@ -267,66 +231,6 @@ class ValueAlarmTest {
         heard();
         assertEquals(List.of(), List.of(AlarmBook.RAISED, AlarmBook.CLEARED, AlarmBook.ACK).stream()
                 .flatMap(kind -> g.member("a").logbook.all(kind).stream()).toList());
-    }
-
-    @Test
-    void timersAndTheWorstValueSurviveARestartOfAll() throws RuleException {
-        watch("freezer above -15 for 20m");
-        g.reports("freezer", -10);
-        g.run(10 * MINUTE);
-        g.kill("a", "b", "c");
-        g.pause(5 * MINUTE);
-        g.start("a", "b", "c");
-        after(5 * MINUTE, "raised");
-        g.reports("freezer", 4);
-        g.reports("freezer", -10);
-        g.run(10 * MINUTE);
-        g.kill("a", "b", "c");
-        g.start("a", "b", "c");
-        g.reports("freezer", -20);
-        g.run(5 * MINUTE);
-        hears("cleared: freezer is back at -20 °C after 30 min above -15 °C; the worst was 4 °C");
-    }
-
-    @Test
-    void aWatcherWithAnotherWallClockKeepsTheTimers() throws RuleException {
-        for (long error : List.of(-5 * HOUR, 5 * HOUR)) {
-            AlarmGroup other = new AlarmGroup();
-            other.clockErrors.put("b", error);
-            other.withoutKeepData.add("a");
-            other.start("a", "b", "c").reports("freezer", -20);
-            other.add("freezer above -15");
-            other.run(MINUTE);
-            other.reports("freezer", -10);
-            other.run(10 * MINUTE);
-            other.kill("a");
-            other.run(50 * MINUTE - SECOND);
-            assertEquals(1, other.news().size());
-            other.run(SECOND);
-            assertEquals(1, other.news().size());
-            other.ask("c", (desk, now) -> desk.snooze("freezer", "2h", now));
-            other.run(2 * HOUR - SECOND);
-            assertEquals(List.of(), other.news());
-            other.reports("freezer", -20);
-            assertTrue(other.news().get(0).contains("after 2 h 59 min"));
-        }
-    }
-
-    @Test
-    void bothSidesOfACutRaiseTheSameAlarmAndTheMergeClearsItOnce() throws RuleException {
-        watch("freezer above -15 for 20s");
-        g.reports("freezer", -10);
-        g.cut(List.of("a"), List.of("b", "c"));
-        g.run(20 * SECOND);
-        heard("raised", "raised");
-        assertEquals(g.received.get(0).key(), g.received.get(1).key());
-        g.reports("freezer", -20);
-        g.run(30 * SECOND);
-        heard("cleared");
-        g.view("a", "b", "c");
-        assertEquals(List.of(), g.board("a").alarms(), "a has not seen the good readings, and must not undo the all-clear");
-        g.run(20 * MINUTE);
-        heard();
     }
 
     @Test

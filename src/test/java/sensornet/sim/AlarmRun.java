@@ -279,6 +279,7 @@ final class AlarmRun {
             }
         }
         Roster roster = host.member.logbook.roster();
+        disturbed = host.member.watcher.isInformed() ? disturbed : g.nowMs();
         if (roster.isWatcher() && roster.recording() && !isCut && g.nowMs() > disturbed + SLACK_MS && g.nowMs() < begin + THAWED_UNTIL_MS) {
             host.firstAbove(-15).forEach((sensor, wall) -> check("A1: the timer of " + sensor + " has run on at " + host.name,
                     g.nowMs() < wall - wallAtZero + FOR_MS + SLACK_MS

@@ -39,6 +39,7 @@ public final class Delivery {
     private final Sweeper sweeper = new Sweeper();
     /** What a full logbook did not take, by key. It counts here, or the same message would go out again and again. */
     private final Map<String, Seen<SendRecord>> unrecorded = new LinkedHashMap<>();
+    private BooleanSupplier maySend = () -> true;
     private DeliveryState state = DeliveryState.empty();
     /** The clock of the offer of this start; 0 before it is made. */
     private long offer;
@@ -69,6 +70,11 @@ public final class Delivery {
         own.forEach(spec -> lanes.put(spec.id(), new Lane(spec)));
     }
 
+    /** Nothing is sent while this is false. Call {@link #step} when it has become true. */
+    public void sendOnlyIf(BooleanSupplier condition) {
+        maySend = condition;
+    }
+
     /**
      * Decides what to send, and writes to the logbook.
      *
@@ -85,7 +91,9 @@ public final class Delivery {
             if (offer(wake)) {
                 read(now, wallMs);
             }
-            lanes.values().forEach(lane -> next(lane, wake).ifPresent(sends::add));
+            if (maySend.getAsBoolean()) {
+                lanes.values().forEach(lane -> next(lane, wake).ifPresent(sends::add));
+            }
         }
         if (state.roster.isWatcher() || state.roster.caughtUp() && !unrecorded.isEmpty()) {
             append(sweeper.sweep(state, hushed, wake), wake);

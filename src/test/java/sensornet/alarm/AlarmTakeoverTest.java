@@ -1,0 +1,110 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.AlarmGroup.SECOND;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** An alarm while hosts die, restart and are cut off. */
+class AlarmTakeoverTest extends FreezerScenario {
+    @Test
+    void anExcursionWhileTheWatcherHangsIsToldByTheNext() throws RuleException {
+        watch("freezer above -15");
+        g.freeze("a");
+        g.reports("freezer", -1);
+        g.run(10 * SECOND);
+        g.reports("freezer", -20);
+        g.run(10 * SECOND);
+        heard();
+        g.view("b", "c");
+        heard("raised", "cleared");
+    }
+
+    @Test
+    void timersAndTheWorstValueSurviveARestartOfAll() throws RuleException {
+        watch("freezer above -15 for 20m");
+        g.reports("freezer", -10);
+        g.run(10 * MINUTE);
+        g.kill("a", "b", "c");
+        g.pause(5 * MINUTE);
+        g.start("a", "b", "c");
+        after(5 * MINUTE, "raised");
+        g.reports("freezer", 4);
+        g.reports("freezer", -10);
+        g.run(10 * MINUTE);
+        g.kill("a", "b", "c");
+        g.start("a", "b", "c");
+        g.reports("freezer", -20);
+        g.run(5 * MINUTE);
+        hears("cleared: freezer is back at -20 °C after 30 min above -15 °C; the worst was 4 °C");
+    }
+
+    @Test
+    void aHostThatMissedTheAcknowledgementAndStartsFirstWaitsForTheOthers() throws RuleException {
+        watch("freezer above -15 for 20s");
+        g.reports("freezer", -10);
+        g.kill("a");
+        after(20 * SECOND, "raised");
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        g.freeze("b", "c");
+        g.start("a");
+        g.run(8 * SECOND);
+        g.start("b", "c");
+        g.run(MINUTE);
+        heard();
+    }
+
+    @Test
+    void aHostThatStaysAloneAfterItsStartRingsAllTheSame() throws RuleException {
+        watch("freezer above -15 for 1s");
+        g.reports("freezer", -10);
+        g.freeze("a", "b", "c");
+        g.start("a");
+        after(10 * SECOND, "raised");
+    }
+
+    @Test
+    void aWatcherWithAnotherWallClockKeepsTheTimers() throws RuleException {
+        for (long error : List.of(-5 * HOUR, 5 * HOUR)) {
+            AlarmGroup other = new AlarmGroup();
+            other.clockErrors.put("b", error);
+            other.withoutKeepData.add("a");
+            other.start("a", "b", "c").reports("freezer", -20);
+            other.add("freezer above -15");
+            other.run(MINUTE);
+            other.reports("freezer", -10);
+            other.run(10 * MINUTE);
+            other.kill("a");
+            other.run(50 * MINUTE - SECOND);
+            assertEquals(1, other.news().size());
+            other.run(SECOND);
+            assertEquals(1, other.news().size());
+            other.ask("c", (desk, now) -> desk.snooze("freezer", "2h", now));
+            other.run(2 * HOUR - SECOND);
+            assertEquals(List.of(), other.news());
+            other.reports("freezer", -20);
+            assertTrue(other.news().get(0).contains("after 2 h 59 min"));
+        }
+    }
+
+    @Test
+    void bothSidesOfACutRaiseTheSameAlarmAndTheMergeClearsItOnce() throws RuleException {
+        watch("freezer above -15 for 20s");
+        g.reports("freezer", -10);
+        g.cut(List.of("a"), List.of("b", "c"));
+        g.run(20 * SECOND);
+        heard("raised", "raised");
+        assertEquals(g.received.get(0).key(), g.received.get(1).key());
+        g.reports("freezer", -20);
+        g.run(30 * SECOND);
+        heard("cleared");
+        g.view("a", "b", "c");
+        assertEquals(List.of(), g.board("a").alarms(), "a has not seen the good readings, and must not undo the all-clear");
+        g.run(20 * MINUTE);
+        heard();
+    }
+}
