@@ -25,7 +25,7 @@ final class LogbookText {
             if (JsonReader.read(json) instanceof Map<?, ?> event && event.get("fields") instanceof Map<?, ?> fields) {
                 String time = TIME.format(Instant.parse(text(event, "time")).atZone(zone));
                 String who = text(event, "author").isEmpty() ? text(event, "host") : text(event, "author");
-                return escaped(String.format(Locale.ROOT, "%s  %-16s  %-8s  %s", time, who, text(event, "kind"), what(event, fields)));
+                return escaped(String.format(Locale.ROOT, "%s  %-16s  %-14s  %s", time, who, text(event, "kind"), what(event, fields)));
             }
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IOException("the answer is not a logbook: is that a peer's page?", e);

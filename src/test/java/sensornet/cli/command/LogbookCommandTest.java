@@ -64,9 +64,9 @@ class LogbookCommandTest {
     void anyKindOfEventReadsAsOneLine() throws IOException {
         threeEvents();
         assertEquals("""
-                2026-01-01 04:00:00+01:00  anna@lab          name      s1: name "Freezer 1", room "2.14"
-                2026-01-01 04:00:00+01:00  attic             alarm     Freezer 1 is at -12.5 °C
-                2026-01-01 04:00:00+01:00  anna@lab          name      s1 removed
+                2026-01-01 04:00:00+01:00  anna@lab          name            s1: name "Freezer 1", room "2.14"
+                2026-01-01 04:00:00+01:00  attic             alarm           Freezer 1 is at -12.5 °C
+                2026-01-01 04:00:00+01:00  anna@lab          name            s1 removed
                 """, print(get(""), false));
     }
 
