@@ -34,6 +34,8 @@ public final class TextReadings {
 
     private final StdinParser parser;
     private final Gate gate;
+    /** Null: readings are returned. */
+    private Consumer<Reading> sink;
 
     /** @param spells reports values out of range */
     public TextReadings(SourceSetup setup, Spells spells, Consumer<String> log) {
@@ -74,6 +76,11 @@ public final class TextReadings {
         return read(sensor, List.of(String.join(", ", values.keySet())), shown -> parser.live(fields, shown));
     }
 
+    /** From now on, readings go there one by one and not into a {@link Result}: those of a long text would fill the memory. */
+    public void passTo(Consumer<Reading> each) {
+        sink = each;
+    }
+
     /** How many values were not recorded although their line was, and how many lines had none. */
     public long omitted() {
         return parser.omitted() + parser.withoutValues();
@@ -82,6 +89,7 @@ public final class TextReadings {
     private Result read(String sensor, Iterable<String> lines, Function<String, Reading> parse) {
         parser.beginText(sensor);
         List<Reading> readings = new ArrayList<>();
+        Consumer<Reading> each = sink == null ? readings::add : sink;
         List<BadLine> bad = new ArrayList<>();
         int number = 0;
         for (String line : lines) {
@@ -93,7 +101,7 @@ public final class TextReadings {
                 Reading reading = parse.apply(line);
                 Reading passed = reading == null ? null : gate.pass(reading);
                 if (passed != null) {
-                    readings.add(passed);
+                    each.accept(passed);
                 }
             } catch (IllegalArgumentException e) {
                 bad.add(new BadLine(number, e.getMessage()));
