@@ -31,12 +31,12 @@ public final class InputFile implements Closeable {
         this.path = path;
     }
 
-    /** Call it once. They can be read until this is closed. */
+    /** They can be read until {@link #release}. */
     public List<Sheet> sheets() throws IOException {
         if (path != null && Files.isDirectory(path)) {
             throw new UnreadableFile("it is a directory: name the files in it");
         }
-        long size = path != null && Files.isRegularFile(path) ? Files.size(path) : copy();
+        long size = copy != null ? copy.end() : path != null && Files.isRegularFile(path) ? Files.size(path) : copy();
         FileLimits.checkSize(size, size);
         String magic;
         try (InputStream in = bytes()) {
@@ -89,11 +89,17 @@ public final class InputFile implements Closeable {
         return cells;
     }
 
-    @Override
-    public void close() throws IOException {
+    /** Frees what the sheets need. {@link #sheets} may be called again. */
+    public void release() throws IOException {
         if (cells != null) {
             cells.close();
+            cells = null;
         }
+    }
+
+    @Override
+    public void close() throws IOException {
+        release();
         if (copy != null) {
             copy.close();
         }

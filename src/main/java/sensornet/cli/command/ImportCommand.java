@@ -1,0 +1,153 @@
+package sensornet.cli.command;
+
+import java.io.BufferedReader;
+import java.io.Console;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.cli.ChangeOptions;
+import sensornet.cli.ChangeTarget;
+import sensornet.cli.Durations;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.imports.cell.DateOrder;
+import sensornet.imports.plan.ImportOptions;
+import sensornet.imports.send.Transfer;
+
+/** {@code peer import}: its options, and how it reaches a peer. {@link ImportRun} does the work. */
+public final class ImportCommand implements Subcommand {
+    private static final String DRY_RUN = "--dry-run";
+    private static final int LIMIT_MS = 60_000;
+
+    /** Finds the peer that takes the rows. */
+    @FunctionalInterface
+    interface Connector {
+        Transfer.Desk connect(ParseResult line) throws UsageException, IOException;
+    }
+
+    private final Connector connector;
+    private final Optional<BufferedReader> answers;
+    private final Clock clock;
+
+    public ImportCommand() {
+        this(ImportCommand::connect, Optional.empty(), Clock.systemUTC());
+    }
+
+    /** @param answers in place of the terminal */
+    ImportCommand(Connector connector, Optional<BufferedReader> answers, Clock clock) {
+        this.connector = connector;
+        this.answers = answers;
+        this.clock = clock;
+    }
+
+    private static Transfer.Desk connect(ParseResult line) throws UsageException, IOException {
+        ChangeTarget target = ChangeOptions.target(line);
+        return (path, body) -> {
+            try {
+                return target.post(path, body, LIMIT_MS);
+            } catch (UsageException e) { // the command has made this request, not the user
+                throw new IOException(e.getMessage(), e);
+            }
+        };
+    }
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("import")
+                .addPositional(PositionalParamSpec.builder().paramLabel("FILE").arity("1..*").required(true).type(List.class)
+                        .auxiliaryTypes(String.class).description("CSV, TSV, JSON or XLSX, also .gz; - is the standard input.").build())
+                .addOption(flag(DRY_RUN, "Print the plan, and record nothing. Needs no running peer."))
+                .addOption(text(ImportOptions.SENSOR, "ID", "For rows that name no sensor. Default: the name of the file."))
+                .addOption(text(ImportOptions.ZONE, "ZONE", "For times without a zone: Europe/Berlin, UTC, +01:00 or local."))
+                .addOption(flag(DateOrder.DAY_FIRST.option(), "03/04/2025 is the 3rd of April."))
+                .addOption(flag(DateOrder.MONTH_FIRST.option(), "03/04/2025 is the 4th of March."))
+                .addOption(flag(DateOrder.YEAR_FIRST.option(), "25/03/04 is the 4th of March 2025."))
+                .addOption(texts(ImportOptions.MAP, "TITLE:NAME", "What a column is: temperature, humidity, pressure, time, sensor, a name"
+                        + " such as co2_ppm, or - to leave it out. TITLE may be the column's number. SENSOR/NAME makes it a sensor of its"
+                        + " own. Repeatable."))
+                .addOption(text(ImportOptions.UNIT, "C|F|K", "For temperatures without a unit."))
+                .addOption(text(ImportOptions.DECIMAL, "point|comma", "The decimal mark, if no number shows it."))
+                .addOption(texts(ImportOptions.NO_VALUE, "N", "A further number that stands for \"no value\". With none, numbers such as"
+                        + " -9999 are recorded. Repeatable."))
+                .addOption(text(ImportOptions.START, "TIME", "When a file without dates begins, such as 2025-03-01T12:00."))
+                .addOption(text(ImportOptions.EVERY, "D", "The time between the rows of such a file, such as 10m."))
+                .addOption(text(ImportOptions.SHEET, "NAME", "Only this sheet of a workbook. Default: each that has readings."));
+        ChangeOptions.addTo(spec);
+        spec.usageMessage().header("Brings the files of loggers and apps into the record.", "",
+                        "  java -jar peer.jar import fridge.csv --time-zone Europe/Berlin --dry-run", "")
+                .footer("", "What a file says beats an option. Rows that the group has are skipped, so an import can be repeated.",
+                        "The record cannot be corrected: look at the plan with --dry-run first.",
+                        "Exit codes: 0 done, 2 bad usage or an open question, 1 anything else.");
+        return spec;
+    }
+
+    private static OptionSpec flag(String name, String description) {
+        return OptionSpec.builder(name).type(boolean.class).description(description).build();
+    }
+
+    private static OptionSpec text(String name, String label, String description) {
+        return OptionSpec.builder(name).type(String.class).paramLabel(label).description(description).build();
+    }
+
+    private static OptionSpec texts(String name, String label, String description) {
+        return OptionSpec.builder(name).type(List.class).auxiliaryTypes(String.class).paramLabel(label).description(description).build();
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        ImportPrompt prompt = new ImportPrompt(answers.or(() -> Optional.ofNullable(System.console()).map(Console::reader)
+                .map(BufferedReader::new)), err);
+        try (ImportRun run = new ImportRun(line.matchedPositionalValue(0, List.of()), clock, out, err)) {
+            run.plan(options(line), prompt);
+            Transfer.Desk desk;
+            try {
+                desk = connector.connect(line);
+            } catch (IOException e) {
+                if (!line.hasMatchedOption(DRY_RUN)) {
+                    throw e;
+                }
+                run.showWithoutPeer(e.getMessage());
+                return 0;
+            }
+            run.show(desk);
+            if (line.hasMatchedOption(DRY_RUN)) {
+                out.println("Dry run: nothing was recorded.");
+            } else {
+                run.send(desk);
+            }
+            return 0;
+        }
+    }
+
+    private static ImportOptions options(ParseResult line) throws UsageException {
+        ImportOptions options = ImportOptions.NONE;
+        try {
+            for (String name : List.of(ImportOptions.SENSOR, ImportOptions.ZONE, ImportOptions.UNIT, ImportOptions.DECIMAL,
+                    ImportOptions.START, ImportOptions.SHEET)) {
+                options = line.hasMatchedOption(name) ? options.with(name, line.matchedOptionValue(name, "")) : options;
+            }
+            for (String name : List.of(ImportOptions.MAP, ImportOptions.NO_VALUE)) {
+                for (String value : line.matchedOptionValue(name, List.<String>of())) {
+                    options = options.with(name, value);
+                }
+            }
+            for (DateOrder order : DateOrder.values()) {
+                options = line.hasMatchedOption(order.option()) ? options.with(order.option(), "") : options;
+            }
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
+        }
+        String every = line.matchedOptionValue(ImportOptions.EVERY, "");
+        try {
+            return every.isEmpty() ? options : options.with(ImportOptions.EVERY, Durations.parse(every).toString());
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(ImportOptions.EVERY + ' ' + every + ' ' + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package sensornet.cli.command;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import sensornet.cli.Table;
+import sensornet.cli.UsageException;
+import sensornet.imports.plan.ImportOptions;
+import sensornet.imports.plan.OpenQuestion;
+import sensornet.imports.plan.OpenQuestions;
+
+/** Asks the user what a file leaves open, and makes an option of the answer. */
+final class ImportPrompt {
+    private static final int MOST_ANSWERS = 30;
+
+    private final Optional<BufferedReader> terminal;
+    private final PrintStream err;
+    private int answers;
+
+    ImportPrompt(Optional<BufferedReader> terminal, PrintStream err) {
+        this.terminal = terminal;
+        this.err = err;
+    }
+
+    /** @throws UsageException nobody answers; its line names the options that would */
+    ImportOptions ask(String file, OpenQuestions open, ImportOptions options) throws UsageException, IOException {
+        OpenQuestion question = open.first();
+        while (terminal.isPresent() && question.hasPrompt() && answers++ < MOST_ANSWERS) {
+            show(file, question);
+            String answer = terminal.get().readLine();
+            if (answer == null) {
+                err.println();
+                break;
+            }
+            try {
+                OpenQuestion.Choice choice = choice(question, answer.strip());
+                ImportOptions more = options.with(choice.option(), choice.value());
+                err.println(Table.printable(("Next time, give " + choice.option() + ' ' + choice.value()).strip()));
+                return more;
+            } catch (IllegalArgumentException e) {
+                err.println(Table.printable(e.getMessage()));
+            }
+        }
+        throw new UsageException(Table.printable(file + ": " + open.getMessage()));
+    }
+
+    private void show(String file, OpenQuestion question) {
+        err.println(Table.printable(file + ": " + question.text() + '.'));
+        List<OpenQuestion.Choice> choices = question.choices();
+        for (int i = 0; i < choices.size(); i++) {
+            err.println("  " + (i + 1) + "  " + Table.printable(choices.get(i).label()));
+        }
+        err.print(!choices.isEmpty() ? "Which? " : question.option().equals(ImportOptions.ZONE)
+                ? "Zone of the logger's clock [" + ZoneId.systemDefault() + "]: "
+                : "(" + question.advice() + ") " + question.option() + ' ');
+        err.flush();
+    }
+
+    private static OpenQuestion.Choice choice(OpenQuestion question, String answer) {
+        if (question.choices().isEmpty()) {
+            boolean isDefault = answer.isEmpty() && question.option().equals(ImportOptions.ZONE);
+            return new OpenQuestion.Choice("", question.option(), isDefault ? ZoneId.systemDefault().getId() : answer);
+        }
+        int number = answer.matches("\\d{1,4}") ? Integer.parseInt(answer) : 0;
+        if (number < 1 || number > question.choices().size()) {
+            throw new IllegalArgumentException("Type a number from 1 to " + question.choices().size() + '.');
+        }
+        return question.choices().get(number - 1);
+    }
+}

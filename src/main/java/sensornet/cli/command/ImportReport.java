@@ -1,0 +1,61 @@
+package sensornet.cli.command;
+
+import java.time.Instant;
+import java.util.Map;
+import sensornet.cli.Table;
+import sensornet.imports.plan.TablePlan;
+import sensornet.imports.send.SensorTally;
+import sensornet.imports.send.Transfer;
+
+/** The plan of an import as text. */
+final class ImportReport {
+    private static final int LONGEST_TITLE = 44;
+    private static final int MOST_SENSORS = 200;
+
+    private ImportReport() {
+    }
+
+    static String rows(long count) {
+        return count + (count == 1 ? " row" : " rows");
+    }
+
+    static String of(String file, TablePlan plan) {
+        Table table = new Table(">#", "COLUMN", "BECOMES", ">LOWEST", ">HIGHEST", "LEFT OUT");
+        for (TablePlan.Line line : plan.columns()) {
+            String title = line.title().length() > LONGEST_TITLE ? line.title().substring(0, LONGEST_TITLE - 3) + "..." : line.title();
+            table.row(line.number(), title, line.becomes(), line.lowest(), line.highest(), line.leftOut());
+        }
+        StringBuilder text = new StringBuilder(Table.printable(file + ": " + plan.source() + ", " + rows(plan.rows()))).append('\n');
+        text.append(Table.printable("Times: " + plan.time())).append('\n').append(table);
+        plan.notes().forEach(note -> text.append("Note: ").append(Table.printable(note)).append('\n'));
+        return text.toString();
+    }
+
+    /** @param isChecked whether a peer has said which rows it has */
+    static String of(Transfer transfer, boolean isChecked) {
+        Table table = new Table("SENSOR", "FIRST", "LAST", isChecked ? ">NEW" : ">ROWS", ">KNOWN", ">REPEATED");
+        transfer.sensors().entrySet().stream().limit(MOST_SENSORS).forEach(each -> {
+            SensorTally tally = each.getValue();
+            table.row(each.getKey(), Instant.ofEpochMilli(tally.first()), Instant.ofEpochMilli(tally.last()), tally.fresh(),
+                    isChecked ? String.valueOf(tally.known()) : "?", tally.repeated());
+        });
+        StringBuilder text = new StringBuilder(table.toString());
+        if (transfer.sensors().size() > MOST_SENSORS) {
+            text.append("... and ").append(transfer.sensors().size() - MOST_SENSORS).append(" more sensors\n");
+        }
+        long clashing = transfer.sensors().values().stream().mapToLong(SensorTally::clashing).sum();
+        if (clashing > 0) {
+            String first = transfer.sensors().entrySet().stream().filter(each -> each.getValue().clashing() > 0).map(Map.Entry::getKey)
+                    .findFirst().orElseThrow();
+            text.append("Note: for ").append(rows(clashing)).append(" the sensor has other values at the same time, and both are kept (")
+                    .append(first).append("). If these are different sensors, give --sensor or --map TITLE:sensor\n");
+        }
+        if (transfer.expiring() > 0) {
+            text.append("Note: the group's --keep-for will expire ").append(rows(transfer.expiring())).append(" for being older than ")
+                    .append(transfer.keepForMs() % 86_400_000 == 0 ? transfer.keepForMs() / 86_400_000 + "d"
+                    : transfer.keepForMs() / 1000 + "s")
+                    .append(", at the latest with the readings of today. Only a peer with --archive keeps them\n");
+        }
+        return text.toString();
+    }
+}

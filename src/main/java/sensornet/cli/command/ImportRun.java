@@ -1,0 +1,138 @@
+package sensornet.cli.command;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import sensornet.cli.PathText;
+import sensornet.cli.Table;
+import sensornet.cli.UsageException;
+import sensornet.imports.file.InputFile;
+import sensornet.imports.file.UnreadableFile;
+import sensornet.imports.plan.ColumnRule;
+import sensornet.imports.plan.FilePlanner;
+import sensornet.imports.plan.ImportOptions;
+import sensornet.imports.plan.OpenQuestions;
+import sensornet.imports.plan.TablePlan;
+import sensornet.imports.send.RowSpool;
+import sensornet.imports.send.SensorTally;
+import sensornet.imports.send.Transfer;
+import sensornet.sensor.source.Texts;
+
+/** One import. All files are converted before the first row is sent, so a bad file or an open question records nothing. */
+final class ImportRun implements Closeable {
+    private static final String STDIN = "-";
+
+    private final List<String> names;
+    private final Clock clock;
+    private final PrintStream out;
+    private final PrintStream err;
+    private final List<InputFile> files = new ArrayList<>();
+    private final StringBuilder plans = new StringBuilder();
+    private RowSpool spool = new RowSpool();
+    private Transfer transfer;
+
+    ImportRun(List<String> names, Clock clock, PrintStream out, PrintStream err) {
+        this.names = names;
+        this.clock = clock;
+        this.out = out;
+        this.err = err;
+    }
+
+    /** An answer holds for all files, so they are read again after each. */
+    void plan(ImportOptions given, ImportPrompt prompt) throws UsageException, IOException {
+        for (String name : names) {
+            files.add(new InputFile(name.equals(STDIN) ? null : PathText.of(name, name)));
+        }
+        ImportOptions options = given;
+        FilePlanner planner = new FilePlanner(options, spool, clock.instant());
+        for (int next = 0; next < files.size();) {
+            try {
+                convert(planner, names.get(next), files.get(next));
+                next++;
+            } catch (OpenQuestions e) {
+                options = prompt.ask(names.get(next), e, options);
+                spool.close();
+                spool = new RowSpool();
+                plans.setLength(0);
+                planner = new FilePlanner(options, spool, clock.instant());
+                next = 0;
+            }
+        }
+        List<ColumnRule> unused = planner.unusedRules();
+        if (!unused.isEmpty()) {
+            throw new UsageException("--map: no column is called " + Texts.shown(unused.get(0).title())
+                    + "; --dry-run without it lists the titles and their numbers");
+        }
+        transfer = new Transfer(spool);
+    }
+
+    private void convert(FilePlanner planner, String name, InputFile file) throws IOException, OpenQuestions {
+        try {
+            for (TablePlan plan : planner.convert(shortName(name), file.sheets())) {
+                plans.append(ImportReport.of(name, plan)).append('\n');
+            }
+        } catch (UnreadableFile e) {
+            throw new IOException(Table.printable(name + ": " + e.getMessage()), e);
+        } catch (FileSystemException e) {
+            throw new IOException(Table.printable(Texts.reason(e)), e);
+        } finally {
+            file.release();
+        }
+    }
+
+    private static String shortName(String name) {
+        return name.equals(STDIN) ? "stdin" : String.valueOf(Path.of(name).getFileName());
+    }
+
+    void showWithoutPeer(String why) throws IOException {
+        show(null);
+        out.println("Dry run: nothing was recorded. Known rows could not be checked: " + why);
+    }
+
+    /** @param desk null if there is no peer */
+    void show(Transfer.Desk desk) throws IOException {
+        out.print(plans);
+        ProgressBar bar = new ProgressBar(err);
+        try {
+            transfer.compare(desk, clock.millis(), done -> bar.show(done, spool.size()));
+        } finally {
+            bar.clear();
+        }
+        out.print(ImportReport.of(transfer, desk != null));
+    }
+
+    void send(Transfer.Desk desk) throws IOException {
+        long fresh = transfer.sensors().values().stream().mapToLong(SensorTally::fresh).sum();
+        long all = fresh + transfer.sensors().values().stream().mapToLong(SensorTally::known).sum();
+        String summary = "import of " + ImportReport.rows(fresh) + " from " + Texts.shown(shortName(names.get(0)))
+                + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "");
+        ProgressBar bar = new ProgressBar(err);
+        Transfer.Sent sent;
+        try {
+            sent = transfer.send(desk, summary, done -> bar.show(done, all));
+        } catch (IOException e) {
+            throw new IOException("stopped after " + transfer.recorded() + " of " + ImportReport.rows(fresh) + ": " + e.getMessage()
+                    + "; the same command again adds the rest", e);
+        } finally {
+            bar.clear();
+        }
+        out.println("Recorded " + ImportReport.rows(sent.recorded()) + (sent.recorded() > 0 ? " on every member" : "") + "; skipped "
+                + (all - sent.recorded() - sent.refused()) + " that the group had already.");
+        if (sent.refused() > 0) {
+            throw new IOException("the peer refused " + ImportReport.rows(sent.refused()) + ": " + sent.reason());
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        spool.close();
+        for (InputFile file : files) {
+            file.close();
+        }
+    }
+}

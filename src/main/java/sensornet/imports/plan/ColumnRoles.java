@@ -1,0 +1,88 @@
+package sensornet.imports.plan;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import sensornet.payload.QuantityNames;
+
+/** The columns of a table that are spoken for: by a rule of the user, or by an earlier step of the plan. */
+final class ColumnRoles {
+    private final TableSurvey table;
+    private final List<ColumnRule> rules;
+    private final Set<ColumnRule> used = new HashSet<>();
+    private final Map<Integer, String> roles = new HashMap<>();
+    private final boolean isOwnFile;
+
+    ColumnRoles(TableSurvey table, List<ColumnRule> rules) {
+        this.table = table;
+        this.rules = rules;
+        List<String> titles = table.head().titles();
+        isOwnFile = titles.size() >= QuantityNames.COLUMNS.size()
+                && titles.subList(0, QuantityNames.COLUMNS.size()).equals(QuantityNames.COLUMNS);
+        for (ColumnSurvey column : table.columns()) {
+            Optional<ColumnRule> rule = rule(column);
+            if (rule.isPresent() && rule.get().name().equals(ColumnRule.SKIP)) {
+                give(column, isOwnFile && column.index() == 0 ? "numbers the rows" : "left out by --map");
+            } else if (rule.isEmpty() && !table.naming().role(column.index()).isEmpty()) {
+                give(column, table.naming().role(column.index()));
+            }
+        }
+    }
+
+    /** Whether a peer wrote it. Its values are then taken as they are. */
+    boolean isOwnFile() {
+        return isOwnFile;
+    }
+
+    Optional<ColumnRule> rule(ColumnSurvey column) {
+        return rule(column.title().text(), column.index()).or(() -> isOwnFile ? own(column) : Optional.empty());
+    }
+
+    /** @param column -1 for a label in the rows */
+    Optional<ColumnRule> rule(String title, int column) {
+        Optional<ColumnRule> rule = ColumnRule.of(rules, title, column, table.head().titles());
+        rule.ifPresent(used::add);
+        return rule;
+    }
+
+    private static Optional<ColumnRule> own(ColumnSurvey column) {
+        String title = column.title().text();
+        List<String> first = List.of(ColumnRule.SKIP, ColumnRule.TIME, ColumnRule.SENSOR);
+        return column.index() < first.size() ? Optional.of(new ColumnRule(title, "", first.get(column.index()))) : Optional.empty();
+    }
+
+    /** The rule for the columns of values that no other rule names. */
+    Optional<ColumnRule> others() {
+        return rule(ColumnRule.OTHERS, -1);
+    }
+
+    /** The columns that a rule gives that name. */
+    List<ColumnSurvey> mapped(String name) {
+        return table.columns().stream().filter(column -> rule(column).filter(rule -> rule.name().equals(name)).isPresent()).toList();
+    }
+
+    /** The columns that have neither a role nor a rule. In our own files all others are values. */
+    List<ColumnSurvey> free() {
+        return table.columns().stream().filter(column -> !isOwnFile && !has(column) && rule(column).isEmpty() && column.filled() > 0)
+                .toList();
+    }
+
+    void give(ColumnSurvey column, String role) {
+        roles.putIfAbsent(column.index(), role);
+    }
+
+    boolean has(ColumnSurvey column) {
+        return roles.containsKey(column.index());
+    }
+
+    String of(ColumnSurvey column) {
+        return roles.get(column.index());
+    }
+
+    Set<ColumnRule> used() {
+        return Set.copyOf(used);
+    }
+}

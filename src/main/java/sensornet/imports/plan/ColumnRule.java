@@ -1,0 +1,70 @@
+package sensornet.imports.plan;
+
+import java.util.List;
+import java.util.Optional;
+import sensornet.imports.cell.Title;
+import sensornet.payload.QuantityNames;
+import sensornet.sensor.source.Quantity;
+import sensornet.sensor.source.SensorIds;
+import sensornet.sensor.text.UnitConversion;
+
+/**
+ * One {@code --map TITLE:[SENSOR/]NAME}.
+ *
+ * @param title of a column, or its number from 1 on, or {@code *} for all columns of values that no other rule names
+ * @param sensor empty unless the column is a sensor of its own
+ */
+public record ColumnRule(String title, String sensor, String name) {
+    static final String SKIP = "-";
+    static final String TIME = "time";
+    static final String SENSOR = "sensor";
+    static final String FRACTION = "fraction";
+    static final String OTHERS = "*";
+
+    /** @throws IllegalArgumentException with one line */
+    static ColumnRule parse(String text) {
+        int colon = text.lastIndexOf(':');
+        int slash = Math.max(colon, text.lastIndexOf('/'));
+        String name = text.substring(slash + 1).strip();
+        ColumnRule rule = new ColumnRule(text.substring(0, Math.max(0, colon)).strip(),
+                slash > colon ? SensorIds.check("--map " + text + ": the sensor", text.substring(colon + 1, slash)) : "",
+                name.equals("timestamp") ? TIME : name.equals("sensor_id") ? SENSOR : name);
+        if (rule.title.isEmpty() || !rule.name.equals(SKIP) && rule.quantity().isEmpty() && !QuantityNames.isName(rule.name)) {
+            throw new IllegalArgumentException("--map " + text + " must be TITLE:NAME, where NAME is temperature, humidity, pressure, time,"
+                    + " sensor, - to leave the column out, or a name such as co2_ppm");
+        }
+        return rule;
+    }
+
+    /** The last rule that names the column by its title or number; failing that, by its title in another spelling or without its unit. */
+    static Optional<ColumnRule> of(List<ColumnRule> rules, String title, int column, List<String> allTitles) {
+        return rules.stream().filter(rule -> rule.title.equals(title)
+                || !allTitles.contains(rule.title) && (rule.title.equals(String.valueOf(column + 1)) || rule.resembles(title)))
+                .reduce((earlier, later) -> later);
+    }
+
+    private boolean resembles(String other) {
+        List<String> words = Title.of(title).words();
+        return !words.isEmpty() && (words.equals(Title.of(other).words()) || title.equalsIgnoreCase(other.replaceFirst(" *[(\\[].*", "")));
+    }
+
+    /** The main quantity that the name stands for, as in {@code temperature} and {@code temperature_f}. */
+    Optional<Quantity> quantity() {
+        for (Quantity each : Quantity.values()) {
+            if (name.equals(each.word) || name.startsWith(each.word + '_')
+                    && (UnitConversion.of(each, unit()).isPresent() || each == Quantity.HUMIDITY && unit().equals(FRACTION))) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Of a main quantity; empty if the name has none. */
+    String unit() {
+        return name.contains("_") ? name.substring(name.indexOf('_') + 1) : "";
+    }
+
+    boolean isValue() {
+        return !name.equals(SKIP) && !name.equals(TIME) && !name.equals(SENSOR);
+    }
+}

@@ -1,0 +1,204 @@
+package sensornet.imports.plan;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import sensornet.imports.cell.NumberText;
+import sensornet.imports.cell.Stamp;
+import sensornet.imports.cell.TimeText;
+import sensornet.imports.cell.Title;
+import sensornet.imports.file.TextRecord;
+import sensornet.imports.file.UnreadableFile;
+import sensornet.payload.QuantityNames;
+import sensornet.sensor.source.Texts;
+
+/** The shape of one column over all rows, in bounded memory. */
+final class ColumnSurvey {
+    /** Different values that are counted in a column with the title of an id, and in any other. */
+    static final int MOST_IDS = 20_000;
+    static final int FEW = 100;
+    private static final int MOST_CHANGES = 12;
+    private static final NumberText TRUE = NumberText.parse("1");
+    private static final NumberText FALSE = NumberText.parse("0");
+
+    /** Two rows in a row that differ in this column. */
+    record Step(TextRecord before, TextRecord after) {
+    }
+
+    private final int index;
+    private final Title title;
+    private final int mostDistinct;
+    private final DateEvidence evidence = new DateEvidence();
+    private final Map<String, ValueSurvey> values = new LinkedHashMap<>();
+    private final Set<Integer> distinct = new HashSet<>();
+    private final List<Step> steps = new ArrayList<>();
+    private long filled;
+    private long numbers;
+    private long texts;
+    private long dates;
+    private long clocks;
+    private long changes;
+    private long countsOn;
+    private boolean hasTimeOfDay;
+    private boolean hasFractions;
+    private double previousNumber = Double.NaN;
+    private double greatest = Double.NEGATIVE_INFINITY;
+    private String first = "";
+    private TextRecord previous;
+
+    ColumnSurvey(int index, String title) {
+        this.index = index;
+        this.title = Title.of(title);
+        Title leaf = this.title.leaf();
+        mostDistinct = leaf.is(Vocabulary.SURE_ID) || leaf.is(Vocabulary.ID) || leaf.is(Vocabulary.PART_OF_ID) ? MOST_IDS : FEW;
+    }
+
+    /** Null if the cell has none. True and false count as 1 and 0, as in live lines. */
+    static NumberText number(String cell) {
+        NumberText number = NumberText.parse(cell);
+        return number != null ? number : cell.equalsIgnoreCase("true") ? TRUE : cell.equalsIgnoreCase("false") ? FALSE : null;
+    }
+
+    /** What tells the quantities of one column apart. */
+    static String key(String label, String unit) {
+        return label.isEmpty() ? unit : label + '\n' + unit;
+    }
+
+    void add(TextRecord row, LongColumns naming) throws UnreadableFile {
+        String cell = row.cell(index);
+        if (cell.isEmpty()) {
+            return;
+        }
+        filled++;
+        boolean isChange = previous == null || !cell.equals(previous.cell(index));
+        if (isChange) {
+            change(row, cell);
+        }
+        previous = row;
+        NumberText number = number(cell);
+        Stamp stamp = number == null ? TimeText.parse(cell) : null;
+        if (number != null) {
+            add(number, cell, naming.label(index, row), naming.unit(index, row, number));
+        } else if (stamp == null) {
+            texts += Vocabulary.NOTHING.matcher(cell).matches() ? 0 : 1;
+        } else if (stamp.hasDate()) {
+            dates++;
+            hasTimeOfDay |= stamp.nanoOfDay() > 0;
+            evidence.add(stamp, cell);
+        } else {
+            clocks++;
+        }
+    }
+
+    private void change(TextRecord row, String cell) {
+        if (previous == null) {
+            first = cell;
+        } else if (changes++ < MOST_CHANGES) {
+            steps.add(new Step(previous, row));
+        }
+        if (distinct.size() <= mostDistinct) {
+            distinct.add(cell.hashCode());
+        }
+    }
+
+    private void add(NumberText number, String cell, String label, String unit) throws UnreadableFile {
+        numbers++;
+        double value = number.value();
+        countsOn += Math.abs(value - previousNumber) == 1 ? 1 : 0;
+        previousNumber = value;
+        greatest = Math.max(greatest, value);
+        hasFractions |= number.mark() != NumberText.Mark.NONE;
+        ValueSurvey survey = values.get(key(label, unit));
+        if (survey == null) {
+            if (values.size() == QuantityNames.MOST_COLUMNS) {
+                throw new UnreadableFile("column " + shown() + " holds more than " + QuantityNames.MOST_COLUMNS
+                        + " quantities: export fewer");
+            }
+            survey = new ValueSurvey(label, unit);
+            values.put(key(label, unit), survey);
+        }
+        survey.add(number, cell);
+    }
+
+    int index() {
+        return index;
+    }
+
+    Title title() {
+        return title;
+    }
+
+    /** For messages. */
+    String shown() {
+        return title.text().isEmpty() ? String.valueOf(index + 1) : Texts.shown(title.text());
+    }
+
+    long filled() {
+        return filled;
+    }
+
+    boolean isNumbers() {
+        return numbers > 0 && numbers >= texts + dates + clocks;
+    }
+
+    boolean isWholeNumbers() {
+        return numbers == filled && numbers > 0 && !hasFractions;
+    }
+
+    boolean isText() {
+        return texts > numbers + dates + clocks;
+    }
+
+    boolean isDates() {
+        return dates > 0 && dates >= numbers + clocks && 4 * dates >= texts;
+    }
+
+    boolean isClocks() {
+        return clocks > dates + numbers;
+    }
+
+    /** Whether a date has a time other than midnight. */
+    boolean hasTimeOfDay() {
+        return hasTimeOfDay;
+    }
+
+    /** Whether it goes in steps of one, but for the seams of files that were joined. */
+    boolean counts() {
+        return isWholeNumbers() && 3 * countsOn >= 2 * (numbers - 1);
+    }
+
+    double greatest() {
+        return greatest;
+    }
+
+    /** The first cell that is not empty. */
+    String first() {
+        return first;
+    }
+
+    /** Stops counting above {@link #FEW}, or above {@link #MOST_IDS} under the title of an id. */
+    int distinct() {
+        return distinct.size();
+    }
+
+    long changes() {
+        return changes;
+    }
+
+    /** The first changes. */
+    List<Step> steps() {
+        return steps;
+    }
+
+    DateEvidence evidence() {
+        return evidence;
+    }
+
+    Collection<ValueSurvey> values() {
+        return values.values();
+    }
+}

@@ -1,0 +1,116 @@
+package sensornet.imports.plan;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import sensornet.imports.cell.DateOrder;
+import sensornet.imports.cell.NumberText;
+import sensornet.imports.cell.Stamp;
+import sensornet.imports.cell.TimeText;
+import sensornet.imports.cell.ZoneText;
+import sensornet.imports.file.TextRecord;
+
+/** The times of a table without dates, from {@code --start}: by {@code --every}, by a column of elapsed time, or by the time of day. */
+final class CountedTime implements RowTime {
+    private static final Map<String, Double> SECONDS = Map.of("ms", 0.001, "millis", 0.001, "s", 1.0, "sec", 1.0, "seconds", 1.0,
+            "min", 60.0, "minutes", 60.0, "h", 3600.0, "hours", 3600.0);
+    /** Keeps every time within the range of a long. */
+    private static final double MOST_SECONDS = 1e9;
+    private static final int LAST_YEAR = 2200;
+
+    private final ZonedDateTime start;
+    private final Optional<Duration> every;
+    /** Null if there is none. */
+    private final ColumnSurvey column;
+    private long count;
+    private long previous = -1;
+
+    CountedTime(ColumnRoles roles, ImportOptions options, Findings findings) {
+        every = options.every();
+        List<ColumnSurvey> mapped = roles.mapped(ColumnRule.TIME);
+        column = (mapped.isEmpty() ? roles.free() : mapped).stream().filter(each -> each.isClocks() || each.isNumbers()
+                && (each.title().namesTime() || each.title().has(Vocabulary.ELAPSED) || mapped.contains(each)) && scale(each) > 0)
+                .findFirst().orElse(null);
+        if (column != null) {
+            roles.give(column, every.isPresent() ? "another time, not used" : "time");
+        }
+        if (options.start().isEmpty() || column == null && every.isEmpty()) {
+            findings.ask(new OpenQuestion(column == null ? "the rows have no time" : "column " + column.shown() + " has no date",
+                    column == null ? "give --start TIME and --every DURATION, or --map TITLE:time" : "give the start with --start TIME",
+                    List.of(), column == null ? "" : ImportOptions.START));
+        }
+        start = options.start().map(stamp -> start(stamp, options, findings)).orElse(Instant.EPOCH.atZone(ZoneOffset.UTC));
+    }
+
+    private static ZonedDateTime start(Stamp stamp, ImportOptions options, Findings findings) {
+        Optional<ZoneId> zone = ZoneText.find(stamp.zone()).stream().findFirst().or(options::zone);
+        if (zone.isEmpty()) {
+            findings.ask(OpenQuestion.zone("--start has no zone"));
+        }
+        return stamp.date(DateOrder.YEAR_FIRST).atStartOfDay().plusNanos(Math.max(0, stamp.nanoOfDay()))
+                .atZone(zone.orElse(ZoneOffset.UTC));
+    }
+
+    /** The seconds in one unit of the column; 0 if its title has none. */
+    private static double scale(ColumnSurvey column) {
+        return column.title().words().stream().filter(SECONDS::containsKey).findFirst().map(SECONDS::get).orElse(0.0);
+    }
+
+    @Override
+    public long of(TextRecord row, String series, Supplier<String> content) {
+        if (every.isPresent()) {
+            return after(every.get().toMillis() / 1000.0 * count++);
+        }
+        if (!column.isClocks()) {
+            NumberText elapsed = NumberText.parse(row.cell(column.index()));
+            return elapsed == null ? NONE : after(elapsed.value() * scale(column));
+        }
+        Stamp clock = TimeText.parse(row.cell(column.index()));
+        if (clock == null || !clock.hasClock()) {
+            return NONE;
+        }
+        count += previous - clock.nanoOfDay() > 2 * 3600 * Stamp.SECOND ? 1 : 0; // midnight, and not the end of summer time
+        previous = clock.nanoOfDay();
+        return nanos(start.toLocalDate().plusDays(count).atStartOfDay().plusNanos(previous).atZone(start.getZone()));
+    }
+
+    private long after(double seconds) {
+        return Math.abs(seconds) > MOST_SECONDS ? NONE : nanos(start.plus(Math.round(seconds * 1e6), ChronoUnit.MICROS));
+    }
+
+    private static long nanos(ZonedDateTime time) {
+        return time.getYear() > LAST_YEAR ? NONE : time.toEpochSecond() * Stamp.SECOND + time.getNano();
+    }
+
+    @Override
+    public long rough(TextRecord row) {
+        return NONE;
+    }
+
+    @Override
+    public boolean lacksClock() {
+        return false;
+    }
+
+    @Override
+    public boolean isDescending() {
+        return false;
+    }
+
+    @Override
+    public boolean usesGivenZone() {
+        return true;
+    }
+
+    @Override
+    public String describe() {
+        return "counted from " + start.toOffsetDateTime() + (every.isPresent() ? " by --every" : " by column " + column.shown());
+    }
+}

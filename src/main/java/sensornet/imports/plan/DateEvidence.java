@@ -1,0 +1,87 @@
+package sensornet.imports.plan;
+
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import sensornet.imports.cell.DateOrder;
+import sensornet.imports.cell.Stamp;
+
+/** What the dates of a whole column show about their order. */
+final class DateEvidence {
+    /** The dates as read in one order. */
+    private static final class Trial {
+        private long impossible;
+        /** The sum of the steps from date to date, in days. */
+        private long path;
+        private LocalDate previous;
+        private LocalDate latest = LocalDate.MIN;
+    }
+
+    private final Map<DateOrder, Trial> trials = new EnumMap<>(DateOrder.class);
+    private Stamp previous;
+    /** Null while every date is the same day first as month first. */
+    private String ambiguous;
+    private String example;
+    private long dates;
+
+    DateEvidence() {
+        Arrays.stream(DateOrder.values()).forEach(order -> trials.put(order, new Trial()));
+    }
+
+    void add(Stamp stamp, String cell) {
+        if (stamp.form() == Stamp.Form.CERTAIN || previous != null && previous.first() == stamp.first()
+                && previous.second() == stamp.second() && previous.third() == stamp.third()) {
+            return;
+        }
+        previous = stamp;
+        if (trials.keySet().stream().allMatch(order -> stamp.date(order) == null)) {
+            return; // such as 00/00/0000, which says nothing
+        }
+        dates++;
+        example = example == null ? cell : example;
+        ambiguous = ambiguous == null && stamp.first() != stamp.second() ? cell : ambiguous;
+        trials.forEach((order, trial) -> {
+            LocalDate date = stamp.date(order);
+            if (date == null) {
+                trial.impossible++;
+            } else {
+                trial.path += trial.previous == null ? 0 : Math.abs(date.toEpochDay() - trial.previous.toEpochDay());
+                trial.previous = date;
+                trial.latest = date.isAfter(trial.latest) ? date : trial.latest;
+            }
+        });
+    }
+
+    /** Whether any date depends on the order. */
+    boolean matters() {
+        return dates > 0;
+    }
+
+    boolean dayAndMonthDiffer() {
+        return ambiguous != null;
+    }
+
+    String example() {
+        return ambiguous != null ? ambiguous : example;
+    }
+
+    /** What stands between the numbers. */
+    char mark() {
+        return previous.mark();
+    }
+
+    /** The orders in which every date exists. */
+    List<DateOrder> possible() {
+        return trials.keySet().stream().filter(order -> trials.get(order).impossible == 0).toList();
+    }
+
+    long path(DateOrder order) {
+        return trials.get(order).path;
+    }
+
+    LocalDate latest(DateOrder order) {
+        return trials.get(order).latest;
+    }
+}

@@ -1,0 +1,82 @@
+package sensornet.imports.plan;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import sensornet.imports.cell.DateOrder;
+import sensornet.sensor.source.Texts;
+
+/**
+ * The order of a column's dates: by dates that exist in one order only, then by a pattern in the title, then by the option.
+ *
+ * @param reason for the plan; empty if no date depends on the order
+ */
+record DateOrderChoice(DateOrder order, String reason) {
+    private static final Pattern SAID = Pattern.compile("(?<![a-z])(?:(dd?|tt|jj)[-/. ]mm?[-/. ][yja]{2}|(mm?)[-/. ]dd?[-/. ]yy"
+            + "|yy[-/. ]mm[-/. ]dd|(day)[-/]month|(month)[-/]day)");
+    /** In the wrong place, a day that goes on looks like a year that does. */
+    private static final int ROUGHER = 20;
+
+    /** @param texts the title, then the remarks */
+    static DateOrderChoice of(DateEvidence dates, List<String> texts, ImportOptions options, LocalDate today, Findings findings) {
+        if (!dates.matters()) {
+            return new DateOrderChoice(DateOrder.YEAR_FIRST, "");
+        }
+        List<DateOrder> possible = dates.possible();
+        Optional<DateOrder> said = texts.stream().flatMap(text -> said(text).stream()).findFirst().filter(possible::contains);
+        Optional<DateOrder> given = options.order();
+        if (possible.size() == 1 || said.isPresent()) {
+            DateOrder order = said.orElse(possible.get(0));
+            given.filter(other -> other != order)
+                    .ifPresent(other -> findings.note(other.option() + " is not used: the file has the " + order));
+            return new DateOrderChoice(order, possible.size() == 1 ? "as its dates show" : "as the file says");
+        }
+        if (given.isPresent() && (possible.isEmpty() || possible.contains(given.get()))) {
+            return new DateOrderChoice(given.get(), "by " + given.get().option());
+        }
+        List<DateOrder> likely = likely(dates, today);
+        if (likely.size() == 1) {
+            return new DateOrderChoice(likely.get(0), "as such dates are written");
+        }
+        List<DateOrder> open = likely.isEmpty() ? List.of(DateOrder.DAY_FIRST, DateOrder.MONTH_FIRST) : likely;
+        findings.ask(OpenQuestion.choice(likely.isEmpty() ? "some dates have the day first and some the month, so one kind will be left out"
+                : "the date " + Texts.shown(dates.example()) + " may have the "
+                        + open.stream().map(DateOrder::toString).collect(Collectors.joining(" or the ")),
+                "give " + open.stream().map(DateOrder::option).collect(Collectors.joining(" or ")),
+                open.stream().map(order -> new OpenQuestion.Choice(order.toString(), order.option(), "")).toList()));
+        return new DateOrderChoice(open.get(0), "");
+    }
+
+    private static Optional<DateOrder> said(String text) {
+        Matcher found = SAID.matcher(text.toLowerCase(Locale.ROOT));
+        return !found.find() ? Optional.empty() : Optional.of(found.group(1) != null || found.group(3) != null ? DateOrder.DAY_FIRST
+                : found.group(2) != null || found.group(4) != null ? DateOrder.MONTH_FIRST : DateOrder.YEAR_FIRST);
+    }
+
+    /** Day and month are never told apart by how smooth the dates are: a monthly series would look like a daily one. */
+    private static List<DateOrder> likely(DateEvidence dates, LocalDate today) {
+        List<DateOrder> orders = new ArrayList<>(dates.possible());
+        if (orders.contains(DateOrder.DAY_FIRST) && (dates.mark() == '.' || !dates.dayAndMonthDiffer())) {
+            orders.remove(DateOrder.MONTH_FIRST);
+        }
+        if (orders.size() > 1 && orders.remove(DateOrder.YEAR_FIRST)) {
+            DateOrder best = orders.stream().min(Comparator.comparingLong(dates::path)).orElseThrow();
+            LocalDate latest = dates.latest(DateOrder.YEAR_FIRST);
+            if (!latest.isAfter(today) && (dates.path(best) > ROUGHER * dates.path(DateOrder.YEAR_FIRST)
+                    || orders.stream().allMatch(order -> dates.latest(order).isAfter(today.plusYears(1))))) {
+                return List.of(DateOrder.YEAR_FIRST);
+            }
+            if (!latest.isAfter(today) && dates.path(DateOrder.YEAR_FIRST) <= ROUGHER * dates.path(best)
+                    && (dates.mark() == '-' || dates.mark() != '.' && latest.isAfter(dates.latest(best)))) {
+                orders.add(DateOrder.YEAR_FIRST);
+            }
+        }
+        return orders;
+    }
+}

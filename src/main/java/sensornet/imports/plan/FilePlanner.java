@@ -1,0 +1,141 @@
+package sensornet.imports.plan;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import sensornet.imports.file.Sheet;
+import sensornet.imports.file.TableHead;
+import sensornet.imports.file.TextRecord;
+import sensornet.imports.file.UnreadableFile;
+import sensornet.imports.send.RowSpool;
+import sensornet.sensor.source.Texts;
+
+/** Reads a file twice: first to plan it, then to convert its rows. Not thread-safe. */
+public final class FilePlanner {
+    /** Carries a question out of a walk. */
+    private static final class Asked extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Asked(OpenQuestions questions) {
+            super(questions);
+        }
+    }
+
+    private final ImportOptions options;
+    private final RowSpool spool;
+    private final Instant now;
+    private final Set<ColumnRule> used = new HashSet<>();
+
+    /** @param spool gets the readings; after an exception it holds some, and is of no more use */
+    public FilePlanner(ImportOptions options, RowSpool spool, Instant now) {
+        this.options = options;
+        this.spool = spool;
+        this.now = now;
+    }
+
+    /**
+     * @param name of the file, without its directory
+     * @return a plan for each table
+     * @throws UnreadableFile it has no readings, or is past a limit
+     */
+    public List<TablePlan> convert(String name, List<Sheet> sheets) throws IOException, OpenQuestions {
+        List<SheetSurvey> surveys = choose(sheets);
+        String sensor = options.sensor()
+                .orElseGet(() -> SensorNaming.ofFile(name.replaceFirst("(?i)(?<=.)(?:\\.[a-z]\\w{1,5})?(?:\\.gz)?$", "")));
+        List<TablePlan> plans = new ArrayList<>();
+        for (SheetSurvey survey : surveys) {
+            plans.addAll(convert(survey, surveys.size() == 1 ? sensor : SensorNaming.ofFile(sensor + '-' + survey.sheet().name())));
+        }
+        return plans;
+    }
+
+    private List<SheetSurvey> choose(List<Sheet> sheets) throws IOException, OpenQuestions {
+        List<SheetSurvey> all = new ArrayList<>();
+        for (Sheet sheet : sheets) {
+            if (sheet.name().isEmpty() || options.sheet().map(sheet.name()::equalsIgnoreCase).orElse(true)) {
+                all.add(SheetSurvey.of(sheet));
+            }
+        }
+        if (all.isEmpty() && options.sheet().isPresent()) {
+            throw new OpenQuestions(List.of(OpenQuestion.choice("there is no sheet " + Texts.shown(options.sheet().get()),
+                    "give --sheet with one of " + sheets.stream().map(sheet -> Texts.shown(sheet.name())).toList(), List.of())));
+        }
+        // A sheet of details may have a line with a time and a number. Beside a sheet of readings it does not count.
+        List<SheetSurvey> sure = all.stream().filter(survey -> survey.hasReadings() && survey.tables().get(0).timeTitle().namesTime())
+                .toList();
+        return !sure.isEmpty() ? sure : List.of(all.stream().filter(survey -> survey.rows() > 0)
+                .max(Comparator.comparing(SheetSurvey::hasReadings).thenComparing(SheetSurvey::rows))
+                .orElseThrow(() -> new UnreadableFile("it has no table of readings: rows need a time and a number")));
+    }
+
+    private List<TablePlan> convert(SheetSurvey survey, String sensor) throws IOException, OpenQuestions {
+        Map<TableHead, TableConverter> converters = new LinkedHashMap<>();
+        for (TableSurvey table : survey.tables()) {
+            converters.put(table.head(), new TableConverter(table, sensor, options, now));
+        }
+        LineCount others = walk(survey, converters);
+        if (converters.values().stream().allMatch(converter -> converter.readings() == 0)) {
+            throw new UnreadableFile("it has no readings: " + String.join("; ", converters.values().iterator().next().leftOut()));
+        }
+        List<TablePlan> plans = new ArrayList<>();
+        Sheet sheet = survey.sheet();
+        converters.forEach((head, converter) -> {
+            used.addAll(converter.usedRules());
+            String source = sheet.format() + (sheet.name().isEmpty() ? "" : ", sheet " + Texts.shown(sheet.name()))
+                    + (head.line() == 0 ? "" : ", header in line " + head.line());
+            plans.add(converter.plan(source, others.isEmpty() || plans.size() + 1 < converters.size() ? List.of()
+                    : List.of(others.sentence("other line", "no reading"))));
+        });
+        return plans;
+    }
+
+    /** Returns the lines from the first row on that are in no table of readings. */
+    private LineCount walk(SheetSurvey survey, Map<TableHead, TableConverter> converters) throws IOException, OpenQuestions {
+        LineCount others = new LineCount();
+        try {
+            survey.sheet().walk(survey.timed(), new Sheet.Visitor() {
+                private TableHead head;
+                private TableConverter converter;
+                private boolean hasBegun;
+
+                @Override
+                public void row(TableHead table, TextRecord row) throws IOException {
+                    converter = table == head ? converter : converters.get(table);
+                    head = table;
+                    if (converter == null) {
+                        others.add(row);
+                        return;
+                    }
+                    hasBegun = true;
+                    try {
+                        converter.convert(row, spool);
+                    } catch (OpenQuestions e) {
+                        throw new Asked(e);
+                    }
+                }
+
+                @Override
+                public void other(TextRecord line) {
+                    if (hasBegun) {
+                        others.add(line);
+                    }
+                }
+            });
+        } catch (Asked e) {
+            throw (OpenQuestions) e.getCause();
+        }
+        return others;
+    }
+
+    /** The rules of {@code --map} that named no column of any file so far. */
+    public List<ColumnRule> unusedRules() {
+        return options.rules().stream().filter(rule -> !rule.title().equals(ColumnRule.OTHERS)
+                && used.stream().noneMatch(other -> other.title().equals(rule.title()))).toList();
+    }
+}

@@ -1,0 +1,133 @@
+package sensornet.imports.plan;
+
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import sensornet.imports.cell.DateOrder;
+import sensornet.imports.cell.NumberText;
+import sensornet.imports.cell.Stamp;
+import sensornet.imports.cell.TimeText;
+import sensornet.imports.cell.ZoneText;
+import sensornet.sensor.source.SensorIds;
+
+/** What the user has said about the files, by an option or as the answer to a question. Immutable. */
+public final class ImportOptions {
+    public static final String SENSOR = "--sensor";
+    public static final String ZONE = "--time-zone";
+    public static final String MAP = "--map";
+    public static final String UNIT = "--temperature-unit";
+    public static final String DECIMAL = "--decimal";
+    public static final String NO_VALUE = "--no-value";
+    public static final String START = "--start";
+    /** Its value is in ISO 8601 here. */
+    public static final String EVERY = "--every";
+    public static final String SHEET = "--sheet";
+    public static final ImportOptions NONE = new ImportOptions(Map.of());
+    private static final String NO_CODES = "none";
+
+    private final Map<String, List<String>> given;
+
+    private ImportOptions(Map<String, List<String>> given) {
+        this.given = given;
+    }
+
+    /**
+     * These options and one more.
+     *
+     * @param value empty for a flag
+     * @throws IllegalArgumentException with one line, if the value is wrong
+     */
+    public ImportOptions with(String option, String value) {
+        check(option, value);
+        Map<String, List<String>> more = new TreeMap<>(given);
+        List<String> values = new ArrayList<>(all(option));
+        values.add(value);
+        more.put(option, List.copyOf(values));
+        if (Arrays.stream(DateOrder.values()).filter(order -> more.containsKey(order.option())).count() > 1) {
+            throw new IllegalArgumentException("give only one of --day-first, --month-first and --year-first");
+        }
+        return new ImportOptions(more);
+    }
+
+    private static void check(String option, String value) {
+        switch (option) {
+            case SENSOR -> SensorIds.check(SENSOR, value);
+            case ZONE -> ZoneText.given(value);
+            case MAP -> ColumnRule.parse(value);
+            case UNIT -> require(value.matches("(?i)\u00b0?[CFK]|celsius|fahrenheit|kelvin"), option, value, "C, F or K");
+            case DECIMAL -> require(value.matches("point|comma"), option, value, "point or comma");
+            case NO_VALUE -> require(value.equals(NO_CODES) || NumberText.parse(value) != null, option, value, "a number, or none");
+            case START -> {
+                Stamp start = TimeText.parse(value);
+                require(start != null && start.form() == Stamp.Form.CERTAIN && start.date(DateOrder.YEAR_FIRST) != null, option, value,
+                        "a time such as 2025-03-01T12:00");
+            }
+            default -> { }
+        }
+    }
+
+    private static void require(boolean holds, String option, String value, String rule) {
+        if (!holds) {
+            throw new IllegalArgumentException(option + ' ' + value + " must be " + rule);
+        }
+    }
+
+    private List<String> all(String option) {
+        return given.getOrDefault(option, List.of());
+    }
+
+    private Optional<String> last(String option) {
+        return all(option).stream().reduce((earlier, later) -> later);
+    }
+
+    Optional<String> sensor() {
+        return last(SENSOR);
+    }
+
+    Optional<String> sheet() {
+        return last(SHEET);
+    }
+
+    Optional<ZoneId> zone() {
+        return last(ZONE).map(ZoneText::given);
+    }
+
+    Optional<DateOrder> order() {
+        return Arrays.stream(DateOrder.values()).filter(order -> given.containsKey(order.option())).findFirst();
+    }
+
+    public List<ColumnRule> rules() {
+        return all(MAP).stream().map(ColumnRule::parse).toList();
+    }
+
+    /** {@code c}, {@code f} or {@code k}. */
+    Optional<String> temperatureUnit() {
+        return last(UNIT).map(unit -> unit.replace("\u00b0", "").substring(0, 1).toLowerCase(Locale.ROOT));
+    }
+
+    Optional<Boolean> decimalComma() {
+        return last(DECIMAL).map("comma"::equals);
+    }
+
+    List<Double> noValueCodes() {
+        return all(NO_VALUE).stream().filter(code -> !code.equals(NO_CODES)).map(code -> NumberText.parse(code).value()).toList();
+    }
+
+    boolean findsCodes() {
+        return !all(NO_VALUE).contains(NO_CODES);
+    }
+
+    Optional<Stamp> start() {
+        return last(START).map(TimeText::parse);
+    }
+
+    Optional<Duration> every() {
+        return last(EVERY).map(Duration::parse);
+    }
+}

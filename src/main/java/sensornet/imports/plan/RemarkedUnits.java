@@ -1,0 +1,50 @@
+package sensornet.imports.plan;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import sensornet.imports.cell.Title;
+import sensornet.imports.cell.UnitText;
+
+/** The units that the lines above a table state. */
+record RemarkedUnits(List<String> remarks) {
+    private static final Pattern STATED = Pattern.compile("(?i)#? ?(.*?)[ _]?(?:units?|einheit)\\b[:= ]+(.+)");
+    private static final Pattern LAST_LETTER = Pattern.compile("[:= ]([CFcf])$");
+
+    /** The unit of one column, as in "Level unit: ft", or "UNIT: ft" below "LEVEL"; empty if there is none. */
+    String of(String title) {
+        for (int i = 0; i < remarks.size(); i++) {
+            Matcher stated = STATED.matcher(remarks.get(i));
+            if (stated.matches() && UnitText.isUnit(stated.group(2))
+                    && title.equalsIgnoreCase(stated.group(1).isEmpty() && i > 0 ? remarks.get(i - 1) : stated.group(1))) {
+                return stated.group(2);
+            }
+        }
+        return "";
+    }
+
+    /** The scales of temperature in the lines that speak of units; failing that, in any, such as the limits of an alarm. */
+    List<String> scales() {
+        List<String> stated = scales(remark -> Title.of(remark).has(Vocabulary.UNIT));
+        return stated.isEmpty() ? scales(remark -> true) : stated;
+    }
+
+    private List<String> scales(Predicate<String> which) {
+        return remarks.stream().filter(which).map(RemarkedUnits::scale).filter(scale -> !scale.isEmpty()).distinct().toList();
+    }
+
+    private static String scale(String remark) {
+        Matcher letter = LAST_LETTER.matcher(remark);
+        boolean isAboutScale = Title.of(remark).has(Vocabulary.UNIT) || Title.of(remark).has(Vocabulary.TEMPERATURE);
+        // Elsewhere (C) is a copyright.
+        return UnitText.temperature(isAboutScale && letter.find() ? letter.group(1)
+                : isAboutScale ? remark : remark.replaceAll("\\(.\\)|^.$", ""));
+    }
+
+    /** Empty unless a line about units names one. */
+    String pressure() {
+        return remarks.stream().filter(remark -> Title.of(remark).has(Vocabulary.UNIT)).map(UnitText::pressure)
+                .filter(unit -> !unit.isEmpty()).findFirst().orElse("");
+    }
+}

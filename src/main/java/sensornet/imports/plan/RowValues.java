@@ -1,0 +1,89 @@
+package sensornet.imports.plan;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import sensornet.imports.cell.NumberText;
+import sensornet.imports.file.TextRecord;
+import sensornet.imports.file.UnreadableFile;
+import sensornet.payload.Payload;
+import sensornet.sensor.source.Quantity;
+
+/** Turns the cells of a row into the values of one sensor, as a payload has them. Not thread-safe. */
+final class RowValues {
+    private static final int MAIN = Quantity.values().length;
+
+    /** A quantity, and its place among {@link #names}. */
+    private record Slot(ValueColumn column, int place) {
+    }
+
+    /** The quantities of one column, by {@link ColumnSurvey#key}. */
+    private record Source(int index, Map<String, Slot> slots, ValueColumn first) {
+    }
+
+    private final LongColumns naming;
+    private final List<String> names;
+    private final List<Source> sources = new ArrayList<>();
+    private final String[] digits;
+    private final StringBuilder text = new StringBuilder();
+
+    /** @param columns in the order of the table */
+    RowValues(List<ValueColumn> columns, LongColumns naming) {
+        this.naming = naming;
+        names = Stream.concat(Arrays.stream(Quantity.values()).map(quantity -> quantity.column),
+                columns.stream().filter(column -> column.main() == null).map(ValueColumn::name).distinct().sorted()).toList();
+        digits = new String[names.size()];
+        for (ValueColumn column : columns) {
+            if (sources.isEmpty() || sources.get(sources.size() - 1).index() != column.column().index()) {
+                sources.add(new Source(column.column().index(), new HashMap<>(), column));
+            }
+            sources.get(sources.size() - 1).slots().put(ColumnSurvey.key(column.values().label(), column.values().unit()),
+                    new Slot(column, names.indexOf(column.name())));
+        }
+    }
+
+    /** Null if the row has no value. */
+    String of(TextRecord row) throws UnreadableFile {
+        Arrays.fill(digits, null);
+        boolean hasValue = false;
+        for (Source source : sources) {
+            String cell = row.cell(source.index());
+            NumberText number = ColumnSurvey.number(cell);
+            if (number == null) {
+                if (!cell.isEmpty()) {
+                    source.first().skip(cell);
+                }
+                continue;
+            }
+            Slot slot = source.slots().get(ColumnSurvey.key(naming.label(source.index(), row), naming.unit(source.index(), row, number)));
+            String value = slot == null ? null : slot.column().take(number, cell);
+            // Of one measurement in two units, the one that needs no conversion counts.
+            if (value != null && (digits[slot.place()] == null || !slot.column().isConverted())) {
+                digits[slot.place()] = value;
+                hasValue = true;
+            }
+        }
+        return hasValue ? joined(row) : null;
+    }
+
+    private String joined(TextRecord row) throws UnreadableFile {
+        text.setLength(0);
+        int further = 0;
+        for (int i = 0; i < digits.length; i++) {
+            if (i < MAIN) {
+                text.append(i == 0 ? "" : "|").append(digits[i] == null ? "" : digits[i]);
+            } else if (digits[i] != null) {
+                text.append('|').append(names.get(i)).append('=').append(digits[i]);
+                further++;
+            }
+        }
+        if (further > Payload.MOST_FURTHER) {
+            throw new UnreadableFile("line " + row.line() + " has " + further + " further quantities, and a reading has at most "
+                    + Payload.MOST_FURTHER + ": leave some out with --map TITLE:-, or name the wanted ones and add --map '*:-'");
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,156 @@
+package sensornet.imports.plan;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import sensornet.imports.cell.Stamp;
+import sensornet.imports.file.TextRecord;
+import sensornet.imports.file.UnreadableFile;
+import sensornet.imports.send.RowSpool;
+import sensornet.sensor.source.Quantity;
+
+/** Plans one table from its survey, and then converts its rows. Not thread-safe. */
+final class TableConverter {
+    /** Rows up to here may come from a clock that is a little fast. Later ones would hide live readings, see ImportedSpans. */
+    private static final long FAST = 60 * Stamp.SECOND;
+    /** A time between these two ahead of the present comes from a wrong zone. */
+    private static final long NEAREST_ZONE = 25 * 60 * Stamp.SECOND;
+    private static final long FARTHEST_ZONE = 26 * 3600 * Stamp.SECOND;
+    private static final long UNSET = 31 * 86_400 * Stamp.SECOND;
+
+    /** Why a row is no reading. */
+    private enum Skip {
+        TOO_WIDE("more cells than titles"), NO_TIME("no time that exists"), UNSET_CLOCK("a time in January 1970, when no clock was set"),
+        FUTURE("a time in the future"), NO_VALUE("no value");
+
+        private final String words;
+
+        Skip(String words) {
+            this.words = words;
+        }
+    }
+
+    private final TableSurvey table;
+    private final Findings findings = new Findings();
+    private final ColumnRoles roles;
+    private final RowTime time;
+    private final SensorNaming sensors;
+    private final List<ValueColumn> columns;
+    /** By the sensor that a rule gives them; empty for that of the row. */
+    private final Map<String, RowValues> values = new LinkedHashMap<>();
+    private final Map<Skip, LineCount> skipped = new EnumMap<>(Skip.class);
+    private final long now;
+    private long readings;
+
+    /** @param sensor for rows that name none */
+    TableConverter(TableSurvey table, String sensor, ImportOptions options, Instant now) throws OpenQuestions, UnreadableFile {
+        this.table = table;
+        this.now = now.getEpochSecond() * Stamp.SECOND;
+        table.requireRightWidth();
+        roles = new ColumnRoles(table, options.rules());
+        time = TimeColumns.choose(table, roles, now).<RowTime>map(found -> new StampedTime(found, table, options, now, findings))
+                .orElseGet(() -> new CountedTime(roles, options, findings));
+        sensors = new SensorNaming(table, roles, time, sensor, options, findings);
+        columns = ValueColumns.plan(table, roles, options, findings);
+        if (columns.isEmpty() && table.columns().stream().anyMatch(column -> column.title().text().isEmpty() && column.isNumbers())) {
+            findings.ask(new OpenQuestion("no header says what the columns are", "name them by number, as in --map 2:temperature_c",
+                    List.of(), ImportOptions.MAP));
+        }
+        if (time.lacksClock() && roles.mapped(ColumnRule.TIME).isEmpty() && hidesClock()) {
+            findings.ask(new OpenQuestion("there are several rows a day, and no time of day",
+                    "give --map TITLE:time for the column of hours, or for the date to put them all at midnight", List.of(),
+                    ImportOptions.MAP));
+        }
+        findings.requireAnswers();
+        columns.stream().collect(Collectors.groupingBy(ValueColumn::sensor, LinkedHashMap::new, Collectors.toList()))
+                .forEach((own, group) -> values.put(own, new RowValues(group, table.naming())));
+    }
+
+    void convert(TextRecord row, RowSpool spool) throws IOException, OpenQuestions {
+        if (table.isTooWide(row)) {
+            skip(Skip.TOO_WIDE, row);
+            return;
+        }
+        String sensor = sensors.of(row);
+        String label = table.naming().label(row);
+        long nanos = time.of(row, label.isEmpty() ? sensor : sensor + ' ' + label, () -> content(row));
+        if (nanos > now + NEAREST_ZONE && nanos < now + FARTHEST_ZONE && time.usesGivenZone()) {
+            throw new OpenQuestions(List.of(OpenQuestion.zone("the time in line " + row.line()
+                    + " lies in the future, so the zone is wrong")));
+        }
+        Skip why = nanos == RowTime.NONE ? Skip.NO_TIME : roles.isOwnFile() && nanos <= now + FAST ? null : nanos > now + FAST ? Skip.FUTURE
+                : nanos > -FARTHEST_ZONE && nanos < UNSET ? Skip.UNSET_CLOCK : null;
+        long before = readings;
+        for (Map.Entry<String, RowValues> each : why == null ? values.entrySet() : Map.<String, RowValues>of().entrySet()) {
+            String text = each.getValue().of(row);
+            if (text != null) {
+                spool.add(new RowSpool.Entry(each.getKey().isEmpty() ? sensor : each.getKey(), nanos, text));
+                readings++;
+            }
+        }
+        if (readings == before) {
+            skip(why == null ? Skip.NO_VALUE : why, row);
+        }
+    }
+
+    private String content(TextRecord row) {
+        return columns.stream().map(column -> row.cell(column.column().index())).collect(Collectors.joining("|"));
+    }
+
+    /** Whether rows of one sensor and day differ. Their time of day is then in a column that was not recognised. */
+    private boolean hidesClock() throws UnreadableFile {
+        Map<String, String> seen = new HashMap<>();
+        for (TextRecord row : table.sample()) {
+            String earlier = seen.put(sensors.of(row) + ' ' + table.naming().label(row) + ' ' + time.rough(row), content(row));
+            if (earlier != null && time.rough(row) != RowTime.NONE && !earlier.equals(content(row))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void skip(Skip why, TextRecord row) {
+        skipped.computeIfAbsent(why, key -> new LineCount()).add(row);
+    }
+
+    long readings() {
+        return readings;
+    }
+
+    Set<ColumnRule> usedRules() {
+        return roles.used();
+    }
+
+    /** One sentence for each kind of row that was left out. */
+    List<String> leftOut() {
+        return skipped.entrySet().stream().map(each -> each.getValue().sentence("row", "left out for having " + each.getKey().words))
+                .toList();
+    }
+
+    /** After the last row. */
+    TablePlan plan(String source, List<String> more) {
+        List<TablePlan.Line> lines = new ArrayList<>(columns.stream().map(ValueColumn::line).toList());
+        for (ColumnSurvey column : table.columns()) {
+            if (columns.stream().noneMatch(each -> each.column() == column)) {
+                lines.add(new TablePlan.Line(column.index() + 1, column.title().text(),
+                        roles.has(column) ? roles.of(column) : "left out by --map", "", "", ""));
+            }
+        }
+        lines.sort(Comparator.comparingInt(TablePlan.Line::number));
+        List<String> notes = new ArrayList<>(findings.notes());
+        if (!roles.isOwnFile() && columns.stream().noneMatch(column -> column.main() == Quantity.TEMPERATURE)) {
+            notes.add("no column becomes the temperature; if one is, give --map TITLE:temperature");
+        }
+        notes.addAll(leftOut());
+        notes.addAll(more);
+        return new TablePlan(source, table.allRows(), time.describe(), lines, notes);
+    }
+}

@@ -1,0 +1,113 @@
+package sensornet.imports.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import sensornet.imports.cell.NumberText;
+import sensornet.imports.cell.Title;
+import sensornet.imports.file.TableHead;
+import sensornet.imports.file.TextRecord;
+import sensornet.imports.file.UnreadableFile;
+
+/** The first pass over a table: the shape of each column, and its first rows. */
+final class TableSurvey {
+    private static final int SAMPLE_ROWS = 300;
+    private static final int SAMPLE_CELLS = 30_000;
+
+    private final TableHead head;
+    private final List<TextRecord> sample = new ArrayList<>();
+    private final List<ColumnSurvey> columns = new ArrayList<>();
+    private final boolean endsWithQuantity;
+    /** Null until the sample is complete. */
+    private LongColumns naming;
+    private TextRecord firstTooWide;
+    private long tooWide;
+    private long rows;
+
+    TableSurvey(TableHead head) {
+        this.head = head;
+        endsWithQuantity = head.hasTitles() && Measure.isKnown(head.title(head.titles().size() - 1));
+    }
+
+    /**
+     * Whether the row has more cells than the header, so that they may stand under the wrong titles, as decimal commas between commas do. A
+     * word behind the last measurement is harmless, and so are notes beside the table.
+     */
+    boolean isTooWide(TextRecord row) {
+        String extra = head.hasTitles() ? row.cell(head.titles().size()) : "";
+        return !extra.isEmpty() && (!endsWithQuantity || NumberText.parse(extra) != null);
+    }
+
+    void add(TextRecord row) throws UnreadableFile {
+        if (isTooWide(row)) {
+            firstTooWide = tooWide++ == 0 ? row : firstTooWide;
+            return;
+        }
+        rows++;
+        if (naming != null) {
+            survey(row);
+            return;
+        }
+        sample.add(row);
+        if (sample.size() == SAMPLE_ROWS || sample.size() * row.width() > SAMPLE_CELLS) {
+            endSample();
+        }
+    }
+
+    /** Call it after the last row. */
+    void endSample() throws UnreadableFile {
+        if (naming == null) {
+            int width = head.hasTitles() ? head.titles().size() : sample.stream().mapToInt(TextRecord::width).max().orElse(0);
+            while (columns.size() < width) {
+                columns.add(new ColumnSurvey(columns.size(), head.title(columns.size())));
+            }
+            naming = new LongColumns(head.titles(), sample);
+            for (TextRecord row : sample) {
+                survey(row);
+            }
+        }
+    }
+
+    private void survey(TextRecord row) throws UnreadableFile {
+        for (int i = 0; i < Math.min(columns.size(), row.width()); i++) {
+            columns.get(i).add(row, naming);
+        }
+    }
+
+    /** If that happens often, the rows that seem right are so only by chance. */
+    void requireRightWidth() throws UnreadableFile {
+        if (tooWide > 1 && 4 * tooWide > rows || rows == 0 && tooWide > 0) {
+            throw new UnreadableFile("line " + firstTooWide.line() + " has " + firstTooWide.width() + " cells under " + head.titles().size()
+                    + " titles: give each column a title, or export with semicolons if the numbers have decimal commas");
+        }
+    }
+
+    TableHead head() {
+        return head;
+    }
+
+    /** The title above its times; empty if there is none. */
+    Title timeTitle() {
+        return Title.of(head.title(head.anchor()));
+    }
+
+    long rows() {
+        return rows;
+    }
+
+    /** With those that are too wide. */
+    long allRows() {
+        return rows + tooWide;
+    }
+
+    List<TextRecord> sample() {
+        return sample;
+    }
+
+    List<ColumnSurvey> columns() {
+        return columns;
+    }
+
+    LongColumns naming() {
+        return naming;
+    }
+}

@@ -1,0 +1,163 @@
+package sensornet.imports.plan;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import sensornet.imports.cell.NumberText;
+import sensornet.imports.cell.Title;
+import sensornet.sensor.source.FieldNames;
+import sensornet.sensor.source.NoValueCodes;
+import sensornet.sensor.source.Quantity;
+
+/** One quantity of a table: what it becomes, and what became of its cells. The plan fills it in step by step. */
+final class ValueColumn {
+    /** Wider than for live readings: a kiln is hotter, and a wet sensor shows a little more than 100 %. */
+    private static final double[] LEAST = {-273.15, 0, 10};
+    private static final double[] MOST = {2000, 105, 2000};
+    private static final int MOST_SHOWN = 3;
+
+    private final ColumnSurvey column;
+    private final ValueSurvey values;
+    private final String title;
+    private final Measure measure;
+    private final Optional<ColumnRule> rule;
+    private final Set<String> leftOutCells = new TreeSet<>();
+    private boolean thousands;
+    /** Null for a further quantity. */
+    private Quantity main;
+    private String name = "";
+    private String scale = "";
+    private String conversion = "";
+    /** Null if values keep their digits. */
+    private UnaryOperator<String> converter;
+    private Set<Double> codes = Set.of();
+    private boolean isChecked;
+    private double least = Double.POSITIVE_INFINITY;
+    private double most = Double.NEGATIVE_INFINITY;
+    private String lowest = "";
+    private String highest = "";
+    private long leftOut;
+
+    /** @param unit that the cells or a remark have; empty if none does */
+    ValueColumn(ColumnSurvey column, ValueSurvey values, String unit, Optional<ColumnRule> rule) {
+        this.column = column;
+        this.values = values;
+        this.rule = rule;
+        String bare = Title.withoutSerials(values.label().isEmpty() ? column.title().text() : values.label());
+        boolean hasIt = unit.isEmpty() || ('_' + FieldNames.of(bare)).endsWith('_' + FieldNames.of(unit));
+        title = hasIt ? bare : (bare + " (" + unit + ")").strip();
+        measure = Measure.of(bare, unit);
+    }
+
+    ColumnSurvey column() {
+        return column;
+    }
+
+    ValueSurvey values() {
+        return values;
+    }
+
+    /** With the unit of its cells. */
+    String title() {
+        return title;
+    }
+
+    /** What {@code --map} calls it. */
+    String handle() {
+        return values.label().isEmpty() ? String.valueOf(column.index() + 1) : values.label();
+    }
+
+    Measure measure() {
+        return measure;
+    }
+
+    Optional<ColumnRule> rule() {
+        return rule;
+    }
+
+    /** Empty unless it is a sensor of its own. */
+    String sensor() {
+        return rule.map(ColumnRule::sensor).orElse("");
+    }
+
+    double mean() {
+        return values.mean(thousands);
+    }
+
+    void groupsThousands() {
+        thousands = true;
+    }
+
+    /** @param how for the plan */
+    void becomeMain(Quantity quantity, String unit, UnaryOperator<String> convert, String how) {
+        main = quantity;
+        name = quantity.column;
+        scale = quantity == Quantity.TEMPERATURE ? unit : "";
+        converter = convert;
+        conversion = how;
+    }
+
+    void becomeFurther(String quantity) {
+        name = quantity;
+        scale = measure.quantity() != Quantity.TEMPERATURE ? "" : measure.unit().isEmpty() ? "c" : measure.unit();
+    }
+
+    /** Null for a further quantity. */
+    Quantity main() {
+        return main;
+    }
+
+    /** Empty until it has become something. */
+    String name() {
+        return name;
+    }
+
+    boolean isConverted() {
+        return converter != null;
+    }
+
+    /** @param check whether to find codes for "no value", and to leave out what cannot be */
+    void leaveOut(Iterable<Double> given, boolean check) {
+        codes = check ? values.codes(name, scale, thousands) : new TreeSet<>();
+        given.forEach(codes::add);
+        isChecked = check;
+    }
+
+    /** The digits to record; null if the cell is left out. */
+    String take(NumberText cell, String text) {
+        NumberText number = thousands && cell.isOpen() ? cell.asThousands() : cell;
+        double value = number.value();
+        boolean isCode = !codes.isEmpty() && codes.contains(value) || isChecked && number != cell && NoValueCodes.is(number.digits(), name);
+        String digits = isCode ? null : converter == null ? number.digits() : converter.apply(number.digits());
+        value = converter == null || digits == null ? value : NumberText.valueOf(digits);
+        if (digits == null || isChecked && main != null && (value < LEAST[main.ordinal()] || value > MOST[main.ordinal()])) {
+            skip(text);
+            return null;
+        }
+        if (value < least) {
+            least = value;
+            lowest = digits;
+        }
+        if (value > most) {
+            most = value;
+            highest = digits;
+        }
+        return digits;
+    }
+
+    /** Counts a cell that is not recorded. */
+    void skip(String text) {
+        leftOut++;
+        if (leftOutCells.size() < MOST_SHOWN) {
+            leftOutCells.add(text.length() > 12 ? text.substring(0, 12) + "..." : text);
+        }
+    }
+
+    TablePlan.Line line() {
+        return new TablePlan.Line(column.index() + 1, title, (sensor().isEmpty() ? "" : sensor() + '/') + name
+                + (conversion.isEmpty() ? "" : ", " + conversion) + (thousands ? ", marks group thousands" : ""), lowest, highest,
+                leftOut == 0 ? "" : leftOut + leftOutCells.stream().collect(Collectors.joining(" ", " (", ")")));
+    }
+}

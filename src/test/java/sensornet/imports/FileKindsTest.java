@@ -1,0 +1,107 @@
+package sensornet.imports;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.imports.file.UnreadableFile;
+import sensornet.imports.plan.OpenQuestions;
+import sensornet.imports.send.RowSpool;
+import sensornet.json.JsonReader;
+
+/** Files of loggers, and the readings that they must give. */
+class FileKindsTest {
+    private static final Path RESOURCES = Path.of("src/test/resources/imports");
+    private static final List<String> MAIN = List.of("temperature_c", "humidity_pct", "pressure_hpa");
+
+    @TempDir
+    Path directory;
+
+    /** Each as its first line, its text, and what is expected. */
+    static List<List<String>> kinds() throws IOException {
+        return Arrays.stream(Files.readString(RESOURCES.resolve("kinds.txt")).split("(?m)^=== ")).skip(1).map(text -> {
+            int body = text.indexOf('\n') + 1;
+            int rule = text.indexOf("\n---\n") + 1;
+            return List.of(text.substring(0, body - 1), text.substring(body, rule).replace("\\t", "\t"), text.substring(rule + 4));
+        }).toList();
+    }
+
+    @TestFactory
+    Stream<DynamicTest> kindsOfFiles() throws IOException {
+        return kinds().stream().map(kind -> DynamicTest.dynamicTest(kind.get(0), () -> {
+            List<String> words = List.of(kind.get(0).split(" "));
+            check(Files.writeString(directory.resolve(words.get(0)), kind.get(1)), words.subList(1, words.size()), kind.get(2).strip());
+        }));
+    }
+
+    private static void check(Path file, List<String> options, String expected) throws Exception {
+        if (expected.startsWith("?") || expected.startsWith("!")) {
+            Class<? extends Exception> type = expected.startsWith("?") ? OpenQuestions.class : UnreadableFile.class;
+            String message = assertThrows(type, () -> Imported.of(file, options)).getMessage();
+            assertTrue(message.contains(expected.substring(2)), message);
+            return;
+        }
+        Imported imported = Imported.of(file, options);
+        assertEquals(expected.lines().filter(line -> !line.startsWith("#")).toList(),
+                imported.lines().stream().map(line -> line.replaceFirst("-\\p{XDigit}{8}\\|", "-*|")).toList());
+        expected.lines().filter(line -> line.startsWith("#"))
+                .forEach(line -> assertTrue(imported.plans().toString().contains(line.substring(2)), imported.plans().toString()));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> filesThatAnEarlierReleaseMisread() throws IOException {
+        Map<?, ?> cases = (Map<?, ?>) JsonReader.read(Files.readString(RESOURCES.resolve("cases/expected.json")));
+        assertEquals(22, cases.size());
+        return cases.entrySet().stream().map(each -> DynamicTest.dynamicTest(each.getKey().toString(),
+                () -> checkCase(RESOURCES.resolve("cases/" + each.getKey()), (Map<?, ?>) each.getValue())));
+    }
+
+    private static void checkCase(Path file, Map<?, ?> expected) throws Exception {
+        List<String> options = new ArrayList<>(((List<?>) expected.get("options")).stream().map(option -> "--" + option).toList());
+        if (expected.containsKey("or_refused_naming")) {
+            check(file, options, "? --" + expected.get("or_refused_naming"));
+            options.add("--day-first");
+        }
+        if (expected.get("how").equals("follow")) { // live lines have no times
+            check(file, options, "? --start TIME and --every");
+            options.addAll(List.of("--start=2025-01-01T00:00Z", "--every=PT2S"));
+        }
+        List<RowSpool.Entry> rows = Imported.of(file, options).rows();
+        assertEquals(expected.get("rows"), (long) rows.size());
+        assertEquals(expected.get("sensors"), rows.stream().map(RowSpool.Entry::sensor).distinct().count());
+        RowSpool.Entry first = rows.stream().min(Comparator.comparingLong(RowSpool.Entry::nanos)).orElseThrow();
+        ((Map<?, ?>) expected.get("first")).forEach((name, value) -> {
+            if (name.equals("timestamp")) {
+                assertEquals(LocalDateTime.parse(value.toString()).toInstant(ZoneOffset.UTC), Instant.ofEpochMilli(first.millis()));
+            } else if (name.equals("any")) {
+                ((List<?>) value).forEach(number -> assertTrue(numbers(first).contains(((Number) number).doubleValue()), first.values()));
+            } else {
+                assertEquals(((Number) value).doubleValue(), numbers(first).get(MAIN.indexOf(name.toString())), first.values());
+            }
+        });
+        for (Object absent : (List<?>) expected.get("absent")) {
+            rows.forEach(row -> assertFalse(numbers(row).contains(((Number) absent).doubleValue()), row.values()));
+        }
+    }
+
+    private static List<Double> numbers(RowSpool.Entry row) {
+        return Arrays.stream(row.values().split("\\|", -1))
+                .map(field -> field.isEmpty() ? Double.NaN : Double.parseDouble(field.substring(field.indexOf('=') + 1))).toList();
+    }
+}
