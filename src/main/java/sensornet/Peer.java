@@ -1,7 +1,6 @@
 package sensornet;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.util.List;
@@ -15,39 +14,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.alarm.Lookback;
 import sensornet.alarm.OwnHost;
-import sensornet.alarm.SensorNames;
 import sensornet.base.Counters;
 import sensornet.base.PauseAwareClock;
 import sensornet.base.TimerThread;
-import sensornet.client.ChangeAccess;
-import sensornet.client.HttpText;
-import sensornet.feed.JournalViews;
-import sensornet.feed.RecordFeed;
 import sensornet.group.Effects;
-import sensornet.http.HttpFront;
-import sensornet.http.HttpToken;
-import sensornet.http.LogbookHandler;
-import sensornet.http.PeerPages;
 import sensornet.journal.JournalState;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreOp;
-import sensornet.logbook.Logbook;
 import sensornet.mdns.GroupName;
 import sensornet.model.Member;
 import sensornet.net.BindAddress;
-import sensornet.net.NetException;
-import sensornet.net.NoAddressYet;
-import sensornet.notify.PageLink;
 import sensornet.protocol.PeerProtocol;
-import sensornet.query.CsvReadings;
-import sensornet.query.SensorHistory;
-import sensornet.query.SensorTable;
 import sensornet.sensor.Sensors;
 import sensornet.sensor.SilentSensor;
-import sensornet.sensor.limit.CaughtUp;
-import sensornet.sensor.limit.SensorLimit;
 import sensornet.status.DiskSpace;
 import sensornet.status.Rates;
 import sensornet.status.Snapshot;
@@ -59,7 +39,6 @@ import sensornet.store.Store;
 import sensornet.store.StoreThread;
 import sensornet.store.TimedDisk;
 import sensornet.tls.ExpiryWatch;
-import sensornet.tls.GroupKey;
 import sensornet.wire.Message;
 
 /** One running peer: the protocol wired to real sockets, files, clocks and sensors. */
@@ -76,6 +55,7 @@ public final class Peer {
     private final Counters counters = new Counters();
     private final CompletableFuture<Exit> exit = new CompletableFuture<>();
     private final CompletableFuture<Boolean> firstView = new CompletableFuture<>();
+    private final PageServer page;
     private PauseAwareClock clock;
     private DataDirectory directory;
     private Whereabouts whereabouts;
@@ -83,26 +63,15 @@ public final class Peer {
     private GroupCommit groupCommit;
     private PeerProtocol protocol;
     private PeerLogbook logbookFile;
-    private Logbook logbook;
     private TimerThread timer;
     /** Null until the peer has a place in the group; asked by other threads. */
     private volatile Sensors sensors;
-    /** Null with {@code --http-port off}. */
-    private HttpFront http;
-    private SensorHistory history;
-    private RecordFeed feed;
-    private PeerImports imports;
-    private PeerAlarms alarms;
-    /** Null with {@code --http-port off}. */
-    private SensorTable currentValues;
-    private StatusSource status;
+    private PeerServices services;
     private TimedDisk disk;
     private Rates rates;
     private DiskSpace space;
     /** Null without {@code --mdns}. */
     private GroupName groupName;
-    /** Everything that this peer submits goes through it. */
-    private SensorLimit limit;
     /** Null without a keystore. */
     private ExpiryWatch expiry;
     /** Why this peer leaves without being asked; null if it was asked. */
@@ -114,6 +83,7 @@ public final class Peer {
     private Peer(PeerConfig config, String version) {
         this.config = config;
         this.version = version;
+        page = new PageServer(config, counters);
     }
 
     /**
@@ -164,9 +134,7 @@ public final class Peer {
         }
         directory = DataDirectory.lock(config.peerDir());
         whereabouts.bind();
-        if (config.httpPort() >= 0) {
-            http = page(whereabouts.address());
-        }
+        page.bind(whereabouts.address());
         disk = new TimedDisk(directory.disk());
         Store store = new Store(disk, config.keepData(), config.fsync(), System::nanoTime, System::currentTimeMillis,
                 config.archive() == null ? null : new Archive(config.archive(), config.peerDir(), config.peerId()));
@@ -182,19 +150,19 @@ public final class Peer {
         timer = new TimerThread(this::tick, protocol::restMs);
         groupCommit = new GroupCommit(() -> whereabouts.network().flush(), () -> storeThread.gathers(), System::nanoTime);
         storeThread = new StoreThread(store, protocol, groupCommit::release);
-        logbook = logbookFile.start(protocol);
         space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
-        limit = new SensorLimit(config.peerDir(), config.maxSensors(), new CaughtUp(this::endOfRecord, storeThread::deliveredUpTo));
-        follow();
+        services = new PeerServices(config, protocol, storeThread, logbookFile.start(protocol),
+                new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), page::browserAddress);
+        services.start();
         rates = new Rates(storeThread::deliveredUpTo);
         space.start();
-        if (http != null) {
-            keepStatus(store);
-            serve();
+        if (page.isOn()) {
+            StatusSource status = keepStatus(store);
+            page.start(http -> services.serve(http, status, disk, version));
         }
         storeThread.start();
         whereabouts.start(protocol, this::diskMoves);
-        whereabouts.network().answerWith(pageAddress());
+        whereabouts.network().answerWith(page.address());
         if (config.mdns()) {
             groupName = GroupName.start(config.group(), protocol.group(), () -> whereabouts.address().address());
         }
@@ -202,24 +170,6 @@ public final class Peer {
         protocol.start();
         hasStarted = true;
         measure();
-    }
-
-    private void follow() {
-        history = new SensorHistory(config.peerDir());
-        feed = new RecordFeed(config.peerDir(), JournalViews.of(protocol.group(), protocol.group().journal()), storeThread::deliveredUpTo,
-                new CsvReadings(history));
-        storeThread.onDelivered(feed::wake);
-        imports = new PeerImports(protocol, storeThread::deliveredUpTo, limit, feed, logbook);
-        if (http != null) {
-            currentValues = SensorTable.following(feed, history);
-            history.start(feed);
-        }
-        alarms = new PeerAlarms(logbook, new Lookback(feed.past(), imports.rows(), SensorNames.IDS),
-                new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), config.notifySettings(),
-                () -> PageLink.of(http == null ? "" : http.browserAddress()));
-        feed.add(alarms.follower());
-        alarms.start();
-        feed.start(); // every follower is added before this
     }
 
     private void tick() {
@@ -243,46 +193,17 @@ public final class Peer {
         if (!config.mockSensors().isEmpty()) {
             LOG.warn("Made-up readings are recorded for {}: --sensor mock measures nothing", String.join(", ", mockIds()));
         }
-        sensors = Sensors.start(config.sensors(), config.sensorInterval(), limit.before(protocol::put),
+        sensors = Sensors.start(config.sensors(), config.sensorInterval(), services.limit().before(protocol::put),
                 directory.path().resolve(DataDirectory.SENSOR_IDS), config.peerId(), config.peerDir());
         whereabouts.watch();
     }
 
-    private HttpFront page(BindAddress bind) throws IOException {
-        InetAddress at = pageHost(bind);
-        if (config.tls() == null && !at.isLoopbackAddress()) {
-            LOG.warn("The page is open to everyone who reaches {}{}: they can read all readings, and change nothing", at.getHostAddress(),
-                    config.httpToken() == null ? "" : " and has the token");
-        }
-        return new HttpFront(at, config.httpPort(), config.tls(), config.httpToken(), counters);
-    }
-
-    /** Where the page listens while the peer has that address. */
-    private InetAddress pageHost(BindAddress bind) throws IOException {
-        if (config.httpBind() == null) {
-            return HttpFront.usually(bind.address(), config.tls() != null);
-        }
-        try {
-            return BindAddress.find(config.httpBind()).address();
-        } catch (NoAddressYet e) {
-            LOG.warn("--http-bind {}: {}; the page is for this machine only until the peer's own address changes", config.httpBind(),
-                    e.getMessage());
-            return InetAddress.getLoopbackAddress();
-        } catch (NetException e) {
-            throw new IOException("--http-bind " + config.httpBind() + ": " + e.getMessage(), e);
-        }
-    }
-
-    private String pageAddress() {
-        return http == null ? "" : http.address();
-    }
-
     /** Call it before the first event, so that the story is complete. */
-    private void keepStatus(Store store) {
+    private StatusSource keepStatus(Store store) {
         Timeline timeline = new Timeline(protocol.group());
-        timeline.leaveOut(alarms::isRetired);
+        timeline.leaveOut(services.alarms()::isRetired);
         protocol.group().addListener(timeline);
-        status = new StatusSource(protocol, timeline, new StatusSource.Gauges(storeThread::deliveredUpTo,
+        return new StatusSource(protocol, timeline, new StatusSource.Gauges(storeThread::deliveredUpTo,
                 storeThread::queued, to -> whereabouts.network().queuedBytes(to), () -> counted(store),
                 whereabouts::trouble, this::silent, space::room, () -> warnings(store)), rates, mockIds());
     }
@@ -295,18 +216,12 @@ public final class Peer {
         all.put("values_without_column", store.valuesWithoutColumn());
         Sensors started = sensors;
         all.put("sensor_input_not_recorded", started == null ? 0 : started.omitted());
-        all.putAll(limit.counters());
+        all.putAll(services.limit().counters());
         return all;
     }
 
     private List<String> mockIds() {
         return Sensors.mockIds(config.sensors(), config.peerId(), config.peerDir());
-    }
-
-    private long endOfRecord() {
-        synchronized (protocol.group()) {
-            return protocol.group().active() ? protocol.group().journal().last() : CaughtUp.NO_GROUP;
-        }
     }
 
     private DiskSpace.Held held() {
@@ -318,40 +233,13 @@ public final class Peer {
 
     private List<String> warnings(Store store) {
         DiskSpace.Room room = space.room();
-        return Stream.of(room == null ? null : room.warning(), store.trimTrouble(), limit.warning(), logbookFile.trouble())
+        return Stream.of(room == null ? null : room.warning(), store.trimTrouble(), services.limit().warning(), logbookFile.trouble())
                 .filter(Objects::nonNull).toList();
     }
 
     private List<SilentSensor> silent() {
         Sensors started = sensors;
         return started == null ? List.of() : started.silent();
-    }
-
-    private void serve() {
-        PeerPages.serve(http, status, config.peerDir(), history, feed, currentValues, alarms, disk, config.broadcastPort(), version,
-                new HttpText(config.tls()));
-        http.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
-        imports.serve(http);
-        allowChanges();
-        if (config.mdns()) {
-            http.answerAs(GroupName.of(config.group()));
-        }
-        http.start();
-        LOG.info("Page, /status and /metrics at {}/", HttpText.url(http.browserAddress()));
-    }
-
-    /** A full disk must not keep the peer from starting: expiry may be about to free it. */
-    private void allowChanges() {
-        GroupKey key = config.tls() == null || config.isNamedByCertificate() ? null : config.tls().keys().get(0);
-        String token = key == null ? ChangeAccess.tokenOf(config.peerDir()) : key.changeToken();
-        http.allowChanges(HttpToken.of(token));
-        try {
-            new ChangeAccess(token, http.browserAddress(), config.group(), config.broadcastPort(), key == null ? "" : key.viewToken())
-                    .write(config.peerDir());
-        } catch (IOException e) {
-            LOG.warn("Cannot write {} ({}): commands that change something need another peer until this one is restarted",
-                    config.peerDir().resolve(ChangeAccess.FILE), e.toString());
-        }
     }
 
     /** A peer whose disk hangs must not look alive to others (attack F18). */
@@ -368,7 +256,7 @@ public final class Peer {
         if (!exit.isDone()) {
             LOG.info("Asked to stop: leaving the group (a second signal ends the process at once)");
         }
-        alarms.close(); // while the group can still learn which messages were sent
+        services.alarms().close(); // while the group can still learn which messages were sent
         protocol.leave();
         Exit why = exit.join();
         close();
@@ -387,15 +275,9 @@ public final class Peer {
         if (groupName != null) {
             groupName.close();
         }
-        if (http != null) {
-            http.close();
-        }
-        if (alarms != null) {
-            alarms.close();
-        }
-        if (feed != null) {
-            feed.close();
-            history.close();
+        page.close();
+        if (services != null) {
+            services.close();
         }
         if (expiry != null) {
             expiry.close();
@@ -434,16 +316,10 @@ public final class Peer {
 
     /** Called on the thread of the address watch. */
     private final class AddressOwner implements Whereabouts.Owner {
-        /** A page whose address stays is not touched: its port is in use, and perhaps fixed. */
         @Override
         public String movePage(BindAddress next) throws IOException {
-            if (http != null && !http.host().equals(pageHost(next))) {
-                HttpFront moved = page(next);
-                http.close();
-                http = moved;
-                serve();
-            }
-            return pageAddress();
+            page.move(next);
+            return page.address();
         }
 
         /** As at any other end, readings are first delivered, or kept for the next start. */

@@ -74,8 +74,13 @@ public final class InProcessPeer implements AutoCloseable {
     /** Returns when the record has one more reading for each line. */
     public void record(List<String> lines) throws IOException {
         int last = Files.readAllLines(input).size() + lines.size();
-        Files.write(input, lines, StandardOpenOption.APPEND);
+        offer(lines);
         Await.until("reading " + last + " is recorded", () -> get("/readings?format=json&from=" + last).startsWith("200 {"));
+    }
+
+    /** Gives the lines to the peer, and does not wait. */
+    public void offer(List<String> lines) throws IOException {
+        Files.write(input, lines, StandardOpenOption.APPEND);
     }
 
     public int httpPort() {

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Finds the name that somebody meant. */
-final class Nearest {
+public final class Nearest {
     private static final int FEW_ERRORS = 2;
 
     private Nearest() {
     }
 
     /** The name that the fewest edits lead to, however many. Case and the stars of a pattern do not count. */
-    static Optional<String> of(String typed, Collection<String> names) {
+    public static Optional<String> of(String typed, Collection<String> names) {
         String wanted = typed.replace("*", "").toLowerCase(Locale.ROOT);
         return names.stream().min(Comparator.<String>comparingInt(name -> {
             String lower = name.toLowerCase(Locale.ROOT);

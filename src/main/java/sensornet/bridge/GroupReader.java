@@ -2,7 +2,9 @@ package sensornet.bridge;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Supplier;
 import picocli.CommandLine.ParseResult;
+import sensornet.catalog.Catalog;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
@@ -20,6 +22,7 @@ public final class GroupReader {
     private final boolean follow;
     private final ProgressLine progressLine;
     private final HttpText asker;
+    private final CatalogWatch catalog;
 
     /** Is told whether the readings that come are a backlog. */
     public interface Backlog {
@@ -47,7 +50,13 @@ public final class GroupReader {
         this.line = line;
         this.follow = follow;
         this.progressLine = progressLine;
-        this.asker = PeerOptions.asker(line);
+        this.asker = PeerOptions.client(line);
+        this.catalog = new CatalogWatch(asker);
+    }
+
+    /** The names and hidden sensors of the group. Ask it on the thread that reads. */
+    public Supplier<Catalog> catalog() {
+        return catalog;
     }
 
     /**
@@ -80,6 +89,7 @@ public final class GroupReader {
     public void catchUpAndRead(ReadingProgress progress, ReadingFeed.Sink sink, Backlog backlog) throws UsageException, IOException {
         ReadingFeed feed = new ReadingFeed(asker, progress, 1, true, sink);
         tryPeers(peer -> {
+            catalog.askAt(peer);
             backlog.behind();
             boolean caughtUp;
             do {

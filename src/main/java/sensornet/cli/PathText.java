@@ -23,7 +23,7 @@ public final class PathText {
     }
 
     /** @throws UsageException letters of the text were lost before Java got it */
-    static void checkLetters(String shown, String text) throws UsageException {
+    public static void checkLetters(String shown, String text) throws UsageException {
         if (text.indexOf(LOST) >= 0) {
             throw new UsageException(shown + LOCALE);
         }

@@ -12,10 +12,13 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.command.AlarmCommand;
 import sensornet.cli.command.CompletionCommand;
+import sensornet.cli.command.HideCommand;
 import sensornet.cli.command.KeyCommand;
 import sensornet.cli.command.LinkCommand;
 import sensornet.cli.command.LogbookCommand;
 import sensornet.cli.command.ManCommand;
+import sensornet.cli.command.NameCommand;
+import sensornet.cli.command.NoteCommand;
 import sensornet.cli.command.RetireCommand;
 import sensornet.cli.command.SensorsCommand;
 import sensornet.cli.command.StatusCommand;
@@ -37,6 +40,9 @@ public final class Subcommands {
                 new StatusCommand(),
                 new TailCommand(),
                 new AlarmCommand(),
+                new NameCommand(),
+                new NoteCommand(),
+                new HideCommand(),
                 new RetireCommand(),
                 new LogbookCommand(),
                 new VerifyCommand(),

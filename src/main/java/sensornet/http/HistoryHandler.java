@@ -11,6 +11,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import sensornet.catalog.Catalog;
+import sensornet.catalog.Note;
 import sensornet.json.JsonWriter;
 import sensornet.payload.Ids;
 import sensornet.payload.QuantityNames;
@@ -34,6 +37,7 @@ final class HistoryHandler implements HttpHandler {
 
     private final SensorHistory history;
     private final HistoryQuestions questions;
+    private final Supplier<Catalog> catalog;
 
     private record Wanted(List<String> sensors, Set<String> quantities, Long from, long to, int points) {
         static Wanted of(HttpExchange exchange) throws Query.Refused {
@@ -55,7 +59,8 @@ final class HistoryHandler implements HttpHandler {
         }
     }
 
-    HistoryHandler(SensorHistory history, HistoryQuestions questions) {
+    HistoryHandler(SensorHistory history, HistoryQuestions questions, Supplier<Catalog> catalog) {
+        this.catalog = catalog;
         this.history = history;
         this.questions = questions;
     }
@@ -68,28 +73,34 @@ final class HistoryHandler implements HttpHandler {
 
     private String answer(Wanted wanted) throws IOException {
         long deadline = System.nanoTime() + WAIT_NANOS;
-        long from = wanted.from == null ? earliest(wanted, deadline) : wanted.from;
+        Catalog names = catalog.get();
+        long from = wanted.from == null ? earliest(wanted, names, deadline) : wanted.from;
         JsonWriter json = new JsonWriter().beginObject().member("from", from).member("to", wanted.to).member("points", wanted.points)
                 .name("sensors").beginArray();
         for (String sensor : wanted.sensors) {
             json.beginObject().member("id", sensor).name("lines").beginObject();
             String wait = null;
             try {
-                history.askAll(sensor, wanted.quantities, from, wanted.to, wanted.points, deadline)
+                history.askAll(names.selection(sensor), wanted.quantities, from, wanted.to, wanted.points, deadline)
                         .forEach((quantity, parts) -> line(json.name(quantity), parts));
             } catch (NoSuchFileException e) {
                 // It has no readings yet, or a merge has just removed them.
             } catch (SensorHistory.NotReady e) {
                 wait = e.getMessage();
             }
-            json.endObject().member("wait", wait).endObject();
+            json.endObject().member("wait", wait);
+            List<Note> notes = names.notes(sensor).stream().filter(note -> note.touches(from, wanted.to)).toList();
+            if (!notes.isEmpty()) {
+                CatalogRoutes.notes(json.name("notes"), notes);
+            }
+            json.endObject();
         }
         return json.endArray().endObject().toString();
     }
 
-    private long earliest(Wanted wanted, long deadline) throws IOException {
+    private long earliest(Wanted wanted, Catalog names, long deadline) throws IOException {
         long earliest = wanted.to - 1;
-        for (String sensor : wanted.sensors) {
+        for (String sensor : wanted.sensors.stream().flatMap(id -> names.ids(id).stream()).toList()) {
             try {
                 earliest = Math.min(earliest, history.earliest(sensor, FIRST, deadline));
             } catch (NoSuchFileException e) {

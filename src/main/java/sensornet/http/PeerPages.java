@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import sensornet.catalog.Catalog;
 import sensornet.client.HttpText;
 import sensornet.feed.RecordFeed;
 import sensornet.query.CsvReadings;
@@ -27,15 +29,26 @@ public final class PeerPages {
     /** The page's own files. No slash or second dot in a row, so nothing outside their directory can be named. */
     private static final Pattern FILES = Pattern.compile("/(\\w{1,32}\\.){1,3}(html|js|css|svg)");
 
+    /**
+     * Where the answers about sensors come from.
+     *
+     * @param directory of the peer's data
+     * @param sensors follows {@code feed}
+     * @param alarms null if there are none
+     */
+    public record Sources(Path directory, SensorHistory history, RecordFeed feed, SensorTable sensors, AlarmService alarms,
+                          Supplier<Catalog> catalog) {
+    }
+
     private final StatusSource status;
-    private final SensorTable sensors;
+    private final Sources sources;
     private final Neighbours neighbours;
     private final String address;
     private final String version;
 
-    private PeerPages(StatusSource status, SensorTable sensors, Neighbours neighbours, String address, String version) {
+    private PeerPages(StatusSource status, Sources sources, Neighbours neighbours, String address, String version) {
         this.status = status;
-        this.sensors = sensors;
+        this.sources = sources;
         this.neighbours = neighbours;
         this.address = address;
         this.version = version;
@@ -54,17 +67,20 @@ public final class PeerPages {
     public static void serve(HttpFront front, StatusSource status, Path directory, SensorHistory history, LongSupplier delivered,
                              TimedDisk disk, int broadcastPort, String version, HttpText asker) {
         RecordFeed feed = new RecordFeed(directory, status.journalViews(), delivered, new CsvReadings(history));
-        serve(front, status, directory, history, feed, SensorTable.following(feed, history), null, disk, broadcastPort, version, asker);
+        serve(front, status, new Sources(directory, history, feed, SensorTable.following(feed, history), null, () -> Catalog.EMPTY), disk,
+                broadcastPort, version, asker);
     }
 
-    /** The same with the peer's own feed, which {@code sensors} follows, and with its alarms unless those are null. */
-    public static void serve(HttpFront front, StatusSource status, Path directory, SensorHistory history, RecordFeed feed,
-                             SensorTable sensors, AlarmService alarms, TimedDisk disk, int broadcastPort, String version, HttpText asker) {
-        PeerPages pages = new PeerPages(status, sensors, new Neighbours(status, broadcastPort, asker), front.address(),
-                version);
+    /** The same with the peer's own feed and its followers. */
+    public static void serve(HttpFront front, StatusSource status, Sources sources, TimedDisk disk, int broadcastPort, String version,
+                             HttpText asker) {
+        SensorTable sensors = sources.sensors();
+        SensorHistory history = sources.history();
+        AlarmService alarms = sources.alarms();
+        PeerPages pages = new PeerPages(status, sources, new Neighbours(status, broadcastPort, asker), front.address(), version);
         front.serve("/", pages::file);
         front.serve("/status", pages::status);
-        front.serve("/sensors", new SensorsHandler(sensors::sensors, () -> status.snapshot().silent()));
+        front.serve("/sensors", new SensorsHandler(sensors::sensors, () -> status.snapshot().silent(), sources.catalog()));
         front.serve("/neighbours", x -> Answers.json(x, pages.neighbours.json()));
         front.serve("/healthz", x -> Answers.text(x, 200, "alive\n"));
         front.serve("/readyz", pages::ready);
@@ -73,19 +89,20 @@ public final class PeerPages {
         if (alarms != null) {
             AlarmRoutes.serve(front, alarms);
         }
-        front.serve("/readings", new ReadingsHandler(feed, history, sensors, () -> status.snapshot().isInView(), System::nanoTime));
+        front.serve("/readings", new ReadingsHandler(sources.feed(), history, sensors, () -> status.snapshot().isInView(), System::nanoTime));
         HistoryQuestions questions = new HistoryQuestions();
-        front.serve("/query", new QueryHandler(history, questions));
-        front.serve("/series", new SeriesHandler(directory, questions));
-        front.serve("/history", new HistoryHandler(history, questions));
+        front.serve("/query", new QueryHandler(history, questions, sources.catalog()));
+        front.serve("/series", new SeriesHandler(sources.directory(), questions));
+        front.serve("/history", new HistoryHandler(history, questions, sources.catalog()));
     }
 
     private void status(HttpExchange exchange) throws IOException {
         Query query = new Query(exchange, "sensors", "brief");
         long limit = query.number("sensors", SENSORS, 0);
-        List<Last> list = query.flag("brief") ? null : sensors.sensors();
+        Catalog catalog = sources.catalog().get();
+        List<Last> list = query.flag("brief") ? null : catalog.listed(sources.sensors().sensors(), false);
         Answers.json(exchange, StatusJson.write(status.snapshot(), address, version, list,
-                (int) Math.min(limit, MOST_SENSORS)));
+                (int) Math.min(limit, MOST_SENSORS), catalog));
     }
 
     /** 200 if the peer accepts readings: it is in a view, so it has caught up, and has a quorum. */
@@ -99,7 +116,8 @@ public final class PeerPages {
         String file = path.equals("/") ? "/index.html" : path;
         if (!FILES.matcher(file).matches() || PeerPages.class.getResource("/page" + file) == null) {
             Answers.text(exchange, 404,
-                    "not found: there are /, /status, /sensors, /history, /query, /readings, /metrics, /healthz, /readyz\n");
+                    "not found: there are /, /status, /sensors, /history, /query, /readings, /metrics, /healthz, /readyz,"
+                            + " /alarms, /logbook, /catalog, /export, /report\n");
             return;
         }
         try (InputStream in = PeerPages.class.getResourceAsStream("/page" + file)) {

@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
+import sensornet.catalog.Catalog;
 import sensornet.json.JsonWriter;
 import sensornet.payload.Ids;
 import sensornet.payload.QuantityNames;
@@ -28,8 +30,10 @@ final class QueryHandler implements HttpHandler {
 
     private final SensorHistory history;
     private final HistoryQuestions questions;
+    private final Supplier<Catalog> catalog;
 
-    QueryHandler(SensorHistory history, HistoryQuestions questions) {
+    QueryHandler(SensorHistory history, HistoryQuestions questions, Supplier<Catalog> catalog) {
+        this.catalog = catalog;
         this.history = history;
         this.questions = questions;
     }
@@ -69,7 +73,7 @@ final class QueryHandler implements HttpHandler {
 
     private void ask(SensorHistory.Question question, boolean gaps, SensorHistory.Sink sink) throws IOException {
         OutageParts parts = new OutageParts();
-        history.ask(question, WAIT_MS, gaps ? parts : sink);
+        history.ask(question, catalog.get().selection(question.sensor()), WAIT_MS, gaps ? parts : sink);
         parts.passTo(sink);
     }
 

@@ -9,21 +9,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import sensornet.catalog.Catalog;
 import sensornet.json.JsonWriter;
 import sensornet.query.SensorTable.Last;
 import sensornet.sensor.SilentSensor;
 import sensornet.status.StatusJson;
 
 /**
- * {@code /sensors?match=TEXT&from=N&limit=N&sort=ORDER&first=ID}: the newest values of sensors whose id contains the text, and the
+ * {@code /sensors?match=TEXT&from=N&limit=N&sort=ORDER&first=ID&hidden}: the newest values of sensors whose id or name contains the text, and the
  * sensors of this peer that have never given a value. Those in {@code first} come first, in any order.
  */
 final class SensorsHandler implements HttpHandler {
     private static final int LIMIT = 100;
     private static final int MOST = 10_000;
-    /** What is sorted by, the lowest first. Sensors with the same number stay in the order of their ids. */
+    /** What is sorted by, the lowest first. Sensors with the same number stay in the order of their names. */
     private static final Map<String, ToDoubleFunction<Last>> ORDERS = Map.of("name", l -> 0, "newest", l -> -l.pace().heard(),
             "oldest", l -> l.pace().heard(), "highest", l -> -value(l), "lowest", SensorsHandler::value);
 
@@ -32,16 +34,18 @@ final class SensorsHandler implements HttpHandler {
 
     private final Supplier<List<Last>> sensors;
     private final Supplier<List<SilentSensor>> silent;
+    private final Supplier<Catalog> catalog;
 
     /** @param sensors in the order of their ids */
-    SensorsHandler(Supplier<List<Last>> sensors, Supplier<List<SilentSensor>> silent) {
+    SensorsHandler(Supplier<List<Last>> sensors, Supplier<List<SilentSensor>> silent, Supplier<Catalog> catalog) {
+        this.catalog = catalog;
         this.sensors = sensors;
         this.silent = silent;
     }
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
-        Query query = new Query(exchange, "match", "from", "limit", "sort", "first");
+        Query query = new Query(exchange, "match", "from", "limit", "sort", "first", "hidden");
         long from = query.number("from", 0, 0);
         long limit = Math.min(MOST, query.number("limit", LIMIT, 0));
         String match = query.text("match", "").toLowerCase(Locale.ROOT);
@@ -50,13 +54,16 @@ final class SensorsHandler implements HttpHandler {
         if (order == null) {
             throw query.refuse("sort", "one of name, newest, oldest, highest, lowest");
         }
-        List<Last> matching = sensors.get().stream().filter(l -> l.id().toLowerCase(Locale.ROOT).contains(match))
-                .map(l -> new Ranked(l, first.contains(l.id()), order.applyAsDouble(l)))
+        Catalog names = catalog.get();
+        Predicate<String> matches = text -> text.toLowerCase(Locale.ROOT).contains(match);
+        List<Last> matching = names.listed(sensors.get(), query.flag("hidden")).stream()
+                .filter(l -> matches.test(names.name(l.id())) || names.ids(l.id()).stream().anyMatch(matches))
+                .map(l -> new Ranked(l, names.ids(l.id()).stream().anyMatch(first::contains), order.applyAsDouble(l)))
                 .sorted(Comparator.comparing((Ranked r) -> !r.isFirst).thenComparingDouble(Ranked::rank)).map(Ranked::last).toList();
         JsonWriter json = new JsonWriter().beginObject().member("matching", matching.size()).name("sensors");
-        StatusJson.sensors(json, matching.stream().skip(from).limit(limit).toList(), Instant.now());
+        StatusJson.sensors(json, matching.stream().skip(from).limit(limit).toList(), Instant.now(), names);
         json.name("silent");
-        StatusJson.silent(json, silent.get().stream().filter(s -> s.id().toLowerCase(Locale.ROOT).contains(match)).toList());
+        StatusJson.silent(json, silent.get().stream().filter(s -> matches.test(s.id()) && !names.isHidden(s.id())).toList());
         Answers.json(exchange, json.endObject().toString());
     }
 

@@ -30,6 +30,15 @@ final class Buckets {
         return parts[part];
     }
 
+    /** Takes in the values of others with the same parts, and returns this. */
+    Buckets add(Buckets others) {
+        for (int i = 0; i < parts.length; i++) {
+            Summary part = others.parts[i];
+            parts[i].add(part.count, part.sum, part.least, part.greatest);
+        }
+        return this;
+    }
+
     /** Where a part begins. */
     long start(int part) {
         return from + ((to - from) * part + parts.length - 1) / parts.length;

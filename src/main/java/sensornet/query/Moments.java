@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /** Parses times from users: ISO-8601 with a zone, or in UTC without one. A day without a time means its beginning. */
@@ -17,13 +18,18 @@ public final class Moments {
 
     /** @throws IllegalArgumentException with one line that names the parameter */
     public static Instant parse(String name, String text) {
+        return parse(name, text, ZoneOffset.UTC);
+    }
+
+    /** The same with another zone for times that name none. */
+    public static Instant parse(String name, String text, ZoneId zone) {
         try {
             // A plus in a query means a space. In front of a time of day it is a space.
             String iso = text.strip().replaceFirst("(:\\d.*) (\\d\\d:?\\d\\d)$", "$1+$2").replace(' ', 'T')
                     .replaceFirst("(T.*[+-]\\d\\d)(\\d\\d)$", "$1:$2"); // as date +%z writes it
-            Instant time = iso.matches("\\d{4}-\\d\\d-\\d\\d") ? LocalDate.parse(iso).atStartOfDay(ZoneOffset.UTC).toInstant()
+            Instant time = iso.matches("\\d{4}-\\d\\d-\\d\\d") ? LocalDate.parse(iso).atStartOfDay(zone).toInstant()
                     : iso.matches(".*([Zz]|[+-]\\d\\d(:?\\d\\d)?)") && iso.indexOf('T') > 0 ? OffsetDateTime.parse(iso).toInstant()
-                    : LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC);
+                    : LocalDateTime.parse(iso).atZone(zone).toInstant();
             if (!time.isBefore(FIRST) && !time.isAfter(LAST)) {
                 return time;
             }

@@ -1,12 +1,12 @@
 package sensornet.query;
 
 /** Orders names as people do: {@code room-2} comes before {@code room-10}. */
-final class NaturalOrder {
+public final class NaturalOrder {
     private NaturalOrder() {
     }
 
     /** As in a {@link java.util.Comparator}. Only equal names are equal. */
-    static int compare(String a, String b) {
+    public static int compare(String a, String b) {
         int i = 0;
         int j = 0;
         while (i < a.length() && j < b.length()) {

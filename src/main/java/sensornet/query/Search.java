@@ -1,8 +1,14 @@
 package sensornet.query;
 
 import java.io.IOException;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.DoubleBinaryOperator;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import sensornet.csvfile.CsvBlocks;
 import sensornet.csvfile.CsvRow;
 
@@ -28,51 +34,59 @@ final class Search {
         this.index = index;
     }
 
-    /** Null if the question has no times and there are no readings to take them from. */
-    Buckets answer(SensorHistory.Question question) throws IOException {
-        if (question.quantity() != null && !csv.quantities.contains(question.quantity())) {
-            throw new SensorHistory.NoSuchQuantity(question.quantity(), csv.quantities);
-        }
-        boolean isWhole = question.quantity() != null && question.from() != null && question.to() != null;
-        Overview all = isWhole ? null : new Overview();
-        int quantity = question.quantity() == null ? all.quantity() : csv.quantities.indexOf(question.quantity());
-        long from = question.from() == null ? all.earliest : question.from();
-        long to = question.to() == null ? all.latest + 1 : question.to();
-        if (from >= to) {
-            return null;
-        }
-        int points = (int) Math.min(question.points(), to - from); // a single reading has one time, and not a hundred equal ones
-        return answer(new int[] {quantity}, from, to, points)[0];
+    /** The times of all readings, and the first quantity with values. */
+    record Extent(long earliest, long latest, String quantity) {
     }
 
-    /** Answers for several quantities in one pass. The parts of all begin at the same times. */
-    Buckets[] answer(int[] quantities, long from, long to, int points) throws IOException {
-        Buckets[] answers = new Buckets[quantities.length];
-        Arrays.setAll(answers, i -> new Buckets(from, to, points));
-        if (answers.length == 0) {
+    /** @param column in the index; -1 for a derived quantity, for which every row is read */
+    private record Line(int column, ToDoubleFunction<CsvRow> value, Buckets parts) {
+    }
+
+    Extent extent() throws IOException {
+        Overview all = new Overview();
+        return new Extent(all.earliest, all.latest, csv.quantities.isEmpty() ? "" : csv.quantities.get(all.quantity()));
+    }
+
+    /** Answers for several quantities in one pass, leaving out those that the file does not give. The parts of all begin at the same times. */
+    Map<String, Buckets> answer(Selection selection, Set<String> quantities, long from, long to, int points) throws IOException {
+        Map<String, Buckets> answers = new LinkedHashMap<>();
+        List<Line> lines = new ArrayList<>();
+        for (String name : Stream.concat(csv.quantities.stream(), selection.derived().keySet().stream().sorted()).distinct()
+                .filter(quantities::contains).toList()) {
+            int column = csv.quantities.indexOf(name);
+            DoubleBinaryOperator formula = selection.derived().get(name);
+            answers.put(name, new Buckets(from, to, points));
+            lines.add(new Line(column, column >= 0 ? row -> row.value(column) : row -> formula.applyAsDouble(row.value(0), row.value(1)),
+                    answers.get(name)));
+        }
+        if (lines.isEmpty()) {
             return answers;
         }
+        boolean isIndexed = lines.stream().allMatch(line -> line.column() >= 0);
         index.forEach((start, record) -> {
-            if (answers[0].areTogether(record.earliest(), record.latest())) {
-                for (int i = 0; i < answers.length; i++) {
-                    record.addTo(answers[i].at(record.earliest()), quantities[i]);
+            if (isIndexed && lines.get(0).parts().areTogether(record.earliest(), record.latest())
+                    && !selection.excludes(record.earliest(), record.latest())) {
+                for (Line line : lines) {
+                    record.addTo(line.parts().at(record.earliest()), line.column());
                 }
             } else if (record.latest() >= from && record.earliest() < to) {
                 csv.read(start, (int) (record.end() - start));
-                addRows(answers, quantities);
+                addRows(lines, selection);
             }
         });
-        readRest(() -> addRows(answers, quantities));
+        readRest(() -> addRows(lines, selection));
         return answers;
     }
 
-    private void addRows(Buckets[] answers, int[] quantities) {
+    private void addRows(List<Line> lines, Selection selection) {
         csv.forEach(row -> {
             long time = row.time();
-            for (int i = 0; i < answers.length && answers[i].contains(time); i++) {
-                double value = row.value(quantities[i]);
-                if (!Double.isNaN(value)) {
-                    answers[i].at(time).add(value);
+            if (lines.get(0).parts().contains(time) && !selection.excludes(time, time)) {
+                for (Line line : lines) {
+                    double value = line.value().applyAsDouble(row);
+                    if (!Double.isNaN(value)) {
+                        line.parts().at(time).add(value);
+                    }
                 }
             }
         });

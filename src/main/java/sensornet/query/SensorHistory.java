@@ -5,12 +5,13 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Threads;
@@ -112,11 +113,41 @@ public final class SensorHistory implements AutoCloseable {
      * @throws NotReady see there
      */
     public void ask(Question question, long waitMs, Sink sink) throws IOException {
+        ask(question, Selection.of(question.sensor()), waitMs, sink);
+    }
+
+    /** The same for the rows of a selection, whatever sensor the question names. */
+    public void ask(Question question, Selection selection, long waitMs, Sink sink) throws IOException {
         long deadline = System.nanoTime() + waitMs * 1_000_000; // also of those that wait for another question
-        Buckets answer = withWhole(question.sensor(), deadline, (csv, index) -> new Search(csv, index).answer(question));
-        if (answer != null) {
-            tell(answer, sink);
+        boolean isWhole = question.quantity() != null && question.from() != null && question.to() != null;
+        List<Search.Extent> extents = isWhole ? List.of() : withEach(selection, deadline, (csv, index) -> new Search(csv, index).extent());
+        String quantity = question.quantity() == null ? extents.get(0).quantity() : question.quantity();
+        List<String> known = withEach(selection, deadline, (csv, index) -> csv.quantities).stream().flatMap(List::stream).distinct().toList();
+        if (question.quantity() != null && !known.contains(quantity) && !selection.derived().containsKey(quantity)) {
+            throw new NoSuchQuantity(quantity, known);
         }
+        long from = question.from() == null ? extents.stream().mapToLong(Search.Extent::earliest).min().orElseThrow() : question.from();
+        long to = question.to() == null ? extents.stream().mapToLong(Search.Extent::latest).max().orElseThrow() + 1 : question.to();
+        if (from < to) {
+            int points = (int) Math.min(question.points(), to - from); // a single reading has one time, and not a hundred equal ones
+            askAll(selection, Set.of(quantity), from, to, points, deadline).values().forEach(parts -> parts.accept(sink));
+        }
+    }
+
+    /** @throws NoSuchFileException none of the ids has readings */
+    private <T> List<T> withEach(Selection selection, long deadline, Work<T> work) throws IOException {
+        List<T> results = new ArrayList<>();
+        for (String id : selection.ids()) {
+            try {
+                results.add(withWhole(id, deadline, work));
+            } catch (NoSuchFileException e) {
+                LOG.trace("{} has a name and no readings", id); // they have expired
+            }
+        }
+        if (results.isEmpty()) {
+            throw new NoSuchFileException(directory.resolve(CsvName.of(selection.ids().get(0))).toString());
+        }
+        return results;
     }
 
     private static void tell(Buckets answer, Sink sink) {
@@ -139,16 +170,18 @@ public final class SensorHistory implements AutoCloseable {
      */
     public Map<String, Consumer<Sink>> askAll(String sensor, Set<String> quantities, long from, long to, int points, long deadline)
             throws IOException {
-        return withWhole(sensor, deadline, (csv, index) -> {
-            int[] wanted = IntStream.range(0, csv.quantities.size()).filter(q -> quantities.contains(csv.quantities.get(q))).toArray();
-            Buckets[] answers = new Search(csv, index).answer(wanted, from, to, points);
-            Map<String, Consumer<Sink>> lines = new LinkedHashMap<>();
-            for (int i = 0; i < wanted.length; i++) {
-                Buckets answer = answers[i];
-                lines.put(csv.quantities.get(wanted[i]), sink -> tell(answer, sink));
-            }
-            return lines;
-        });
+        return askAll(Selection.of(sensor), quantities, from, to, points, deadline);
+    }
+
+    /** The same for the rows of a selection. */
+    public Map<String, Consumer<Sink>> askAll(Selection selection, Set<String> quantities, long from, long to, int points, long deadline)
+            throws IOException {
+        Map<String, Buckets> merged = new LinkedHashMap<>();
+        withEach(selection, deadline, (csv, index) -> new Search(csv, index).answer(selection, quantities, from, to, points))
+                .forEach(answers -> answers.forEach((quantity, parts) -> merged.merge(quantity, parts, Buckets::add)));
+        Map<String, Consumer<Sink>> lines = new LinkedHashMap<>();
+        merged.forEach((quantity, parts) -> lines.put(quantity, sink -> tell(parts, sink)));
+        return lines;
     }
 
     /**

@@ -2,7 +2,11 @@ package sensornet.status;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import sensornet.catalog.Catalog;
+import sensornet.catalog.Derived;
 import sensornet.csvfile.SensorFile;
 import sensornet.export.RowFormat;
 import sensornet.json.JsonWriter;
@@ -25,6 +29,11 @@ public final class StatusJson {
      * @param limit how many sensors to list
      */
     public static String write(Snapshot s, String http, String version, List<Last> sensors, int limit) {
+        return write(s, http, version, sensors, limit, Catalog.EMPTY);
+    }
+
+    /** The same with the names of the sensors. */
+    public static String write(Snapshot s, String http, String version, List<Last> sensors, int limit, Catalog catalog) {
         JsonWriter json = new JsonWriter().beginObject();
         json.name("peer").beginObject().member("id", s.self().id())
                 .member("incarnation", Long.toHexString(s.self().identity().incarnation())).member("group", s.group())
@@ -63,7 +72,7 @@ public final class StatusJson {
         json.endObject();
         if (sensors != null) {
             json.member("sensor_count", sensors.size()).name("sensors");
-            sensors(json, sensors.subList(0, Math.min(limit, sensors.size())), s.at());
+            sensors(json, sensors.subList(0, Math.min(limit, sensors.size())), s.at(), catalog);
         }
         return json.endObject().toString();
     }
@@ -134,6 +143,11 @@ public final class StatusJson {
      * all that the sensor has at present in {@code quantities}.
      */
     public static void sensors(JsonWriter json, List<Last> sensors, Instant now) {
+        sensors(json, sensors, now, Catalog.EMPTY);
+    }
+
+    /** The same with their names, all their ids, and the derived quantities that they do not measure themselves. */
+    public static void sensors(JsonWriter json, List<Last> sensors, Instant now, Catalog catalog) {
         json.beginArray();
         for (Last l : sensors) {
             long at = SensorFile.millis(l.timestamp());
@@ -158,9 +172,25 @@ public final class StatusJson {
                     json.value(name);
                 }
             });
-            json.endArray().endObject();
+            json.endArray().member("name", catalog.name(l.id())).member("hidden", catalog.isHidden(l.id()));
+            strings(json, "ids", catalog.ids(l.id()));
+            derived(json.name("derived"), l);
+            json.endObject();
         }
         json.endArray();
+    }
+
+    private static void derived(JsonWriter json, Last last) {
+        Map<String, String> values = new HashMap<>();
+        last.forEach(values::put);
+        json.beginObject();
+        for (Derived derived : Derived.values()) {
+            double value = derived.of(number(values.get(Derived.TEMPERATURE)), number(values.get(Derived.HUMIDITY)));
+            if (!Double.isNaN(value) && !values.containsKey(derived.quantity())) {
+                json.member(derived.quantity(), value);
+            }
+        }
+        json.endObject();
     }
 
     /** NaN, which becomes null in JSON, if the text is not a number. */

@@ -88,8 +88,8 @@ final class MqttBridge {
             ReadingProgress progress = known == null ? new ReadingProgress() : known;
             attempts.accepted();
             line.begin(progress.sequence());
-            StateTopics states = new StateTopics(topics, settings.discovery() ? new HomeAssistant(topics) : null, retained.states(),
-                    System::currentTimeMillis);
+            StateTopics states = new StateTopics(topics, settings.discovery() ? new HomeAssistant(topics, reader.catalog()) : null,
+                    retained.states(), System::currentTimeMillis);
             MqttOutput sink = new MqttOutput(connected, settings, states, known, line);
             output = sink;
             Thread signs = new Thread(() -> signs(connected, sink, since), "bridge-signs");

@@ -68,6 +68,14 @@ final class StateTopics {
      * @param all also those of sensors whose import may not have ended
      */
     void publish(boolean all, Outlet outlet) throws TargetFailure {
+        if (caughtUp && discovery != null && discovery.refresh()) {
+            for (SensorState state : sensors.values()) {
+                for (Publication message : unpublished.containsKey(state.id()) ? List.<Publication>of()
+                        : discovery.messages(state, clock.getAsLong())) {
+                    outlet.send(message);
+                }
+            }
+        }
         for (Iterator<SensorState> each = unpublished.values().iterator(); caughtUp && each.hasNext(); ) {
             SensorState state = each.next();
             if (all || !state.isReplayed(clock.getAsLong(), IMPORT_PAUSE_MS)) {

@@ -140,7 +140,7 @@ final class GroupTable {
         Table table = new Table("sensor", ">sequence", ">age", ">temperature_c", ">humidity_pct", ">pressure_hpa", "");
         for (Object o : some) {
             Map<?, ?> s = (Map<?, ?>) o;
-            table.row(s.get("id"), s.get("sequence"), length(s.get("age_seconds")), s.get("temperature_c"),
+            table.row(s.get("name") == null ? s.get("id") : s.get("name"), s.get("sequence"), length(s.get("age_seconds")), s.get("temperature_c"),
                     s.get("humidity_pct"), s.get("pressure_hpa"), more(s));
         }
         long more = number(best.get("sensor_count")) - some.size();

@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import sensornet.alarm.Selector;
 import sensornet.bridge.TargetFailure;
+import sensornet.catalog.Catalog;
+import sensornet.catalog.Hiding;
 import sensornet.feed.TestRecord;
 import sensornet.json.JsonReader;
 
@@ -66,6 +70,30 @@ class StateTopicsTest {
         for (int i = 0; i < readings; i++) {
             reading(interval, 0, "1", "");
         }
+    }
+
+    @Test
+    void homeAssistantFollowsNamesAndHiddenSensors() throws TargetFailure {
+        Catalog[] catalog = {Catalog.EMPTY};
+        states = new StateTopics(TOPICS, new HomeAssistant(TOPICS, () -> catalog[0]), List.of(), () -> now);
+        states.caughtUp(true);
+        reading(0, 0, "1", "");
+        Publication first = last("/config");
+        catalog[0] = new Catalog(Map.of("s", "Freezer 1"), List.of(), List.of());
+        states.publish(false, sent::add);
+        assertEquals(first.topic(), last("/config").topic());
+        assertEquals("Freezer 1", ((Map<?, ?>) member(last("/config"), "device")).get("name"));
+
+        Map<String, String> twoIds = new LinkedHashMap<>(Map.of("s", "Freezer 1"));
+        twoIds.put("next", "Freezer 1");
+        catalog[0] = new Catalog(twoIds, List.of(), List.of());
+        states.offer(TestRecord.reading("2", Instant.ofEpochMilli(now += MINUTE).toString(), "next", "7", "", ""), sent::add);
+        states.publish(false, sent::add);
+        assertEquals(7L, member(last("t/current/s/temperature_c"), "temperature_c"), "the entity outlasts the radio id");
+
+        catalog[0] = new Catalog(twoIds, List.of(new Hiding(new Selector("Freezer*"), false, "", 0)), List.of());
+        reading(MINUTE, 0, "2", "");
+        assertEquals("", last(first.topic()).payload());
     }
 
     @Test

@@ -1,0 +1,101 @@
+package sensornet;
+
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import sensornet.alarm.Lookback;
+import sensornet.alarm.OwnHost;
+import sensornet.catalog.LiveCatalog;
+import sensornet.client.HttpText;
+import sensornet.feed.JournalViews;
+import sensornet.feed.RecordFeed;
+import sensornet.group.GroupView;
+import sensornet.http.CatalogRoutes;
+import sensornet.http.HttpFront;
+import sensornet.http.LogbookHandler;
+import sensornet.http.PeerPages;
+import sensornet.logbook.Logbook;
+import sensornet.notify.PageLink;
+import sensornet.protocol.PeerProtocol;
+import sensornet.query.CsvReadings;
+import sensornet.query.SensorHistory;
+import sensornet.query.SensorTable;
+import sensornet.sensor.limit.CaughtUp;
+import sensornet.sensor.limit.SensorLimit;
+import sensornet.status.StatusSource;
+import sensornet.store.StoreThread;
+import sensornet.store.TimedDisk;
+
+/** What a peer derives from the record and the logbook: history, current values, names, alarms, imports. Recording needs none of it. */
+final class PeerServices implements AutoCloseable {
+    private final PeerConfig config;
+    private final Logbook logbook;
+    private final SensorHistory history;
+    private final RecordFeed feed;
+    private final SensorLimit limit;
+    private final LiveCatalog catalog;
+    private final PeerImports imports;
+    private final PeerAlarms alarms;
+    /** Null with {@code --http-port off}. */
+    private final SensorTable currentValues;
+
+    /**
+     * Make it before the protocol starts.
+     *
+     * @param page the address of this peer's page for a browser; empty if there is none
+     */
+    PeerServices(PeerConfig config, PeerProtocol protocol, StoreThread store, Logbook logbook, OwnHost host, Supplier<String> page) {
+        this.config = config;
+        this.logbook = logbook;
+        GroupView group = protocol.group();
+        LongSupplier delivered = store::deliveredUpTo;
+        history = new SensorHistory(config.peerDir());
+        feed = new RecordFeed(config.peerDir(), JournalViews.of(group, group.journal()), delivered, new CsvReadings(history));
+        store.onDelivered(feed::wake);
+        limit = new SensorLimit(config.peerDir(), config.maxSensors(), new CaughtUp(() -> endOfRecord(group), delivered));
+        catalog = LiveCatalog.following(logbook, limit::stopRecording); // before the alarms, whose listener asks it
+        imports = new PeerImports(protocol, delivered, limit, feed, logbook);
+        currentValues = config.httpPort() < 0 ? null : SensorTable.following(feed, history);
+        alarms = new PeerAlarms(logbook, new Lookback(feed.past(), imports.rows(), catalog), host, config.notifySettings(),
+                () -> PageLink.of(page.get()));
+        feed.add(alarms.follower());
+    }
+
+    private static long endOfRecord(GroupView group) {
+        synchronized (group) {
+            return group.active() ? group.journal().last() : CaughtUp.NO_GROUP;
+        }
+    }
+
+    void start() {
+        if (currentValues != null) {
+            history.start(feed);
+        }
+        alarms.start();
+        feed.start();
+    }
+
+    /** Adds all routes. Called again when the page moves to another address. */
+    void serve(HttpFront http, StatusSource status, TimedDisk disk, String version) {
+        PeerPages.serve(http, status, new PeerPages.Sources(config.peerDir(), history, feed, currentValues, alarms, catalog), disk,
+                config.broadcastPort(), version, new HttpText(config.tls()));
+        http.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
+        imports.serve(http);
+        CatalogRoutes.serve(http, catalog, logbook, currentValues, history);
+    }
+
+    /** Everything that this peer submits goes through it. */
+    SensorLimit limit() {
+        return limit;
+    }
+
+    PeerAlarms alarms() {
+        return alarms;
+    }
+
+    @Override
+    public void close() {
+        alarms.close();
+        feed.close();
+        history.close();
+    }
+}

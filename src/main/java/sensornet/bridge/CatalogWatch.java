@@ -1,0 +1,72 @@
+package sensornet.bridge;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import sensornet.alarm.Selector;
+import sensornet.catalog.Catalog;
+import sensornet.catalog.Hiding;
+import sensornet.client.HttpText;
+import sensornet.json.JsonReader;
+
+/** The group's names and hidden sensors, as the peer that a bridge reads from last told them. One thread. */
+final class CatalogWatch implements Supplier<Catalog> {
+    private static final long EVERY_NANOS = 4_000_000_000L;
+    private static final int ANSWER_MS = 2_000;
+    private static final int MAX_ANSWER = 8 << 20;
+
+    private final HttpText client;
+    private String peer;
+    private long due;
+    private String text = "";
+    private Catalog catalog = Catalog.EMPTY;
+
+    CatalogWatch(HttpText client) {
+        this.client = client;
+    }
+
+    void askAt(String page) {
+        peer = page;
+        due = System.nanoTime();
+    }
+
+    /** The same object while nothing has changed. Asks the peer every few seconds. */
+    @Override
+    public Catalog get() {
+        if (peer != null && System.nanoTime() - due >= 0) {
+            try {
+                String answer = client.get(peer, "/catalog?brief", ANSWER_MS, MAX_ANSWER);
+                catalog = answer.equals(text) ? catalog : parse(answer);
+                text = answer;
+            } catch (IOException | IllegalArgumentException e) {
+                // A peer of 0.2.0 has no such route, and the stream of readings reports a peer that is gone. What is known stays.
+            }
+            due = System.nanoTime() + EVERY_NANOS;
+        }
+        return catalog;
+    }
+
+    static Catalog parse(String answer) {
+        Map<String, String> names = new LinkedHashMap<>();
+        List<Hiding> hidings = new ArrayList<>();
+        if (!(JsonReader.read(answer) instanceof Map<?, ?> all && all.get("names") instanceof List<?> named
+                && all.get("hidden") instanceof List<?> hidden)) {
+            throw new IllegalArgumentException("it is not a catalog");
+        }
+        for (Object each : named) {
+            if (each instanceof Map<?, ?> entry && entry.get("id") instanceof String id && id.matches("[A-Za-z0-9._-]+")
+                    && entry.get("name") instanceof String name) {
+                names.put(id, name);
+            }
+        }
+        for (Object each : hidden) {
+            if (each instanceof Map<?, ?> entry && entry.get("pattern") instanceof String pattern) {
+                hidings.add(new Hiding(new Selector(pattern), false, "", 0));
+            }
+        }
+        return new Catalog(names, hidings, List.of());
+    }
+}

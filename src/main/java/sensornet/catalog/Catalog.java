@@ -1,0 +1,143 @@
+package sensornet.catalog;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoubleBinaryOperator;
+import sensornet.alarm.Selector;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.query.NaturalOrder;
+import sensornet.query.Selection;
+import sensornet.query.SensorTable.Last;
+
+/** The names, hidings and notes that are in force at one moment. Ids with the same name are one sensor. Immutable. */
+public final class Catalog {
+    public static final Catalog EMPTY = new Catalog(Map.of(), List.of(), List.of());
+    static final String NAME = "name";
+
+    private final Map<String, String> names;
+    private final Map<String, List<String>> idsByName = new HashMap<>();
+    private final List<Hiding> hidings;
+    private final List<Note> notes;
+
+    /** @param names by id, in the order in which they were given */
+    public Catalog(Map<String, String> names, List<Hiding> hidings, List<Note> notes) {
+        this.names = new LinkedHashMap<>(names);
+        this.names.forEach((id, name) -> idsByName.computeIfAbsent(name, n -> new ArrayList<>(1)).add(id));
+        this.hidings = List.copyOf(hidings);
+        this.notes = notes.stream().sorted(Comparator.comparingLong(Note::from)).toList();
+    }
+
+    static Catalog of(Logbook logbook) {
+        Map<String, String> names = new LinkedHashMap<>();
+        for (LogbookEvent event : logbook.all(NAME)) {
+            if (!event.field(NAME).isEmpty()) {
+                names.put(event.key(), event.field(NAME));
+            }
+        }
+        return new Catalog(names, logbook.all(Hiding.KIND).stream().map(Hiding::of).toList(),
+                logbook.all(Note.KIND).stream().map(Note::of).flatMap(Optional::stream).toList());
+    }
+
+    /** What people call the sensor: its id, unless it has a name. */
+    public String name(String id) {
+        return names.getOrDefault(id, id);
+    }
+
+    /** The names that were given, by id. */
+    public Map<String, String> names() {
+        return Collections.unmodifiableMap(names);
+    }
+
+    /** All ids of the sensor that has this one, in the order in which they got its name. */
+    public List<String> ids(String id) {
+        String name = names.get(id);
+        return name == null ? List.of(id) : List.copyOf(idsByName.get(name));
+    }
+
+    /**
+     * The ids of the sensor that a user means by a name or an id; empty if there is none.
+     *
+     * @param recorded the ids in the record
+     */
+    public List<String> resolve(String nameOrId, Collection<String> recorded) {
+        if (recorded.contains(nameOrId) || names.containsKey(nameOrId)) {
+            return ids(nameOrId);
+        }
+        return List.copyOf(idsByName.getOrDefault(nameOrId, List.of()));
+    }
+
+    public List<Hiding> hidings() {
+        return hidings;
+    }
+
+    /** A sensor with several ids is hidden by its name, or when all its ids are. */
+    public boolean isHidden(String id) {
+        return !hidings.isEmpty() && ids(id).stream().allMatch(each -> hidings.stream().anyMatch(hiding -> hides(hiding, each)));
+    }
+
+    /** Whether peers refuse the readings of that id. */
+    public boolean isStopped(String id) {
+        return hidings.stream().anyMatch(hiding -> hiding.stopsRecording() && hides(hiding, id));
+    }
+
+    boolean hides(Hiding hiding, String id) {
+        return matches(hiding.pattern(), id);
+    }
+
+    boolean matches(Selector selector, String id) {
+        return selector.matches(id) || selector.matches(name(id));
+    }
+
+    /** All notes, in the order of time. */
+    public List<Note> notes() {
+        return notes;
+    }
+
+    /** Those on the sensor with that id, in the order of time. */
+    public List<Note> notes(String id) {
+        List<String> ids = ids(id);
+        return notes.stream().filter(note -> ids.stream().anyMatch(each -> matches(note.selector(), each))).toList();
+    }
+
+    /** The rows that charts and means of that sensor use. */
+    public Selection selection(String id) {
+        Map<String, DoubleBinaryOperator> derived = new HashMap<>();
+        for (Derived each : Derived.values()) {
+            derived.put(each.quantity(), each::of);
+        }
+        return new Selection(ids(id), exclusions(id).stream().map(note -> new Selection.Span(note.from(), note.to())).toList(), derived);
+    }
+
+    /**
+     * The sensors as people see them: of several ids with one name only the one that was heard last, in the order of their names.
+     *
+     * @param withHidden whether hidden ones are among them
+     */
+    public List<Last> listed(List<Last> all, boolean withHidden) {
+        if (names.isEmpty() && hidings.isEmpty()) {
+            return all;
+        }
+        Map<String, Last> newest = new HashMap<>();
+        for (Last last : all) {
+            if (names.containsKey(last.id())) {
+                newest.merge(name(last.id()), last, (a, b) -> b.pace().heard() >= a.pace().heard() ? b : a);
+            }
+        }
+        return all.stream().filter(last -> !names.containsKey(last.id()) || newest.get(name(last.id())).id().equals(last.id()))
+                .filter(last -> withHidden || !isHidden(last.id()))
+                .sorted(Comparator.comparing(last -> name(last.id()), NaturalOrder::compare)).toList();
+    }
+
+    /** Those of its notes that leave readings out. They may overlap. */
+    public List<Note> exclusions(String id) {
+        return notes(id).stream().filter(Note::excludes).toList();
+    }
+}

@@ -1,0 +1,184 @@
+package sensornet.catalog;
+
+import java.text.Normalizer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import sensornet.alarm.Nearest;
+import sensornet.alarm.Selector;
+import sensornet.logbook.Edit;
+
+/**
+ * Checks what a user asks for, and turns it into edits of the logbook. Pure. Every method throws IllegalArgumentException with one
+ * line for a request that it refuses.
+ */
+public final class CatalogDesk {
+    /** Characters of a name or a pattern. */
+    public static final int MAX_NAME = 100;
+    public static final int MAX_NOTE = 1_000;
+    private static final int MAX_LISTED = 5;
+
+    /** @param text what has happened, for people */
+    public record Decision(String text, List<Edit> edits) {
+    }
+
+    private final Catalog catalog;
+    private final Set<String> recorded;
+
+    /** @param recorded the ids in the record */
+    public CatalogDesk(Catalog catalog, Set<String> recorded) {
+        this.catalog = catalog;
+        this.recorded = recorded;
+    }
+
+    /** An id names only itself, so that it can leave a sensor with several ids; a name renames all that have it. */
+    public Decision name(String sensor, String typed) {
+        String name = text("the name", typed, MAX_NAME);
+        if (name.contains("*")) {
+            throw new IllegalArgumentException("the name '" + name + "' has a *, which rules would take for a pattern: leave it out");
+        }
+        List<String> ids = idsMeantBy(sensor);
+        if (recorded.contains(name) && !ids.contains(name) && !catalog.name(name).equals(name)) {
+            throw new IllegalArgumentException("'" + name + "' is the id of " + catalog.name(name) + ": choose another name");
+        }
+        List<String> all = new ArrayList<>(ids);
+        if (recorded.contains(name) && !all.contains(name)) {
+            all.add(name); // an id is its sensor's name until it has another, so the two become one sensor
+        }
+        List<String> others = Stream.concat(catalog.resolve(name, Set.of()).stream(), all.stream()).distinct()
+                .filter(id -> !ids.contains(id)).toList();
+        return new Decision(listed(ids) + " is now called " + name + (others.isEmpty() ? "" : ", and is one sensor with " + listed(others)),
+                all.stream().map(id -> Edit.put(Catalog.NAME, id, Map.of(Catalog.NAME, name, Edit.SUMMARY, id + " is called " + name)))
+                        .toList());
+    }
+
+    public Decision removeName(String sensor) {
+        List<String> ids = idsMeantBy(sensor).stream().filter(catalog.names()::containsKey).toList();
+        return new Decision(ids.isEmpty() ? sensor + " has no name" : listed(ids) + " is no longer called " + catalog.name(ids.get(0)),
+                ids.stream().map(id -> Edit.remove(Catalog.NAME, id, Map.of(Edit.SUMMARY, id + " is no longer called " + catalog.name(id))))
+                        .toList());
+    }
+
+    /** A pattern may be meant for sensors that are yet to come. A single sensor is hidden by its ids, which outlast its name. */
+    public Decision hide(String typed, boolean stopRecording) {
+        Selector pattern = new Selector(text("the pattern", typed, MAX_NAME));
+        if (stopRecording && pattern.text().matches("\\*+")) {
+            throw new IllegalArgumentException("'" + pattern.text() + "' would stop every sensor: give a narrower pattern");
+        }
+        List<String> keys = pattern.isPattern() ? List.of(pattern.text()) : existing(pattern.text());
+        List<String> matching = recorded.stream().filter(id -> keys.stream().anyMatch(key -> catalog.matches(new Selector(key), id)))
+                .map(catalog::name).distinct().sorted().toList();
+        String what = stopRecording ? "hidden and no longer recorded" : "hidden";
+        return new Decision(pattern.text() + " is " + what + (!pattern.isPattern() ? "" : matching.isEmpty() ? "; it matches no sensor yet"
+                : ": " + listed(matching)), keys.stream().map(key -> Edit.put(Hiding.KIND, key,
+                        Map.of(Hiding.STOPS, Boolean.toString(stopRecording), Edit.SUMMARY, key + " is " + what))).toList());
+    }
+
+    public Decision show(String typed) {
+        String pattern = text("the pattern", typed, MAX_NAME);
+        List<String> ids = catalog.resolve(pattern, recorded);
+        List<String> all = catalog.hidings().stream().map(hiding -> hiding.pattern().text()).toList();
+        List<String> keys = all.stream().filter(key -> key.equals(pattern) || ids.contains(key)).toList();
+        List<String> wider = catalog.hidings().stream().filter(hiding -> ids.stream().anyMatch(id -> catalog.hides(hiding, id)))
+                .map(hiding -> hiding.pattern().text()).filter(key -> !keys.contains(key)).toList();
+        if (keys.isEmpty()) {
+            throw new IllegalArgumentException(!wider.isEmpty() ? pattern + " is hidden by the pattern " + listed(wider) + ": undo that"
+                    : pattern + " is not hidden; " + (all.isEmpty() ? "nothing is" : "these are: " + listed(all)));
+        }
+        return new Decision(wider.isEmpty() ? pattern + " is shown and recorded again" : pattern + " is still hidden by " + listed(wider),
+                keys.stream().map(key -> Edit.remove(Hiding.KIND, key, Map.of(Edit.SUMMARY, key + " is no longer hidden"))).toList());
+    }
+
+    /**
+     * @param from null: now
+     * @param to null: a note on one moment, or with {@code exclude} up to now
+     */
+    public Decision note(String sensor, String typed, Long from, Long to, boolean exclude, long now) {
+        String text = text("the note", typed, MAX_NOTE);
+        if (from == null && (exclude || to != null && to <= now)) {
+            throw new IllegalArgumentException("a stretch needs its beginning: add --from");
+        }
+        long start = from == null ? now : from;
+        long end = to != null ? to : exclude ? now : start;
+        if (end < start || exclude && end == start) {
+            throw new IllegalArgumentException("the stretch begins at " + shown(start) + " and ends at " + shown(end)
+                    + ": give a --to that is after --from");
+        }
+        Selector selector = new Selector(normal(sensor));
+        if (selector.isPattern() && recorded.stream().noneMatch(id -> catalog.matches(selector, id))) {
+            throw unknown(sensor);
+        }
+        String key = selector.isPattern() ? text("the pattern", sensor, MAX_NAME) : idsMeantBy(sensor).get(0);
+        Note note = new Note(key, start, end, text, exclude, "", now);
+        String summary = described(note) + (exclude ? "; these readings are left out of charts and means" : "");
+        return new Decision("Noted " + summary, List.of(note.put("note " + summary)));
+    }
+
+    /** Removes the notes with that text; with {@code from} or {@code to} only those with that time. An empty text stands for any. */
+    public Decision removeNote(String sensor, String typed, Long from, Long to) {
+        List<String> ids = catalog.resolve(normal(sensor), recorded);
+        List<Note> own = catalog.notes().stream()
+                .filter(note -> note.sensor().equals(normal(sensor)) || ids.contains(note.sensor())).toList();
+        List<Note> meant = own.stream().filter(note -> (typed.isBlank() || note.text().equals(normal(typed)))
+                && (from == null || note.from() == from) && (to == null || note.to() == to)).toList();
+        if (meant.isEmpty() || meant.size() > 1) {
+            throw new IllegalArgumentException(own.isEmpty() ? sensor + " has no notes"
+                    : (meant.isEmpty() ? sensor + " has no such note" : meant.size() + " notes fit")
+                    + ": give the text and --from of one of " + listed((meant.isEmpty() ? own : meant).stream()
+                            .map(note -> "'" + note.text() + "' at " + shown(note.from())).toList()));
+        }
+        String what = "the note " + described(meant.get(0));
+        return new Decision("Removed " + what,
+                List.of(Edit.remove(Note.KIND, meant.get(0).key(), Map.of(Edit.SUMMARY, "removed " + what))));
+    }
+
+    private String described(Note note) {
+        return "on " + catalog.name(note.sensor()) + (note.to() == note.from() ? " at " + shown(note.from())
+                : " from " + shown(note.from()) + " to " + shown(note.to())) + ": " + note.text();
+    }
+
+    private static String shown(long millis) {
+        return Instant.ofEpochMilli(millis).toString();
+    }
+
+    private List<String> idsMeantBy(String sensor) {
+        return recorded.contains(sensor) || catalog.names().containsKey(sensor) ? List.of(sensor) : existing(sensor);
+    }
+
+    private List<String> existing(String sensor) {
+        List<String> ids = catalog.resolve(normal(sensor), recorded);
+        if (ids.isEmpty()) {
+            throw unknown(sensor);
+        }
+        return ids;
+    }
+
+    private IllegalArgumentException unknown(String sensor) {
+        String typed = sensor.substring(0, Math.min(sensor.length(), MAX_NAME));
+        return new IllegalArgumentException("there is no sensor '" + typed + "'"
+                + Nearest.of(typed, Stream.concat(recorded.stream(), catalog.names().values().stream()).toList())
+                        .map(near -> ": did you mean '" + near + "'?").orElse(": the record has no readings yet"));
+    }
+
+    /** One spelling for what looks the same: a Mac and a phone may compose an accent differently. */
+    private static String normal(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFC).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ").strip();
+    }
+
+    private static String text(String what, String typed, int limit) {
+        String text = normal(typed);
+        if (text.isEmpty() || text.length() > limit) {
+            throw new IllegalArgumentException(what + (text.isEmpty() ? " is empty: give one, or use --undo"
+                    : " has " + text.length() + " characters: shorten it to " + limit));
+        }
+        return text;
+    }
+
+    private static String listed(List<String> all) {
+        return String.join(", ", all.subList(0, Math.min(MAX_LISTED, all.size())))
+                + (all.size() > MAX_LISTED ? " and " + (all.size() - MAX_LISTED) + " more" : "");
+    }
+}

@@ -1,0 +1,20 @@
+package sensornet.catalog;
+
+import sensornet.alarm.Selector;
+import sensornet.logbook.LogbookEvent;
+
+/**
+ * Hides sensors.
+ *
+ * @param pattern matches ids and names
+ * @param stopsRecording whether peers refuse their readings too
+ * @param since milliseconds since 1970
+ */
+public record Hiding(Selector pattern, boolean stopsRecording, String author, long since) {
+    static final String KIND = "hide";
+    static final String STOPS = "stop-recording";
+
+    static Hiding of(LogbookEvent event) {
+        return new Hiding(new Selector(event.key()), event.field(STOPS).equals("true"), event.author(), event.timeMs());
+    }
+}

@@ -1,0 +1,99 @@
+package sensornet.catalog;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import sensornet.alarm.SensorNames;
+import sensornet.feed.CommittedReading;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+
+/** The present {@link Catalog}. It is built on demand, so that a joiner does not build one for each event. Any thread. */
+public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
+    private static final Set<String> KINDS = Set.of(Catalog.NAME, Hiding.KIND, Note.KIND);
+
+    private record Built(long version, Catalog catalog) {
+    }
+
+    private final Logbook logbook;
+    private final Consumer<Predicate<String>> stopRecording;
+    private final AtomicLong version = new AtomicLong();
+    private volatile Built built = new Built(-1, Catalog.EMPTY);
+
+    private LiveCatalog(Logbook logbook, Consumer<Predicate<String>> stopRecording) {
+        this.logbook = logbook;
+        this.stopRecording = stopRecording;
+    }
+
+    /** @param stopRecording is told which ids to refuse, now and whenever that may have changed */
+    public static LiveCatalog following(Logbook logbook, Consumer<Predicate<String>> stopRecording) {
+        LiveCatalog live = new LiveCatalog(logbook, stopRecording);
+        logbook.addListener(new Logbook.Listener() {
+            @Override
+            public void onEvent(LogbookEvent event) {
+                if (KINDS.contains(event.kind())) {
+                    live.changed();
+                }
+            }
+        });
+        live.changed();
+        return live;
+    }
+
+    /** The logbook tells its listeners a moment later, and whoever has just appended should see the effect at once. */
+    public void changed() {
+        version.incrementAndGet();
+        stopRecording.accept(id -> get().isStopped(id));
+    }
+
+    @Override
+    public Catalog get() {
+        Built known = built;
+        long now = version.get(); // before the logbook is read: a change in between makes the next call read it again
+        if (known.version() != now) {
+            known = new Built(now, Catalog.of(logbook));
+            built = known;
+        }
+        return known.catalog();
+    }
+
+    @Override
+    public long version() {
+        return version.get();
+    }
+
+    @Override
+    public String name(String id) {
+        return get().name(id);
+    }
+
+    @Override
+    public List<String> ids(String id) {
+        return get().ids(id);
+    }
+
+    @Override
+    public boolean isHidden(String id) {
+        return get().isHidden(id);
+    }
+
+    @Override
+    public double value(CommittedReading reading, String quantity) {
+        return Derived.value(reading, quantity);
+    }
+
+    @Override
+    public List<String> quantities(CommittedReading reading) {
+        List<String> all = new ArrayList<>(SensorNames.super.quantities(reading));
+        for (Derived derived : Derived.values()) {
+            if (!all.contains(derived.quantity()) && !Double.isNaN(value(reading, derived.quantity()))) {
+                all.add(derived.quantity());
+            }
+        }
+        return all;
+    }
+}

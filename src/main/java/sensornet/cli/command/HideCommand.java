@@ -1,0 +1,33 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.cli.ChangeOptions;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.json.JsonWriter;
+
+/** {@code hide}: takes sensors out of sight, and perhaps out of the recording. */
+public final class HideCommand implements Subcommand {
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("hide");
+        spec.addPositional(AlarmCommand.parameter(0, "PATTERN", "An id, a name, or a pattern with *, in quotes."));
+        spec.addOption(OptionSpec.builder("--stop-recording").description("Also refuse and count their readings from now on.").build());
+        spec.addOption(OptionSpec.builder("--undo").description("Show and record them again.").build());
+        ChangeOptions.addTo(spec);
+        spec.usageMessage().header("Hides sensors from the page, patterns in rules, exports and Home Assistant.", "",
+                "  java -jar peer.jar hide 'test-*'", "      their rows stay in the record",
+                "  java -jar peer.jar hide 'Toyota-*' --stop-recording", "      keeps the neighbours' tyres out of it", "");
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        return AlarmCommand.change(line, "/hide", new JsonWriter().beginObject().member("pattern", NameCommand.text(line, 0))
+                .member("stop_recording", line.hasMatchedOption("--stop-recording")).member("undo", line.hasMatchedOption("--undo")), out);
+    }
+}

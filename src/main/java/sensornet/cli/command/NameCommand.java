@@ -1,0 +1,46 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.cli.ChangeOptions;
+import sensornet.cli.PathText;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.json.JsonWriter;
+
+/** {@code name}: what people call a sensor. */
+public final class NameCommand implements Subcommand {
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("name");
+        spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "Its id, or its present name."));
+        spec.addPositional(optional("NAME", "In any script. Two ids with one name are one sensor."));
+        spec.addOption(OptionSpec.builder("--undo").description("Remove the name.").build());
+        ChangeOptions.addTo(spec);
+        spec.usageMessage().header("Names a sensor for the page, rules, messages, exports and reports.", "",
+                "  java -jar peer.jar name Nexus-TH-1-181 'Freezer 1'", "");
+        return spec;
+    }
+
+    /** The second parameter, which {@code --undo} does not need. */
+    static PositionalParamSpec optional(String label, String description) {
+        return PositionalParamSpec.builder().index("1").arity("0..1").type(String.class).paramLabel(label).description(description).build();
+    }
+
+    /** A parameter; "" if it is not given. Letters that the locale has spoiled must not get into the logbook. */
+    static String text(ParseResult line, int index) throws UsageException {
+        String text = line.matchedPositionalValue(index, "");
+        PathText.checkLetters("'" + text + "'", text);
+        return text;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        return AlarmCommand.change(line, "/name", new JsonWriter().beginObject().member("sensor", text(line, 0))
+                .member("name", text(line, 1)).member("undo", line.hasMatchedOption("--undo")), out);
+    }
+}

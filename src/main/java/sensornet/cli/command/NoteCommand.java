@@ -1,0 +1,52 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.ZoneId;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.cli.ChangeOptions;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.json.JsonWriter;
+import sensornet.query.Moments;
+
+/** {@code note}: a remark on a moment or a stretch of a sensor's record. */
+public final class NoteCommand implements Subcommand {
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("note");
+        spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "An id, a name, or a pattern with *, in quotes."));
+        spec.addPositional(NameCommand.optional("TEXT", "What happened."));
+        spec.addOption(OptionSpec.builder("--from").type(String.class).paramLabel("T")
+                .description("Such as '2026-03-01 09:30' in this host's time zone, or 2026-03-01T08:30Z. Default: now.").build());
+        spec.addOption(OptionSpec.builder("--to").type(String.class).paramLabel("T")
+                .description("The end of the stretch. Default: the note is on one moment; with --exclude, now.").build());
+        spec.addOption(OptionSpec.builder("--exclude").description("Leave the stretch out of charts and means. It is shown as left out.")
+                .build());
+        spec.addOption(OptionSpec.builder("--undo").description("Remove the note with that text or that --from.").build());
+        ChangeOptions.addTo(spec);
+        spec.usageMessage().header("Puts a note on a sensor's charts and reports.", "",
+                "  java -jar peer.jar note 'Freezer 1' 'door open for defrost'",
+                "  java -jar peer.jar note probe 'lay on the bench' --from '2026-03-01 09:30' --to '2026-03-01 11:00' --exclude", "");
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        return AlarmCommand.change(line, "/note", new JsonWriter().beginObject().member("sensor", NameCommand.text(line, 0))
+                .member("text", NameCommand.text(line, 1)).member("from", time(line, "--from")).member("to", time(line, "--to"))
+                .member("exclude", line.hasMatchedOption("--exclude")).member("undo", line.hasMatchedOption("--undo")), out);
+    }
+
+    /** Null if the option is not given. */
+    private static String time(ParseResult line, String option) throws UsageException {
+        String text = line.matchedOptionValue(option, null);
+        try {
+            return text == null ? null : Moments.parse(option, text, ZoneId.systemDefault()).toString();
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package sensornet.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import sensornet.catalog.Catalog;
+import sensornet.catalog.CatalogDesk;
+import sensornet.catalog.Hiding;
+import sensornet.catalog.LiveCatalog;
+import sensornet.catalog.Note;
+import sensornet.catalog.Successions;
+import sensornet.json.JsonWriter;
+import sensornet.logbook.Logbook;
+import sensornet.query.Moments;
+import sensornet.query.SensorHistory;
+import sensornet.query.SensorTable;
+
+/** {@code GET /catalog}, and the changes {@code /name}, {@code /hide} and {@code /note}. */
+public final class CatalogRoutes {
+    private static final long SUGGEST_NANOS = 200_000_000;
+
+    private interface Request {
+        CatalogDesk.Decision put(CatalogDesk desk) throws ChangeRefused;
+    }
+
+    private final LiveCatalog catalog;
+    private final Logbook logbook;
+    private final SensorTable sensors;
+    private final SensorHistory history;
+
+    private CatalogRoutes(LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history) {
+        this.catalog = catalog;
+        this.logbook = logbook;
+        this.sensors = sensors;
+        this.history = history;
+    }
+
+    /** @param front not started yet */
+    public static void serve(HttpFront front, LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history) {
+        CatalogRoutes routes = new CatalogRoutes(catalog, logbook, sensors, history);
+        front.serve("/catalog", routes::all);
+        front.serveChange("/name", r -> routes.change(r, desk -> r.flag("undo") ? desk.removeName(r.text("sensor"))
+                : desk.name(r.text("sensor"), r.text("name"))));
+        front.serveChange("/hide", r -> routes.change(r, desk -> r.flag("undo") ? desk.show(r.text("pattern"))
+                : desk.hide(r.text("pattern"), r.flag("stop_recording"))));
+        front.serveChange("/note", r -> routes.change(r, desk -> r.flag("undo")
+                ? desk.removeNote(r.text("sensor"), r.text("text", ""), time(r, "from"), time(r, "to"))
+                : desk.note(r.text("sensor"), r.text("text"), time(r, "from"), time(r, "to"), r.flag("exclude"),
+                        Instant.now().getEpochSecond() * 1_000)));
+    }
+
+    private static Long time(ChangeRequest request, String name) throws ChangeRefused {
+        String text = request.text(name, null);
+        return text == null ? null : Moments.parse(name, text).toEpochMilli();
+    }
+
+    private String change(ChangeRequest request, Request what) throws ChangeRefused {
+        LogbookChanges.awaitCatchUp(logbook);
+        CatalogDesk.Decision decision;
+        try {
+            decision = what.put(new CatalogDesk(catalog.get(), sensors.sensors().stream().map(SensorTable.Last::id)
+                    .collect(Collectors.toSet())));
+        } catch (IllegalArgumentException e) {
+            throw new ChangeRefused(400, e.getMessage());
+        }
+        CompletableFuture<Logbook.Outcome> outcome = LogbookChanges.append(logbook, request.author(), decision.edits());
+        catalog.changed();
+        LogbookChanges.awaitConfirmed(outcome);
+        return new JsonWriter().beginObject().member("text", decision.text()).endObject().toString();
+    }
+
+    private void all(HttpExchange exchange) throws IOException {
+        boolean brief = new Query(exchange, "brief").flag("brief");
+        Catalog now = catalog.get();
+        JsonWriter json = new JsonWriter().beginObject().name("names").beginArray();
+        now.names().forEach((id, name) -> json.beginObject().member("id", id).member("name", name).endObject());
+        json.endArray().name("hidden").beginArray();
+        for (Hiding hiding : now.hidings()) {
+            json.beginObject().member("pattern", hiding.pattern().text()).member("stop_recording", hiding.stopsRecording())
+                    .member("by", hiding.author()).member("since", iso(hiding.since())).endObject();
+        }
+        json.endArray();
+        if (!brief) {
+            notes(json.name("notes"), now.notes());
+            json.name("suggestions").beginArray();
+            long deadline = System.nanoTime() + SUGGEST_NANOS;
+            Successions.of(now, now.listed(sensors.sensors(), false), id -> firstHeard(id, deadline), Instant.now()).forEach(s ->
+                    json.beginObject().member("id", s.id()).member("name", s.name()).member("before", s.before()).endObject());
+            json.endArray();
+        }
+        Answers.json(exchange, json.endObject().toString());
+    }
+
+    /** A file that cannot be read at once is long, and so not that of a new id. */
+    private long firstHeard(String id, long deadline) {
+        try {
+            return history.earliest(id, 0, deadline);
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
+    /** Writes an array. */
+    static void notes(JsonWriter json, List<Note> notes) {
+        json.beginArray();
+        for (Note note : notes) {
+            json.beginObject().member("sensor", note.sensor()).member("from", iso(note.from())).member("to", iso(note.to()))
+                    .member("text", note.text()).member("exclude", note.excludes()).member("by", note.author())
+                    .member("written", iso(note.written())).endObject();
+        }
+        json.endArray();
+    }
+
+    private static String iso(long millis) {
+        return Instant.ofEpochMilli(millis).toString();
+    }
+}

@@ -1,0 +1,50 @@
+package sensornet.http;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import sensornet.base.Threads;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookFullException;
+
+/** The two waits of a {@link Change} that goes into the logbook. Together they stay below the time after which an answer is ended. */
+public final class LogbookChanges {
+    private static final long CATCH_UP_NANOS = 3_000_000_000L;
+    private static final long LOOK_EVERY_MS = 20;
+    private static final long CONFIRM_SECONDS = 25;
+
+    private LogbookChanges() {
+    }
+
+    /** A peer that has just started would refuse what the group knows well, such as a rule to remove. */
+    public static void awaitCatchUp(Logbook logbook) {
+        long began = System.nanoTime();
+        boolean goesOn = true;
+        while (goesOn && !logbook.roster().caughtUp() && System.nanoTime() - began < CATCH_UP_NANOS) {
+            goesOn = Threads.sleep(LOOK_EVERY_MS);
+        }
+    }
+
+    /** Appends, and returns what {@link #awaitConfirmed} waits for. Does not block. */
+    public static CompletableFuture<Logbook.Outcome> append(Logbook logbook, String author, List<Edit> edits) throws ChangeRefused {
+        CompletableFuture<Logbook.Outcome> outcome = new CompletableFuture<>();
+        if (edits.isEmpty()) {
+            outcome.complete(Logbook.Outcome.CONFIRMED);
+            return outcome;
+        }
+        try {
+            logbook.append(author, edits, outcome::complete);
+        } catch (LogbookFullException e) {
+            throw new ChangeRefused(503, e.getMessage());
+        }
+        return outcome;
+    }
+
+    /** Returns when every member of the view that keeps a logbook has the change on disk. */
+    public static void awaitConfirmed(CompletableFuture<Logbook.Outcome> outcome) throws ChangeRefused {
+        if (outcome.completeOnTimeout(Logbook.Outcome.UNCONFIRMED, CONFIRM_SECONDS, TimeUnit.SECONDS).join() != Logbook.Outcome.CONFIRMED) {
+            throw new ChangeRefused(503, "this host has the change, but not every member has confirmed it: it still spreads; see status");
+        }
+    }
+}

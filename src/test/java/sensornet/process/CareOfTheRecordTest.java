@@ -1,0 +1,87 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.InProcessPeer;
+import sensornet.cli.PeerCommand;
+
+/** The commands {@code name}, {@code note} and {@code hide}, and what the routes then show. */
+class CareOfTheRecordTest {
+    private static final String DAY = "&from=2026-03-01&to=2026-03-02&points=1";
+
+    @TempDir
+    Path dir;
+
+    private InProcessPeer peer;
+
+    @BeforeEach
+    void start() throws IOException {
+        peer = InProcessPeer.ready(dir);
+        peer.record(List.of("old,2026-03-01T10:00:00Z,10,,", "old,2026-03-01T11:00:00Z,99,,", "new,2026-03-01T12:00:00Z,20,50,"));
+    }
+
+    @AfterEach
+    void stop() {
+        peer.close();
+    }
+
+    /** Its exit code and what it prints. */
+    private String run(String... words) {
+        List<String> args = new ArrayList<>(List.of(words));
+        args.addAll(List.of("--data-dir", dir.resolve("data").toString()));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
+        int code = new PeerCommand(config -> 0, print, print).execute(args, Map.of());
+        return code + " " + out.toString(StandardCharsets.UTF_8).strip();
+    }
+
+    private String day(String quantity) {
+        return peer.get("/query?sensor=new&format=csv&quantity=" + quantity + DAY).lines().skip(1).findFirst().orElseThrow();
+    }
+
+    @Test
+    void twoIdsHaveOneHistoryWithoutItsExcludedStretch() {
+        assertEquals("0 old is now called Freezer <1>", run("name", "old", "Freezer <1>"));
+        assertTrue(run("name", "new", "Freezer <1>").startsWith("0 "));
+        assertTrue(peer.get("/sensors?match=freezer").matches("200 \\{\"matching\":1,.*\"id\":\"new\".*\"ids\":\\[\"old\",\"new\"].*"));
+        assertEquals("2026-03-01T00:00:00Z,3,43,10,99", day("temperature_c"));
+
+        assertTrue(run("note", "Freezer <1>", "on the bench", "--from", "2026-03-01T11:00Z", "--to", "2026-03-01T12:00Z", "--exclude")
+                .startsWith("0 Noted on Freezer <1> from 2026-03-01T11:00:00Z"));
+        assertEquals("2026-03-01T00:00:00Z,2,15,10,20", day("temperature_c"));
+        assertEquals("2026-03-01T00:00:00Z,1,9.26,9.26,9.26", day("dew_point_c"));
+        assertTrue(peer.get("/history?sensor=new" + DAY).contains("\"text\":\"on the bench\",\"exclude\":true"));
+        assertTrue(peer.get("/readings").contains(",old,99,"), "rows never change");
+
+        assertTrue(run("note", "new", "on the bench", "--undo").startsWith("0 Removed"));
+        assertEquals("2026-03-01T00:00:00Z,3,43,10,99", day("temperature_c"));
+        assertEquals("2 peer: there is no sensor 'freezer 1': did you mean 'Freezer <1>'? Try --help", run("name", "freezer 1", "x"));
+    }
+
+    @Test
+    void hiddenSensorsAreListedOnlyOnRequestAndStoppedOnesAreCounted() throws IOException {
+        assertEquals("0 o* is hidden and no longer recorded: old", run("hide", "o*", "--stop-recording"));
+        assertFalse(peer.get("/sensors").contains("\"old\"") || peer.get("/status").contains("\"old\""));
+        assertTrue(peer.get("/sensors?hidden").contains("\"name\":\"old\",\"hidden\":true"));
+        peer.offer(List.of("other,2026-03-01T13:00:00Z,1,,", "new,2026-03-01T13:00:00Z,21,,"));
+        Await.until("the second is recorded", () -> peer.get("/readings?from=4").contains(",new,21,"));
+        Await.until("the first is counted", () -> peer.get("/status").contains("\"readings_of_stopped_sensors\":1"));
+        assertFalse(peer.get("/readings").contains("other"));
+        assertTrue(run("hide", "o*", "--undo").startsWith("0 "));
+        assertTrue(peer.get("/sensors").contains("\"old\""));
+    }
+}
