@@ -158,7 +158,7 @@ public final class Peer {
         space.start();
         if (page.isOn()) {
             StatusSource status = keepStatus(store);
-            page.start(http -> services.serve(http, status, disk, version));
+            page.start(http -> services.serve(http, status, disk, this::held, version));
         }
         storeThread.start();
         whereabouts.start(protocol, this::diskMoves);

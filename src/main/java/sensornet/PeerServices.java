@@ -10,6 +10,7 @@ import sensornet.feed.JournalViews;
 import sensornet.feed.RecordFeed;
 import sensornet.group.GroupView;
 import sensornet.http.CatalogRoutes;
+import sensornet.http.ExportRoutes;
 import sensornet.http.HttpFront;
 import sensornet.http.LogbookHandler;
 import sensornet.http.PeerPages;
@@ -21,6 +22,7 @@ import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 import sensornet.sensor.limit.CaughtUp;
 import sensornet.sensor.limit.SensorLimit;
+import sensornet.status.DiskSpace;
 import sensornet.status.StatusSource;
 import sensornet.store.StoreThread;
 import sensornet.store.TimedDisk;
@@ -29,6 +31,7 @@ import sensornet.store.TimedDisk;
 final class PeerServices implements AutoCloseable {
     private final PeerConfig config;
     private final Logbook logbook;
+    private final LongSupplier delivered;
     private final SensorHistory history;
     private final RecordFeed feed;
     private final SensorLimit limit;
@@ -47,7 +50,7 @@ final class PeerServices implements AutoCloseable {
         this.config = config;
         this.logbook = logbook;
         GroupView group = protocol.group();
-        LongSupplier delivered = store::deliveredUpTo;
+        delivered = store::deliveredUpTo;
         history = new SensorHistory(config.peerDir());
         feed = new RecordFeed(config.peerDir(), JournalViews.of(group, group.journal()), delivered, new CsvReadings(history));
         store.onDelivered(feed::wake);
@@ -75,11 +78,12 @@ final class PeerServices implements AutoCloseable {
     }
 
     /** Adds all routes. Called again when the page moves to another address. */
-    void serve(HttpFront http, StatusSource status, TimedDisk disk, String version) {
+    void serve(HttpFront http, StatusSource status, TimedDisk disk, Supplier<DiskSpace.Held> held, String version) {
         PeerPages.serve(http, status, new PeerPages.Sources(config.peerDir(), history, feed, currentValues, alarms, catalog), disk,
                 config.broadcastPort(), version, new HttpText(config.tls()));
         http.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
         imports.serve(http);
+        new ExportRoutes(config.group(), config.peerDir(), history, logbook, delivered, held).serve(http);
         CatalogRoutes.serve(http, catalog, logbook, currentValues, history);
     }
 

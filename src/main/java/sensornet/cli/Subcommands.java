@@ -12,6 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.command.AlarmCommand;
 import sensornet.cli.command.CompletionCommand;
+import sensornet.cli.command.ExportCommand;
 import sensornet.cli.command.HideCommand;
 import sensornet.cli.command.KeyCommand;
 import sensornet.cli.command.LinkCommand;
@@ -39,6 +40,7 @@ public final class Subcommands {
         List<Subcommand> all = new ArrayList<>(List.of(
                 new StatusCommand(),
                 new TailCommand(),
+                new ExportCommand(),
                 new AlarmCommand(),
                 new NameCommand(),
                 new NoteCommand(),
