@@ -1,17 +1,23 @@
-// The history: a panel for each quantity, all on one time axis.
+// The history: a panel for each quantity, or several if its sensors are far apart, all on one time axis.
 
-import {$, make, names, refill, say} from './dom.js';
-import {lines, shownTimes} from './history.js';
+import {remember} from './access.js';
+import {board} from './alarms.js';
+import {$, isPhone, make, names, refill, say} from './dom.js';
+import {amounts, lines, shownTimes} from './history.js';
+import {HOUSEKEEPING, isCounter, wordsOf} from './kinds.js';
 import {panel} from './panel.js';
+import {apart} from './plots.js';
+import {past} from './rules.js';
+import {nameOf, newest, sensorOf} from './sensors.js';
 import {ask, attempt, now} from './server.js';
-import {change, MOST_CHARTED, state, toggled, zoom} from './state.js';
-import {described, moment, valuesOf} from './units.js';
+import {change, MOST_CHARTED, state, takeWishForCharts, toggled, zoom} from './state.js';
+import {converted, described, moment, rawValuesOf} from './units.js';
 
 const USUAL_PANELS = 4, MOST_PANELS = 12;
-const SOON_MS = 2000, LATE_MS = 20_000, DESCRIBE_EVERY_MS = 30_000;
+const SOON_MS = 2000, LATE_MS = 20_000, DAILY_FROM_MS = 2 * 86_400_000;
 const colors = new Map(); // sensor -> its colour, which it keeps while it is charted
-const shared = {from: 0, to: 0, axis: 40, height: 150, isLast: box => box === $('panels').lastElementChild};
-let panels = [], data = null, drawnFor = '', drawnAt = 0, offered = [], has = {}, describedFor = '', describedAt = 0;
+const shared = {from: 0, to: 0, axis: 40, height: 150};
+let panels = [], data = null, drawnFor = '', drawnAt = 0, offered = [], has = {};
 
 /** What is drawn now, for downloads. */
 export const drawn = () => ({panels, data});
@@ -31,13 +37,10 @@ export function colorOf(id) {
   return colors.get(id);
 }
 
-/** The quantities of the charted sensors. New ones may come at any time. */
-async function describe(sensors) {
-  if (describedFor === sensors.join() && now() - describedAt < DESCRIBE_EVERY_MS) return;
-  const answer = await ask('sensors', {limit: sensors.length, first: sensors});
-  has = Object.fromEntries(answer.sensors.filter(sensor => sensors.includes(sensor.id)).map(sensor => [sensor.id, valuesOf(sensor).map(([name]) => name)]));
-  offered = [...new Set(Object.values(has).flat())];
-  [describedFor, describedAt] = [sensors.join(), now()];
+/** The quantities of the charted sensors. One that a sensor has stopped sending keeps its chart. */
+function describe(sensors) {
+  has = Object.fromEntries(sensors.map(id => [id, [...new Set([...has[id] ?? [], ...sensorOf(id) ? rawValuesOf(sensorOf(id)).map(([name]) => name) : []])]]));
+  offered = [...new Set([...Object.values(has).flat(), ...state.quantities ?? []])];
 }
 
 function showChoice(chosen) {
@@ -55,6 +58,7 @@ export async function refresh() {
   const wait = refused || data?.wait || '';
   say($('wait'), wait);
   $('wait').hidden = !wait;
+  if (data) point(panels[0]?.cursor());
 }
 
 async function update() {
@@ -62,49 +66,80 @@ async function update() {
   const sensors = state.sensors ?? [];
   $('history').hidden = !sensors.length;
   if (!sensors.length) return;
-  await describe(sensors);
-  const wanted = state.quantities ?? offered.slice(0, USUAL_PANELS);
+  describe(sensors);
+  const inAlarm = board.alarms.filter(alarm => sensors.includes(alarm.sensor) && offered.includes(alarm.quantity)).map(alarm => alarm.quantity);
+  const wanted = state.quantities ?? [...new Set([...inAlarm, ...offered.filter(name => !HOUSEKEEPING.test(name))])].slice(0, USUAL_PANELS);
   const mains = Object.values(has).filter(own => own.length && !own.some(name => wanted.includes(name))).map(own => own[0]);
   const chosen = [...new Set([...wanted, ...mains])].slice(0, MOST_PANELS); // each sensor has a line somewhere
   showChoice(chosen);
-  const key = [sensors, chosen, state.range, state.from, state.to].join('|');
+  const view = JSON.stringify([sensors, sensors.map(nameOf), chosen, state.range, state.from, state.to, state.fahrenheit]);
+  const key = view + JSON.stringify([board.rules.map(rule => rule.rule), past.map(alarm => alarm.until)]);
   const part = data ? (data.to - data.from) / data.times.length : 0;
   const pause = state.to && state.to < now() ? LATE_MS : Math.min(LATE_MS, Math.max(SOON_MS, part / 2));
-  if (key === drawnFor && now() - drawnAt < pause - SOON_MS / 4 || !chosen.length) return;
-
-  const points = Math.max(100, Math.min(600, Math.round($('panels').clientWidth / 1.6)));
-  const answer = await lines(sensors, chosen, shownTimes(state), points);
-  if (asked !== state) return; // somebody has chosen something else meanwhile: the next round follows at once
-  data = answer;
-  [drawnFor, drawnAt] = [key, now()];
-  build(chosen, colored(sensors));
-  draw();
+  if (chosen.length && (key !== drawnFor || now() - drawnAt >= pause - SOON_MS / 4)) {
+    const answer = await load(sensors, chosen);
+    if (asked !== state) return; // somebody has chosen something else meanwhile: the next round follows at once
+    data = answer;
+    [drawnFor, drawnAt] = [key, now()];
+    build(view, chosen, colored(sensors));
+    draw();
+  }
+  if (takeWishForCharts()) $('history').scrollIntoView();
 }
 
-function build(quantities, sensors) {
-  const those = quantity => sensors.filter(({id}) => has[id]?.includes(quantity) || data.lines[id]?.[quantity]);
-  const key = quantities.map(q => q + ': ' + those(q).map(s => s.id + s.color).join()).join();
+/** The lines, with the amounts of counters, the limits and the times of alarms. */
+async function load(sensors, quantities) {
+  const points = Math.max(100, Math.min(600, Math.round($('panels').clientWidth / 1.6)));
+  const found = {...await lines(sensors, quantities, shownTimes(state), points), amounts: {}};
+  found.isDaily = found.to - found.from > DAILY_FROM_MS;
+  for (const id of sensors) {
+    for (const quantity of quantities.filter(name => found.lines[id]?.[name] && isCounter(id, name))) {
+      found.amounts[id + ' ' + quantity] = await amounts(id, quantity, found, found.isDaily);
+    }
+  }
+  found.limits = (board.rules.length ? (await ask('alarms/limits', {sensor: sensors})).limits : []).flatMap(limit => ['low', 'high']
+    .filter(side => limit[side] !== null).map(side => ({...limit, isHigh: side === 'high', value: converted(limit.quantity, limit[side])})));
+  found.alarms = [...past.filter(alarm => alarm.until), ...board.alarms]
+    .map(alarm => ({...alarm, from: Date.parse(alarm.since), to: alarm.until ? Date.parse(alarm.until) : found.to}));
+  return found;
+}
+
+/** The charts of one quantity, before those with lines are split. */
+function byKind(quantity, sensors) {
+  const those = sensors.filter(({id}) => has[id].includes(quantity) || data.lines[id]?.[quantity]).map(sensor => {
+    const present = sensorOf(sensor.id) && rawValuesOf(sensorOf(sensor.id)).find(([name]) => name === quantity)?.[1];
+    const words = wordsOf(sensor.id, quantity, present);
+    return {...sensor, name: nameOf(sensor.id), words, kind: words ? 'onOff' : isCounter(sensor.id, quantity) ? 'counter' : 'lines'};
+  });
+  return [...new Set(those.map(sensor => sensor.kind))].map(kind =>
+    ({kind, quantity, sensors: those.filter(sensor => sensor.kind === kind), per: kind !== 'counter' ? '' : data.isDaily ? 'day' : 'hour'}));
+}
+
+/** Sensors are sorted into charts once for a view: otherwise a line could change its chart with each poll. */
+function build(view, quantities, sensors) {
+  const charts = quantities.flatMap(quantity => byKind(quantity, sensors));
+  const key = view + JSON.stringify([charts, isPhone(), sensors.map(({id}) => Object.keys(data.lines[id] ?? {}).sort())]);
   if ($('panels').dataset.key === key) return;
   $('panels').dataset.key = key;
   panels.forEach(p => p.remove());
-  shared.height = innerWidth < 600 ? 120 : 150;
-  panels = quantities.map(quantity => panel(quantity, those(quantity), shared, point, zoom));
+  const split = charts.flatMap(chart => chart.kind === 'lines' ? apart(chart.sensors, chart.quantity, data).map(some => ({...chart, sensors: some})) : [chart]);
+  shared.height = (isPhone() ? 120 : 150) * (split.length === 1 ? 1.6 : 1);
+  panels = split.map(chart => panel(chart, shared, point, zoom));
   $('panels').append(...panels.map(p => p.box));
 }
 
 function draw() {
-  Object.assign(shared, {from: data.from, to: data.to, axis: Math.max(30, ...panels.map(p => p.axis(data)))});
+  Object.assign(shared, {from: data.from, to: data.to, axis: Math.max(30, ...panels.map(p => p.prepare(data)))});
   panels.forEach(p => p.draw(data));
-  point(panels[0].cursor());
   $('reset').hidden = !state.to;
   document.querySelectorAll('[data-range]').forEach(b => b.setAttribute('aria-pressed', String(!state.to && b.dataset.range === state.range)));
   say($('times'), `${moment(data.from, now())} to ${state.to ? moment(data.to, data.from) : 'now'}`);
 }
 
-/** Shows the values at the cursor in all legends; null: the newest ones. */
+/** Shows the values at the cursor in all legends; null: the newest ones, as the tiles have them. */
 function point(at) {
   const text = at === null || at === undefined ? 'newest' : 'at ' + moment(data.times[at], now(), data.to - data.from < 7200_000);
-  panels.forEach(p => p.point(at ?? null, text));
+  panels.forEach(p => p.point(at ?? null, text, (id, quantity) => newest(id, quantity)?.text));
 }
 
 /** After a change of colours, or before and after printing. */
@@ -133,7 +168,7 @@ function step(places) {
   const at = panels[0].cursor() ?? data.times.length - 1;
   const next = Math.max(0, Math.min(data.times.length - 1, at + places));
   panels.forEach(p => p.moveCursor(next));
-  say($('spoken'), `${moment(data.times[next], now(), true)}: ` + names(panels.flatMap(p => p.legend().map(([s, v]) => `${s.id} ${p.title} ${v}`))));
+  say($('spoken'), `${moment(data.times[next], now(), true)}: ` + names(panels.flatMap(p => p.legend().map(([s, v]) => `${s.name} ${p.title} ${v}`))));
 }
 
 const KEYS = {ArrowLeft: () => step(-1), ArrowRight: () => step(1), PageUp: () => move(-0.5), PageDown: () => move(0.5), '-': wider, Escape: reset};
@@ -141,13 +176,18 @@ const KEYS = {ArrowLeft: () => step(-1), ArrowRight: () => step(1), PageUp: () =
 export function listen() {
   $('skip').addEventListener('click', () => $('panels').focus());
   document.querySelectorAll('[data-range]').forEach(b => b.addEventListener('click', () => change({range: b.dataset.range, from: 0, to: 0})));
+  document.querySelectorAll('[data-degrees]').forEach(b => b.addEventListener('click', () => {
+    remember('degrees', b.dataset.degrees);
+    change({fahrenheit: b.dataset.degrees === 'f'});
+  }));
+  $('to-tiles').addEventListener('click', () => (document.querySelector(`.tile[data-sensor="${state.sensors[0]}"]`) ?? $('tiles')).scrollIntoView({block: 'center'}));
   $('earlier').addEventListener('click', () => move(-0.5));
   $('later').addEventListener('click', () => move(0.5));
   $('wider').addEventListener('click', wider);
   $('reset').addEventListener('click', reset);
   $('panels').addEventListener('dblclick', reset);
   $('panels').addEventListener('keydown', event => {
-    if (data && Object.hasOwn(KEYS, event.key) && !event.ctrlKey && !event.altKey && !event.metaKey) {
+    if (panels.length && Object.hasOwn(KEYS, event.key) && !event.ctrlKey && !event.altKey && !event.metaKey) {
       event.preventDefault();
       KEYS[event.key]();
     }

@@ -27,4 +27,16 @@ export function refill(element, key, children) {
 
 export const color = name => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
-export const names = ids => ids.length < 2 ? ids.join() : ids.slice(0, -1).join(', ') + ' and ' + ids[ids.length - 1];
+export function button(label, onClick, attributes = {}) {
+  const element = make('button', {type: 'button', ...attributes}, label);
+  element.addEventListener('click', onClick);
+  return element;
+}
+
+/** "a, b and c", or the first few and how many more there are of `total`. */
+export function names(all, most = Infinity, total = all.length) {
+  const some = total > most ? [...all.slice(0, most - 1), `${total - most + 1} more`] : all;
+  return some.length < 2 ? some.join() : some.slice(0, -1).join(', ') + ' and ' + some.at(-1);
+}
+
+export const isPhone = () => matchMedia('(max-width: 720px)').matches;

@@ -3,6 +3,7 @@
 import {drawn} from './charts.js';
 import {$, color} from './dom.js';
 import {now} from './server.js';
+import {state} from './state.js';
 import {moment, plain, zone} from './units.js';
 
 const MARGIN = 20, TITLE = 28, FONT = 'system-ui, sans-serif';
@@ -17,7 +18,7 @@ function save(blob, ending) {
 
 /** A column for each line. Where a point stands for several readings, it is their mean. */
 export function csv({panels, data}) {
-  const columns = panels.flatMap(p => p.lines().map((line, i) => [`${p.sensors[i].id} ${p.quantity}`, line.mean]));
+  const columns = panels.flatMap(p => p.sensors.map(({id}) => [`${id} ${state.fahrenheit ? p.quantity.replace(/_c$/, '_f') : p.quantity}`, data.lines[id]?.[p.quantity]?.mean ?? []]));
   const rows = data.times.map((at, i) => [plain(at), ...columns.map(([, values]) => values[i] ?? '')]).filter(row => row.slice(1).some(v => v !== ''));
   return [[`time (${zone})`, ...columns.map(([name]) => name)], ...rows].map(row => row.join()).join('\r\n') + '\r\n';
 }
@@ -40,7 +41,7 @@ function picture({panels, data}) {
   let y = MARGIN * scale;
   panels.forEach((p, i) => {
     let x = write(p.title, MARGIN * scale, y + 16 * scale, color('--text'), '600');
-    p.sensors.forEach(sensor => { x = write('● ' + sensor.id, x, y + 16 * scale, color(sensor.color)); });
+    p.sensors.forEach(sensor => { x = write('● ' + sensor.name, x, y + 16 * scale, color(sensor.color)); });
     y += TITLE * scale;
     pen.drawImage(canvases[i], MARGIN * scale, y);
     y += canvases[i].height;

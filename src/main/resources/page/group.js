@@ -1,16 +1,28 @@
 // The sentence on top, and the table of hosts.
 
-import {$, make, names, refill, say} from './dom.js';
+import {board} from './alarms.js';
+import {act, commit, form} from './dialog.js';
+import {$, button, make, refill, say} from './dom.js';
 import {bytes, health} from './health.js';
+import {keepTargets, linkTo, others, plainLinkTo} from './move.js';
 import {now} from './server.js';
+import {state as view} from './state.js';
 import {clock, count, length, zone} from './units.js';
 
 const BEHIND = 10_000; // readings: less than that is on its way
 const STEADY_MS = 30_000;
 const heard = new Map(); // id -> what that host said last, and when
-let pages = []; // of the other hosts, for when this one does not answer
 
-const url = http => (http.startsWith('https://') ? '' : 'http://') + http + '/';
+/** A click takes the view and the tokens along. A copied link has neither. */
+function link(id) {
+  const element = make('a', {href: plainLinkTo(id)}, id);
+  element.addEventListener('click', event => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    location.assign(linkTo(id));
+  });
+  return element;
+}
 
 /** A busy host answers late now and then. What it said before holds for a while, so that its sensors and warnings do not come and go. */
 export function steady(found) {
@@ -22,25 +34,26 @@ export function steady(found) {
 }
 
 /** This peer and the others in one form. The others come from /neighbours, and some of them say nothing. */
-export function hostsOf(s, others) {
+export function hostsOf(s, neighbours) {
   const self = {id: s.peer.id, isSelf: true, version: s.peer.version, delivered: s.log.delivered, last: s.log.last, address: s.peer.address,
     disk_days_left: s.disk?.days_left ?? null, disk_free_bytes: s.disk?.free_bytes, warnings: s.warnings, silent_sensors: s.silent_sensors, mock_sensors: s.mock_sensors};
   const members = s.view ? s.view.members.filter(m => !m.self) : [];
-  return [self, ...members.map(m => ({...others.find(o => o.id === m.id), id: m.id, address: m.address, lag: m.lag}))];
+  return [self, ...members.map(m => ({...neighbours.find(o => o.id === m.id), id: m.id, address: m.address, lag: m.lag}))];
 }
 
 export function showGroup(s, hosts) {
   document.body.classList.remove('offline');
-  document.title = s.peer.id + (s.peer.group === 'sensors' ? '' : ', ' + s.peer.group) + ' – Sensornet';
+  document.title = (board.alarms.length ? 'Alarm – ' : '') + s.peer.id + (s.peer.group === 'sensors' ? '' : ', ' + s.peer.group) + ' – Sensornet';
   say($('group'), s.peer.group === 'sensors' ? 'Sensornet' : s.peer.group);
   say($('peer'), s.peer.id);
   say($('clock'), clock(now()));
   say($('zone'), zone);
   say($('version'), s.peer.version.replace('peer', 'Sensornet') + '.');
+  document.querySelectorAll('[data-degrees]').forEach(b => b.setAttribute('aria-pressed', String((b.dataset.degrees === 'f') === view.fahrenheit)));
+  keepTargets(s, hosts);
   showHealth(health(s, hosts));
   showHosts(s, hosts);
   document.body.dataset.leader = s.view?.leader ?? '';
-  pages = hosts.filter(host => host.http && !(host.id in s.missing_since)).map(host => [host.id, url(host.http)]);
 }
 
 function showHealth({level, key, head, text, notes}) {
@@ -51,25 +64,27 @@ function showHealth({level, key, head, text, notes}) {
   say($('heard'), [key, ...notes].join(' ')); // for screen readers: it changes only when something happens
 }
 
-/** The peer does not answer: what is shown stays, marked as old. */
-export function showOffline() {
+/** The peer does not answer: what is shown stays, marked as old. @param refusal its words, if it has refused */
+export function showOffline(refusal) {
   if (document.body.classList.contains('offline')) return;
   document.body.classList.add('offline');
   const id = $('peer').textContent;
   showHealth({level: 'bad', key: `${id || 'This host'} does not answer.`, head: id ? `${id} has not answered since ${clock(now())}.` : 'This host does not answer.',
-    text: 'What you see below is old. Is the host switched on? This page goes on by itself when it is back.', notes: []});
-  refill($('notes'), 'offline', () => pages.length ? [make('li', {}, 'The other hosts have the same readings: ',
-    ...pages.flatMap(([name, href], i) => [i ? ', ' : '', make('a', {href}, name)]))] : []);
+    text: 'What you see is old. ' + (refusal ? `The host says: ${refusal}` : others().length ? 'This page moves to another host as soon as one answers.'
+      : 'Is the host switched on? This page goes on by itself when it is back.'), notes: []});
+  refill($('notes'), 'offline', () => others().length ? [make('li', {}, 'The other hosts have the same readings: ',
+    ...others().flatMap((name, i) => [i ? ', ' : '', link(name)]))] : []);
 }
 
 function showHosts(s, hosts) {
   const rows = [
     ...hosts.map(host => ({...host, ...state(s, host)})),
-    ...Object.entries(s.missing_since).map(([id, since]) => ({id, level: 'bad', state: 'missing for ' + length((now() - Date.parse(since)) / 1000)})),
+    ...Object.entries(s.missing_since).map(([id, since]) => ({id, level: 'bad', state: 'missing for ' + length((now() - Date.parse(since)) / 1000), isMissing: true})),
+    ...board.retired.filter(id => !hosts.some(host => host.id === id) && !Object.hasOwn(s.missing_since, id)).map(id => ({id, level: 'plain', state: 'retired'})),
   ];
-  refill($('hosts'), rows.map(row => row.id + row.http).join(), () => rows.map(row => make('tr', {'data-host': row.id},
-    make('th', {scope: 'row'}, row.http ? make('a', {href: url(row.http)}, row.id) : row.id, row.isSelf ? make('small', {}, ' this one') : null),
-    make('td', {}, make('span', {class: 'tag'})), make('td'), make('td'), make('td', {class: 'wide'}), make('td', {class: 'wide'}))));
+  refill($('hosts'), JSON.stringify([rows.map(row => [row.id, plainLinkTo(row.id), row.isMissing]), board.retired]), () => rows.map(row => make('tr', {'data-host': row.id},
+    make('th', {scope: 'row'}, plainLinkTo(row.id) ? link(row.id) : row.id, row.isSelf ? make('small', {}, ' this one') : null),
+    make('td', {}, make('span', {class: 'tag'}), ' ', retirement(row)), make('td'), make('td'), make('td', {class: 'wide'}), make('td', {class: 'wide'}))));
   rows.forEach((row, i) => {
     const [, tag, holds, disk, version, address] = $('hosts').children[i].children;
     tag.firstChild.className = 'tag ' + row.level;
@@ -79,6 +94,12 @@ function showHosts(s, hosts) {
     say(version, row.version?.match(/\d\S*/)?.[0] ?? '–');
     say(address, row.address ?? '–');
   });
+}
+
+function retirement({id, isMissing}) {
+  if (board.retired.includes(id)) return button('Undo retiring', () => act('Undo retiring ' + id, 'retire', {host: id, undo: true}), {class: 'link'});
+  return isMissing ? button('Retire', () => form({title: `Retire ${id}?`, action: 'Retire', about: 'It is no longer missed, and may come and go. Its readings stay.',
+    send: () => commit('retire', {host: id}, ['retire', {host: id, undo: true}])}), {class: 'link'}) : null;
 }
 
 function state(s, host) {

@@ -1,5 +1,6 @@
-// How the group is, in one sentence, with what to do about it.
+// How the alarms and the group are, in one sentence, with what to do about it.
 
+import {headline, quietSensors, troubles} from './alarms.js';
 import {names} from './dom.js';
 import {clockAhead, now} from './server.js';
 import {count, length, moment} from './units.js';
@@ -12,9 +13,15 @@ const WRONG_CLOCK_S = 60;
  * @return {level, key, head, text, notes}: level is good, plain, warn or bad; key is the sentence without numbers that change all the time
  */
 export function health(s, hosts) {
-  const found = sentence(s);
-  const notes = hosts.flatMap(notesOn);
-  return {key: found.head, ...found, level: notes.length && found.level !== 'bad' ? 'warn' : found.level, notes};
+  const group = sentence(s), alarm = headline(), unheard = troubles();
+  const found = alarm ? {...alarm, text: [group.head, group.level === 'good' ? '' : group.text].join(' ').trim(), key: `${alarm.key} ${group.key ?? group.head}`} : group;
+  const notes = [quietSensors(), ...unheard.map(trouble => trouble.text), ...hosts.flatMap(notesOn)].filter(note => note && note !== found.head);
+  const isBad = [group.level, found.level].includes('bad') || unheard.some(trouble => trouble.serious);
+  if (!alarm && isBad && group.level !== 'bad') { // a sentence that all is well must not stand in red
+    const head = unheard.find(trouble => trouble.serious).text;
+    return {level: 'bad', head, key: head, text: group.head, notes: notes.filter(note => note !== head)};
+  }
+  return {key: found.head, ...found, level: isBad ? 'bad' : notes.length ? 'warn' : found.level, notes};
 }
 
 function sentence(s) {
@@ -43,7 +50,7 @@ function sentence(s) {
 
 function missed(s, missing, there, held) {
   const since = Math.min(...Object.values(s.missing_since).map(Date.parse)), one = missing.length === 1;
-  const long = now() - since > 86_400_000 ? ` If ${one ? 'it does' : 'they do'} not come back at all, restart ${s.peer.id}, and it forgets ${one ? 'it' : 'them'}.` : '';
+  const long = now() - since > 86_400_000 ? ` If ${one ? 'it does' : 'they do'} not come back at all, retire ${one ? 'it' : 'them'} under Hosts.` : '';
   return {
     level: 'warn',
     head: `${names(missing)} ${one ? 'has' : 'have'} been missing since ${moment(since, now())}. `

@@ -1,9 +1,11 @@
 // The lines of charts: which times are asked for, and where a line has a gap.
 
+import {growth, observe} from './kinds.js';
 import {ask, now} from './server.js';
 import {RANGES} from './state.js';
+import {converted} from './units.js';
 
-const LEAST_PART_MS = 1000;
+const LEAST_PART_MS = 1000, HOUR_MS = 3_600_000, MOST_HOURS = 9600;
 
 /** The times that are shown: they end now, unless somebody has chosen others. from is null if all times are shown. */
 export function shownTimes(state) {
@@ -28,11 +30,12 @@ export async function lines(sensors, quantities, {from, to}, points) {
   }
   const answer = await ask('history', question);
   const part = (answer.to - answer.from) / answer.points;
+  answer.sensors.forEach(({id, lines: own}) => Object.entries(own).forEach(([quantity, line]) => observe(id, quantity, line)));
   return {
     from: from ?? answer.from, to, wait: answer.sensors.find(sensor => sensor.wait)?.wait,
     times: Array.from({length: answer.points}, (_, i) => Math.min(answer.from + (i + 0.5) * part, Math.max(to, answer.from + i * part))),
     lines: Object.fromEntries(answer.sensors.map(sensor => [sensor.id, Object.fromEntries(Object.entries(sensor.lines)
-      .filter(([, line]) => line.at.length).map(([quantity, line]) => [quantity, spread(line, answer.points)]))])),
+      .filter(([, line]) => line.at.length).map(([quantity, line]) => [quantity, spread(line, answer.points, quantity)]))])),
   };
 }
 
@@ -40,19 +43,42 @@ export async function lines(sensors, quantities, {from, to}, points) {
  * Spreads the values over all parts. Charts connect values with nothing between them, and leave a gap at null. A gap is where the
  * sensor was silent for more than three of its usual intervals, which is also when its tile says that it is quiet.
  */
-function spread({at, count, mean, min = mean, max = mean}, points) {
+function spread({at, count, mean, min = mean, max = mean}, points, quantity) {
   const distances = at.slice(1).map((part, i) => part - at[i]).sort((a, b) => a - b);
   const usual = distances.length ? distances[Math.floor(0.8 * (distances.length - 1))] * at.length / count : 0;
   const all = [mean, min, max].map(values => {
     const parts = new Array(points);
-    at.forEach((part, i) => { parts[part] = values[i]; });
+    at.forEach((part, i) => { parts[part] = converted(quantity, values[i]); });
     return parts;
   });
   [-1, ...at].forEach((part, i) => {
     const next = i < at.length ? at[i] : points;
     if (next - part - 1 > 3 * usual) all.forEach(parts => parts.fill(null, part + 1, next));
   });
-  return {mean: all[0], min: all[1], max: all[2], least: Math.min(...min), greatest: Math.max(...max), newest: mean.at(-1)};
+  return {mean: all[0], min: all[1], max: all[2], least: converted(quantity, Math.min(...min)), greatest: converted(quantity, Math.max(...max))};
+}
+
+/** The local midnight at which the day of this time begins, or that so many days later. */
+export function midnight(time, days = 0) {
+  const day = new Date(time);
+  return new Date(day.getFullYear(), day.getMonth(), day.getDate() + days).getTime();
+}
+
+/**
+ * How much a counter grew in each local day, or hour, that touches these times: a list of {from, to, amount}. What it gained while it was
+ * silent counts where it speaks again.
+ */
+export async function amounts(id, quantity, {from, to}, isDaily) {
+  const start = midnight(from, -1), end = midnight(to, 1); // the day before tells where the counter stood
+  const part = HOUR_MS * Math.ceil((end - start) / HOUR_MS / MOST_HOURS), points = Math.ceil((end - start) / part);
+  const answer = await ask('history', {sensor: id, quantity, from: new Date(start).toISOString(), to: new Date(start + points * part).toISOString(), points});
+  const line = answer.sensors[0]?.lines[quantity], bars = new Map();
+  for (const [place, grown] of line ? growth(line) : []) {
+    const time = start + place * part, first = isDaily ? midnight(time) : time;
+    if (!bars.has(first)) bars.set(first, {from: first, to: isDaily ? midnight(time, 1) : time + part, amount: 0});
+    bars.get(first).amount += grown;
+  }
+  return [...bars.values()].filter(bar => bar.to > from && bar.from < to).map(bar => ({...bar, amount: Number(bar.amount.toPrecision(9))}));
 }
 
 /** When the record of these sensors begins. */

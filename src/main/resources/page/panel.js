@@ -1,16 +1,17 @@
-// The chart of one quantity, with a line and a legend entry for each sensor.
+// One chart with its legend. What is drawn in it comes from plots.js.
 
 import {color, make, say} from './dom.js';
-import {valueAt} from './history.js';
-import {described, ticks, value} from './units.js';
+import {PLOTS} from './plots.js';
+import {described, ticks} from './units.js';
 
 /* global uPlot */
-const GAP = 12, BAND = '33'; // the opacity of the area between the least and the greatest values
+const TIMES = 24, LANE = 30, BAND = '33'; // the opacity of the area between the least and the greatest values
 
 /** Some room around the values. A line that is level is in the middle, and nothing that is never negative begins below 0. */
-function room(least, greatest) {
-  if (least === null) return [0, 1];
-  const margin = (greatest - least) * 0.1 || Math.max(0.5, Math.abs(greatest) / 1000);
+function room(span) {
+  if (!span) return [0, 1];
+  const [least, greatest] = span;
+  const margin = (greatest - least) * 0.12 || Math.max(0.5, Math.abs(greatest) / 1000);
   return [least >= 0 ? Math.max(0, least - margin) : least - margin, greatest + margin];
 }
 
@@ -30,41 +31,43 @@ const digits = step => [0, 1, 2, 3, 4, 5].find(n => Math.abs(step * 10 ** n - Ma
 const label = (v, step) => Math.abs(v) >= 1e9 ? v.toExponential(2) : v.toFixed(digits(step));
 
 /**
- * @param sensors a list of {id, color}
- * @param shared {from, to, axis, height, isLast}: what all panels have in common
+ * @param chart {kind, quantity, sensors, per}: kind is a key of PLOTS, sensors a list of {id, name, color}, per the period of a counter's bars
+ * @param shared {from, to, axis, height}: what all panels have in common
  * @param onCursor told the place of the cursor, or null
  * @param onZoom told the times that were selected
  */
-export function panel(quantity, sensors, shared, onCursor, onZoom) {
-  const about = described(quantity);
-  const title = about.label + (about.unit ? ', ' + about.unit : '');
+export function panel({kind, quantity, sensors, per}, shared, onCursor, onZoom) {
+  const about = described(quantity), hasLines = kind === 'lines', hasScale = kind !== 'onOff';
+  const title = about.label + (per ? ' per ' + per : '') + (about.unit ? ', ' + about.unit : '');
   const when = make('span', {class: 'when'});
   const legend = sensors.map(sensor => {
     const entry = {range: make('small'), now: make('b'), swatch: make('i', {class: 'swatch'})};
     entry.swatch.style.background = color(sensor.color);
-    entry.item = make('li', {}, entry.swatch, make('span', {}, sensor.id), entry.range, entry.now);
+    entry.item = make('li', {}, entry.swatch, make('span', {title: sensor.name}, sensor.name), entry.range, entry.now);
     return entry;
   });
   const place = make('div', {class: 'plot'});
-  const box = make('figure', {'data-quantity': quantity}, make('figcaption', {}, make('h3', {}, title), when), place,
+  const box = make('figure', {'data-quantity': quantity, 'data-kind': kind}, make('figcaption', {}, make('h3', {}, title), when), place,
     make('ul', {class: 'legend'}, ...legend.map(entry => entry.item)));
-  let plot = null, lines = [];
+  let plot = null, content = null;
 
   const line = {width: 0, stroke: 'transparent', points: {show: false}};
   const axis = {stroke: color('--quiet'), font: '11px system-ui, sans-serif', ticks: {show: false}};
   const options = width => ({
-    ms: 1, width, height: shared.height + (shared.isLast(box) ? 24 : GAP), padding: [8, 24, 0, 0], legend: {show: false},
-    scales: {x: {range: () => [shared.from, shared.to]}, y: {range: (u, min, max) => room(min, max)}},
-    series: [{}, ...sensors.flatMap(sensor => [{width: 1.7, stroke: color(sensor.color), points: {show: false, filter: lonely, size: 4}}, line, line])],
-    bands: sensors.map((sensor, i) => ({series: [3 * i + 3, 3 * i + 2], fill: color(sensor.color) + BAND})),
+    ms: 1, width, height: (hasScale ? shared.height : 8 + LANE * sensors.length) + TIMES, padding: [8, 24, 0, 0], legend: {show: false},
+    scales: {x: {range: () => [shared.from, shared.to]}, y: {range: () => room(content.span)}},
+    series: [{}, ...hasLines ? sensors.flatMap(sensor => [{width: 1.7, stroke: color(sensor.color), points: {show: false, filter: lonely, size: 4}}, line, line]) : [line]],
+    bands: hasLines ? sensors.map((sensor, i) => ({series: [3 * i + 3, 3 * i + 2], fill: color(sensor.color) + BAND})) : [],
     axes: [
-      {...axis, grid: {show: false}, size: shared.isLast(box) ? 24 : GAP, gap: 6, space: 70,
-        values: (u, times, i, space, step) => shared.isLast(box) ? ticks(times, step / 1000) : times.map(() => '')},
-      {...axis, grid: {stroke: color('--line'), width: 1}, size: () => shared.axis, gap: 6, space: 32,
-        values: (u, values, i, space, step) => values.map(v => label(v, step))},
+      {...axis, grid: {show: false}, size: TIMES, gap: 6, space: 70,
+        values: (u, times, i, space, step) => ticks(times, step / 1000)},
+      {...axis, grid: {show: hasScale, stroke: color('--line'), width: 1}, size: () => shared.axis, gap: 6, space: 32,
+        values: (u, values, i, space, step) => values.map(v => hasScale ? label(v, step) : '')},
     ],
     cursor: {sync: {key: 'time'}, points: {show: false}, y: false, drag: {x: true, y: false, setScale: false}},
     hooks: {
+      drawAxes: [u => content.under(u)],
+      draw: [u => content.over(u)],
       setCursor: [u => onCursor(u.cursor.left >= 0 ? u.cursor.idx : null)],
       setSelect: [u => {
         if (u.select.width > 4) onZoom(u.posToVal(u.select.left, 'x'), u.posToVal(u.select.left + u.select.width, 'x'));
@@ -75,41 +78,34 @@ export function panel(quantity, sensors, shared, onCursor, onZoom) {
 
   return {
     box, quantity, title, sensors,
-    lines: () => lines,
     canvas: () => plot.ctx.canvas,
     legend: () => legend.map((entry, i) => [sensors[i], entry.now.textContent]),
 
-    /** The room that the labels of the values need, in pixels. */
-    axis(data) {
-      const all = sensors.map(({id}) => data.lines[id]?.[quantity]).filter(l => l);
-      const [least, greatest] = room(Math.min(...all.map(l => l.least)), Math.max(...all.map(l => l.greatest)));
+    /** Takes new data, and returns the room that the labels of its values need, in pixels. */
+    prepare(data) {
+      content = PLOTS[kind](quantity, sensors, data);
+      const [least, greatest] = room(content.span);
       const step = 10 ** Math.floor(Math.log10((greatest - least) / 5 || 1)); // about that of the axis
-      return all.length ? 6.5 * Math.max(label(least, step).length, label(greatest, step).length) + 14 : 0;
+      return content.span && hasScale ? 6.5 * Math.max(label(least, step).length, label(greatest, step).length) + 14 : 0;
     },
 
-    draw(data) {
-      const none = new Array(data.times.length).fill(null);
-      lines = sensors.map(({id}) => data.lines[id]?.[quantity] ?? {mean: none, min: none, max: none, newest: null});
-      const columns = [data.times, ...lines.flatMap(l => [l.mean, l.min, l.max])];
+    draw({times}) {
+      const columns = [times, ...hasLines ? content.columns : [times.map(() => 0)]];
       if (plot) plot.setData(columns);
       else plot = new uPlot(options(place.clientWidth), columns, place);
-      lines.forEach((l, i) => say(legend[i].range, l.newest === null || l.least === l.greatest ? '' : `${value(l.least, about.unit)} to ${value(l.greatest, about.unit)}`));
-      box.dataset.values = lines.map(l => l.mean.filter(Number.isFinite).length).join();
+      legend.forEach((entry, i) => say(entry.range, content.range(i)));
       plot.root.setAttribute('role', 'img');
-      plot.root.setAttribute('aria-label', `Chart of ${title}: ` + sensors.map((s, i) => `${s.id} ${legend[i].range.textContent || lines[i].newest || 'no reading'}`).join(', '));
+      plot.root.setAttribute('aria-label', `Chart of ${title}: ` + sensors.map((sensor, i) => `${sensor.name} ${content.range(i)}`).join(', '));
     },
 
-    /** Shows the values at a place, or the newest ones. */
-    point(at, text) {
-      say(when, text);
-      lines.forEach((l, i) => {
-        const v = at === null ? l.newest : valueAt(l.mean, at);
-        say(legend[i].now, v === null ? 'no reading' : value(v, about.unit));
-      });
+    /** Shows the values at a place. If that is null, `newest` gives the text for a sensor's id. */
+    point(at, text, newest) {
+      say(when, at === null && kind === 'counter' ? 'today' : text);
+      legend.forEach((entry, i) => say(entry.now, (at === null ? newest(sensors[i].id, quantity) : content.at(i, at)) ?? 'no reading'));
     },
 
     /** The place of the cursor, or null. */
-    cursor: () => plot.cursor.left >= 0 ? plot.cursor.idx : null,
+    cursor: () => plot?.cursor.left >= 0 ? plot.cursor.idx : null,
     moveCursor: at => plot.setCursor({left: plot.valToPos(plot.data[0][at], 'x'), top: 0}),
     resize() {
       if (plot && plot.width !== place.clientWidth) plot.setSize({width: place.clientWidth, height: plot.height});

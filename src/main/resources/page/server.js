@@ -1,10 +1,17 @@
-// Asks the peer that serves this page.
+// Asks the peer that serves this page, and tells it of changes.
 
-const PATIENCE_MS = 8000, CLOCKS_MAY_DIFFER_MS = 3000;
+import {recall, remember} from './access.js';
+
+const PATIENCE_MS = 8000, CHANGE_PATIENCE_MS = 45_000, CLOCKS_MAY_DIFFER_MS = 3000, MOST_REASON = 400;
 let ahead = 0; // of the peer's clock, compared with that of this device
 
 /** The peer answers, but not this question: perhaps it is busy. */
-class Refusal extends Error {}
+export class Refusal extends Error {
+  constructor(message, status) {
+    super(message);
+    this.status = status;
+  }
+}
 
 /** Does some work, and returns nothing, or why the peer has refused a question. */
 export async function attempt(work) {
@@ -22,14 +29,35 @@ export const now = () => Date.now() + ahead;
 export const clockAhead = () => ahead;
 
 /** @param parameters names and values; a list gives several parameters of one name */
-export async function ask(path, parameters = {}) {
+export function address(path, parameters = {}) {
   const query = new URLSearchParams();
   for (const [name, values] of Object.entries(parameters)) {
     for (const value of [].concat(values)) query.append(name, value);
   }
-  const answer = await fetch(path + (query.size ? '?' + query : ''), {signal: AbortSignal.timeout(PATIENCE_MS)});
+  return path + (String(query) ? '?' + query : '');
+}
+
+export async function ask(path, parameters) {
+  const answer = await fetch(address(path, parameters), {signal: AbortSignal.timeout(PATIENCE_MS)});
   const differs = Date.parse(answer.headers.get('Date')) - Date.now();
   ahead = Math.abs(differs) > CLOCKS_MAY_DIFFER_MS ? differs : 0;
-  if (!answer.ok) throw new Refusal((await answer.text()).trim().slice(0, 200));
+  return read(answer);
+}
+
+/** Sends a change, and returns when the group has it. Every failure is a Refusal with a line for people. */
+export async function tell(path, body) {
+  const headers = {'Authorization': 'Bearer ' + recall('change'), 'Content-Type': 'application/json'};
+  if (recall('author')) headers['Sensornet-Author'] = encodeURIComponent(recall('author'));
+  const answer = await fetch(path, {method: 'POST', headers, body: JSON.stringify(body), signal: AbortSignal.timeout(CHANGE_PATIENCE_MS)})
+    .catch(() => { throw new Refusal('This host did not answer. The change may have been made: look before you try again.', 0); });
+  if (answer.status === 401) {
+    remember('change', '');
+    throw new Refusal('This host does not accept the token. In a group without a key, each host has its own.', 401);
+  }
+  return read(answer);
+}
+
+async function read(answer) {
+  if (!answer.ok) throw new Refusal((await answer.text()).trim().slice(0, MOST_REASON), answer.status);
   return answer.json();
 }

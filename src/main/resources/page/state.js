@@ -1,5 +1,7 @@
 // What is shown. It is in the URL after #, so it can be bookmarked and sent.
 
+import {recall} from './access.js';
+
 export const RANGES = {'15min': 900, '1h': 3600, '6h': 21600, '24h': 86400, '7d': 7 * 86400, '30d': 30 * 86400, '1y': 365 * 86400, all: 0};
 export const ORDERS = ['name', 'newest', 'oldest', 'highest', 'lowest'];
 export const MOST_CHARTED = 6;
@@ -23,17 +25,19 @@ function read() {
     sensors: list('sensors')?.slice(0, MOST_CHARTED) ?? null, quantities: list('quantities', /^[a-z][a-z0-9_]{0,47}$/), favourites: list('favourites')?.slice(0, 24) ?? [],
     match: (given.get('find') ?? '').slice(0, 64), sort: ORDERS.includes(given.get('sort')) ? given.get('sort') : 'name',
     page: Number.isInteger(page) && page > 0 ? page : 0,
+    fahrenheit: (given.get('degrees') ?? recall('degrees')) === 'f',
   };
 }
 
 function write() {
-  const parts = {range: state.range};
+  const parts = state.range ? {range: state.range} : {};
   if (state.to) Object.assign(parts, {from: new Date(state.from).toISOString(), to: new Date(state.to).toISOString()});
   for (const name of ['sensors', 'quantities']) if (state[name]) parts[name] = state[name].join();
   if (state.favourites.length) parts.favourites = state.favourites.join();
   if (state.match) parts.find = state.match;
   if (state.sort !== 'name') parts.sort = state.sort;
   if (state.page) parts.page = state.page;
+  if (state.fahrenheit) parts.degrees = 'f';
   const text = Object.entries(parts).map(([name, value]) => name + '=' + encodeURIComponent(value).replaceAll('%2C', ',').replaceAll('%3A', ':'));
   history.replaceState(null, '', '#' + text.join('&'));
 }
@@ -48,7 +52,28 @@ export function settle(part) {
 export function change(part) {
   if (Object.entries(part).every(([name, value]) => String(state[name]) === String(value))) return;
   settle(part);
-  listeners.forEach(listener => listener());
+  refresh();
+}
+
+/** Asks for a new round at once. */
+export const refresh = () => listeners.forEach(listener => listener());
+
+let wantsCharts = false;
+
+/** Charts one sensor alone, and scrolls there. With `since`, the range is long enough to show how it was before then. */
+export function focusOn(id, quantity, since) {
+  const seconds = 1.5 * (Date.now() - since) / 1000;
+  const range = since ? Object.keys(RANGES).find(name => RANGES[name] >= Math.max(seconds, RANGES['1h'])) ?? 'all' : state.range;
+  wantsCharts = true;
+  settle({sensors: [id], quantities: quantity ? [quantity] : null, range, ...since ? {from: 0, to: 0} : {}});
+  refresh();
+}
+
+/** Whether to scroll to the charts, which can be done only when they have their new height. True once. */
+export function takeWishForCharts() {
+  const wanted = wantsCharts;
+  wantsCharts = false;
+  return wanted;
 }
 
 export const onChange = listener => listeners.push(listener);

@@ -1,26 +1,35 @@
 // The newest values: a tile for each sensor, with its last day as a small line.
 
+import {alarmed, alarmsOf} from './alarms.js';
+import {showMenu} from './care.js';
 import {colorOf} from './charts.js';
-import {$, make, refill, say} from './dom.js';
+import {$, button, isPhone, make, refill, say} from './dom.js';
 import {beginning, lines} from './history.js';
+import {growth, HOUSEKEEPING, states} from './kinds.js';
+import {countToday, learn, nameOf, newest} from './sensors.js';
 import {ask, attempt, now} from './server.js';
-import {change, MOST_CHARTED, RANGES, settle, state, toggled} from './state.js';
-import {count, described, length, value, valuesOf} from './units.js';
+import {change, focusOn, MOST_CHARTED, RANGES, settle, state, toggled} from './state.js';
+import {amount, count, described, length, valuesOf} from './units.js';
 
 const MOST = 24, PAGE = 15, FIRST_CHARTED = 3;
 const DAY_MS = 86_400_000, SPARK_POINTS = 48, SPARK_HEIGHT = 20, SPARKS_AT_ONCE = 12;
 const SVG = 'http://www.w3.org/2000/svg';
 const WRONG_CLOCK_S = 60, AGES_S = 20 * 365 * 86_400, RECENTLY_MS = 60_000;
+/** The least height of a small line, so that a thermostat's ripple does not look like trouble. */
+const CALM = {'°C': 6, '°F': 11};
 const tiles = new Map(); // sensor -> its tile, for those that are shown
 let sparksFor = '', sparksAt = 0, begin = 0;
 
 /** @param hosts the /status of this peer and the others, which know their sensors that make values up or have none */
 export async function refresh(hosts) {
-  const first = state.favourites;
+  const first = [...new Set([...alarmed(), ...state.favourites])];
   const answer = await ask('sensors', {match: state.match, sort: state.sort, from: state.page * PAGE, limit: MOST, first});
   if (answer.matching > MOST) answer.sensors.length = Math.min(PAGE, answer.sensors.length);
   if (!answer.sensors.length && state.page && answer.matching) return change({page: 0});
-  if (!begin && answer.sensors.length) await attempt(() => choose(answer.sensors.map(s => s.id)));
+  answer.sensors.sort((a, b) => alarmsOf(b.id).length - alarmsOf(a.id).length);
+  await learn(answer.sensors, [...alarmed(), ...state.sensors ?? []]);
+  if (!begin && answer.sensors.length) await attempt(() => choose(answer.sensors));
+  await countToday([...new Set([...answer.sensors.map(s => s.id), ...state.sensors ?? []])]);
 
   const never = state.page ? [] : hosts.flatMap(host => (host.silent_sensors ?? []).map(sensor => ({...sensor, host: host.id})))
     .filter(sensor => sensor.id.toLowerCase().includes(state.match.toLowerCase()));
@@ -38,12 +47,14 @@ export async function refresh(hosts) {
   if (await attempt(() => refreshSparks(answer.sensors))) sparksFor = ''; // the next round tries again
 }
 
-/** What is charted at first: some sensors, and a day, or less if the record is younger. */
-async function choose(ids) {
-  begin = await beginning(ids);
-  const age = (now() - begin) / 1000;
-  const range = Object.keys(RANGES).find(name => RANGES[name] >= Math.min(age, DAY_MS / 1000));
-  settle({sensors: state.sensors ?? ids.slice(0, FIRST_CHARTED), range: state.range ?? range});
+/** What is charted at first: the sensors in alarm, or else some that are alive; and a day, or less if the record is younger, or more if all is older. */
+async function choose(sensors) {
+  begin = await beginning(sensors.map(s => s.id));
+  const living = sensors.filter(s => !s.quiet_since && s.age_seconds > -WRONG_CLOCK_S && s.age_seconds < DAY_MS / 1000);
+  const inAlarm = living.filter(s => alarmsOf(s.id).length), newestFirst = [...sensors].sort((a, b) => a.age_seconds - b.age_seconds);
+  const chosen = [inAlarm, living, newestFirst].find(some => some.length).slice(0, FIRST_CHARTED);
+  const seconds = Math.min((now() - begin) / 1000, Math.max(DAY_MS / 1000, living.length ? 0 : 2 * chosen[0].age_seconds));
+  settle({sensors: state.sensors ?? chosen.map(s => s.id), range: state.range ?? Object.keys(RANGES).find(name => RANGES[name] >= seconds) ?? 'all'});
 }
 
 function showPages(matching) {
@@ -59,7 +70,8 @@ function showPages(matching) {
 
 function tile(id) {
   const t = {
-    name: make('button', {type: 'button', class: 'name', title: 'Show or hide in the charts'}, make('i', {class: 'swatch'}), id),
+    name: make('button', {type: 'button', class: 'name', title: 'Show or hide in the charts'}, make('i', {class: 'swatch'}), make('span')),
+    menu: button('⋯', () => showMenu(id), {class: 'menu-button'}),
     star: make('button', {type: 'button', class: 'star', 'aria-label': 'Favourite: ' + id}, '★'),
     age: make('span', {class: 'age'}), big: make('b'), unit: make('span'), more: make('p', {class: 'more'}),
     path: document.createElementNS(SVG, 'path'), sequence: 0, grewAt: 0,
@@ -69,8 +81,8 @@ function tile(id) {
   svg.setAttribute('preserveAspectRatio', 'none');
   svg.setAttribute('aria-hidden', 'true');
   svg.append(t.path);
-  t.box = make('li', {class: 'tile', 'data-sensor': id}, make('h3', {}, t.name, t.star), t.age, make('p', {class: 'big'}, t.big, ' ', t.unit), t.more, svg);
-  t.name.addEventListener('click', () => change({sensors: toggled(state.sensors ?? [], id).slice(-MOST_CHARTED)}));
+  t.box = make('li', {class: 'tile', 'data-sensor': id}, make('h3', {}, t.name, t.star, t.menu), t.age, make('p', {class: 'big'}, t.big, ' ', t.unit), t.more, svg);
+  t.name.addEventListener('click', () => isPhone() ? focusOn(id) : change({sensors: toggled(state.sensors ?? [], id).slice(-MOST_CHARTED)}));
   t.star.addEventListener('click', () => change({favourites: toggled(state.favourites, id)}));
   return t;
 }
@@ -86,19 +98,29 @@ function named(name) {
   return ['temperature_c', 'humidity_pct', 'pressure_hpa'].includes(name) ? unit : `${unit} ${label}`.trim();
 }
 
+/** A further value in small print. */
+function small(id, name, v) {
+  const {text, kind} = newest(id, name), {label, unit} = described(name);
+  if (kind === 'word') return label.toLowerCase().endsWith('ok') ? label.slice(0, -2) + text : `${label}: ${text.toLowerCase()}`;
+  return kind === 'today' ? `${label} ${text}\u00a0${unit} today` : (['humidity_pct', 'pressure_hpa'].includes(name) ? '' : label + ' ') + amount(v, name);
+}
+
 function update(t, sensor, isMock) {
-  const [main, ...rest] = valuesOf(sensor);
-  t.main = main?.[0];
-  say(t.big, main ? value(main[1], described(main[0]).unit) : 'no value');
-  say(t.unit, main ? named(main[0]) : '');
-  say(t.more, rest.map(([name, v]) => {
-    const {label, unit} = described(name);
-    return (['humidity_pct', 'pressure_hpa'].includes(name) ? '' : label + ' ') + value(v, unit) + (unit ? ' ' + unit : '');
-  }).join(' · '));
+  const alarms = alarmsOf(sensor.id), values = valuesOf(sensor);
+  const main = values.find(([name]) => name === alarms[0]?.quantity) ?? values.find(([name]) => !HOUSEKEEPING.test(name)) ?? values[0];
+  const shown = main && newest(sensor.id, main[0]), about = main && described(main[0]);
+  [t.main, t.kind] = [main?.[0], shown?.kind];
+  say(t.name.lastChild, nameOf(sensor.id));
+  t.menu.setAttribute('aria-label', 'More for ' + nameOf(sensor.id));
+  say(t.big, shown?.text ?? 'no value');
+  say(t.unit, t.kind === 'number' ? named(t.main) : t.kind === 'today' ? about.unit : '');
+  say(t.more, [...t.kind === 'today' ? [`${about.label} today`, `counter\u00a0${amount(main[1], t.main)}`] : t.kind === 'word' && /^O(n|ff)$/.test(shown.text) ? [about.label] : [],
+    ...values.filter(pair => pair !== main).map(pair => small(sensor.id, ...pair))].join(' · '));
   t.more.title = t.more.textContent;
   const [text, trouble] = age(t, sensor);
-  say(t.age, text + (isMock ? ' · made up' : ''));
+  say(t.age, (alarms.length ? 'Alarm · ' : '') + text + (isMock ? ' · made up' : ''));
   t.box.classList.toggle('quiet', trouble);
+  t.box.classList.toggle('alarm', alarms.length > 0);
   const chosen = (state.sensors ?? []).includes(sensor.id);
   t.name.setAttribute('aria-pressed', String(chosen));
   t.name.firstChild.style.background = chosen && colorOf(sensor.id) ? `var(${colorOf(sensor.id)})` : '';
@@ -116,20 +138,33 @@ function age(t, {sequence, age_seconds: old, quiet_since: quiet}) {
 }
 
 async function refreshSparks(sensors) {
-  const key = sensors.map(s => s.id).join(), span = {from: Math.max(begin, now() - DAY_MS), to: now()};
+  const key = sensors.map(s => s.id + ' ' + tiles.get(s.id).main).join(), span = {from: Math.max(begin, now() - DAY_MS), to: now()};
   if (!sensors.length || key === sparksFor && now() - sparksAt < Math.max(10_000, (span.to - span.from) / SPARK_POINTS)) return;
   [sparksFor, sparksAt] = [key, now()];
   for (let i = 0; i < sensors.length; i += SPARKS_AT_ONCE) {
     const some = sensors.slice(i, i + SPARKS_AT_ONCE).map(s => [s.id, tiles.get(s.id)]).filter(([, t]) => t?.main);
     if (!some.length) continue;
     const {lines: found} = await lines(some.map(([id]) => id), [...new Set(some.map(([, t]) => t.main))], span, SPARK_POINTS);
-    some.forEach(([id, t]) => t.path.setAttribute('d', found[id]?.[t.main] ? drawn(found[id][t.main]) : ''));
+    some.forEach(([id, t]) => t.path.setAttribute('d', found[id]?.[t.main] ? spark(found[id][t.main], newest(id, t.main)?.kind, t.main) : ''));
   }
 }
 
+function spark(line, kind, quantity) {
+  if (kind === 'word') return bars(states(line).map(one => one && Number(one.on)));
+  if (kind !== 'today') return drawn(line, CALM[described(quantity).unit] ?? 0);
+  const at = [...line.mean.keys()].filter(i => Number.isFinite(line.mean[i])), grown = new Map(growth({at, min: at.map(i => line.min[i]), max: at.map(i => line.max[i])}));
+  return bars(Array.from(line.mean, (v, i) => grown.get(i) ?? null));
+}
+
+/** A stroke for each part that has a value. */
+function bars(values) {
+  const greatest = Math.max(...values) || 1;
+  return values.map((v, i) => v === null ? '' : `M${((i + 0.5) * SPARK_POINTS / values.length).toFixed(1)} ${SPARK_HEIGHT - 2}v${(-(SPARK_HEIGHT - 4) * v / greatest).toFixed(1)}`).join('');
+}
+
 /** The path of a line: it starts again after each gap. */
-function drawn({mean, least, greatest}) {
-  const height = greatest - least || 1;
+function drawn({mean, least: lowest, greatest}, leastHeight) {
+  const height = Math.max(greatest - lowest, leastHeight) || 1, least = (lowest + greatest - height) / 2;
   let path = '', isDown = false;
   mean.forEach((v, i) => {
     if (v === null) isDown = false;

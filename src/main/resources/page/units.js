@@ -1,19 +1,26 @@
 // How quantities, numbers and times are written.
 
+import {state} from './state.js';
+
 // What the names of quantities end in, and how people write it.
 const UNITS = {lux: 'lx', pct: '%', c: '°C', f: '°F', k: 'K', deg: '°', v: 'V', mv: 'mV', a: 'A', ma: 'mA', w: 'W', kw: 'kW', va: 'VA',
   wh: 'Wh', kwh: 'kWh', j: 'J', hz: 'Hz', pa: 'Pa', hpa: 'hPa', kpa: 'kPa', db: 'dB', dbm: 'dBm', l: 'l', ppm: 'ppm', ppb: 'ppb',
   rpm: 'rpm', mm: 'mm', cm: 'cm', m: 'm', km: 'km', g: 'g', kg: 'kg', s: 's', min: 'min', h: 'h', m3: 'm³', m_s: 'm/s', km_h: 'km/h',
   mi_h: 'mi/h', mm_h: 'mm/h', l_min: 'l/min', l_h: 'l/h', m3_h: 'm³/h', ug_m3: 'µg/m³', mg_m3: 'mg/m³', w_m2: 'W/m²', us_cm: 'µS/cm'};
-const WORDS = {co2: 'CO₂', co: 'CO', voc: 'VOC', tvoc: 'TVOC', uv: 'UV', ph: 'pH', pm1: 'PM1', pm2: 'PM2', pm10: 'PM10', pm25: 'PM2.5', pm2p5: 'PM2.5'};
+const WORDS = {vpd: 'VPD', ok: 'OK', co2: 'CO₂', co: 'CO', voc: 'VOC', tvoc: 'TVOC', uv: 'UV', ph: 'pH', pm1: 'PM1', pm2: 'PM2', pm10: 'PM10', pm25: 'PM2.5', pm2p5: 'PM2.5'};
 const MINUTE = 60, HOUR = 3600, DAY = 86400;
+
+const inFahrenheit = name => state.fahrenheit && name.endsWith('_c');
+
+/** A recorded value in the unit that the viewer has chosen. A difference of temperatures has no offset. */
+export const converted = (name, v) => inFahrenheit(name) ? v * 1.8 + (/delta|diff|offset|spread/.test(name) ? 0 : 32) : v;
 
 /** The label and the unit of a quantity: co2_ppm is 'CO₂' in 'ppm'. */
 export function described(name) {
   const words = name.split('_');
   for (const n of [2, 1]) {
     const unit = words.slice(-n).join('_');
-    if (words.length > n && Object.hasOwn(UNITS, unit)) return {label: label(words.slice(0, -n)), unit: UNITS[unit]};
+    if (words.length > n && Object.hasOwn(UNITS, unit)) return {label: label(words.slice(0, -n)), unit: inFahrenheit(name) ? '°F' : UNITS[unit]};
   }
   return {label: label(words), unit: ''};
 }
@@ -23,9 +30,12 @@ function label(words) {
   return Object.hasOwn(WORDS, words[0]) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The quantities of a sensor that have a value, as pairs of name and value. */
-export const valuesOf = ({temperature_c, humidity_pct, pressure_hpa, further}) =>
+/** The quantities of a sensor that have a value, as pairs of name and recorded value. */
+export const rawValuesOf = ({temperature_c, humidity_pct, pressure_hpa, further}) =>
   Object.entries({temperature_c, humidity_pct, pressure_hpa, ...further}).filter(([, v]) => v !== null);
+
+/** The same in the viewer's units. */
+export const valuesOf = sensor => rawValuesOf(sensor).map(([name, v]) => [name, converted(name, v)]);
 
 const format = (least, most) => new Intl.NumberFormat('en', {minimumFractionDigits: least, maximumFractionDigits: most, useGrouping: 'min2'});
 const DEGREES = format(1, 1), LARGE = format(0, 1), MEDIUM = format(0, 2), SMALL = format(0, 3);
@@ -38,6 +48,12 @@ export function value(v, unit) {
   const size = Math.abs(v);
   return size >= 1e9 || size > 0 && size < 0.001 ? v.toExponential(2)
     : (unit === '°C' || unit === '°F' ? DEGREES : size >= 10 || unit === '%' ? LARGE : size >= 1 ? MEDIUM : SMALL).format(v);
+}
+
+/** A value with the unit of its quantity, which no line break parts from it. */
+export function amount(v, quantity) {
+  const {unit} = described(quantity);
+  return value(v, unit) + (unit && '\u00a0' + unit);
 }
 
 /** A number of seconds in words: 13 min. */

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 
 /** What all HTTP answers have in common. */
 final class Answers {
-    /** Content from this peer only, and no inline scripts. */
+    /** Content from this peer only, and no inline scripts. Of other hosts the page may only ask whether they live, to move there. */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
-            + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+            + " connect-src 'self' http://*:*/healthz https://*:*/healthz; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
     /** Addresses, localhost and this host's names only: another web site could point its own DNS name at 127.0.0.1, and read this page. */
     private static final Pattern HOST = Pattern.compile(
             "((localhost|\\d{1,3}(\\.\\d{1,3}){3})\\.?|\\[[0-9a-f:.]{2,45}])(:\\d{0,5})?", Pattern.CASE_INSENSITIVE);

@@ -146,25 +146,52 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
         return (Map<?, ?>) message.get("result");
     }
 
-    /** Until the page is there. */
+    /** Until the page is there. It may have changed its address by then. */
     void open(String url) {
         send("Page.navigate", new JsonWriter().beginObject().member("url", url).endObject().toString());
-        await(url + " is loaded", "location.href === '" + url + "' && document.readyState === 'complete'");
+        await(url + " is loaded", "'" + url + "'.startsWith(location.origin + '/') && document.readyState === 'complete'");
     }
 
     /** The value of a JavaScript expression: a string, number, boolean or null. */
     Object evaluate(String expression) {
         Map<?, ?> result = send("Runtime.evaluate", new JsonWriter().beginObject().member("expression", expression)
-                .member("returnByValue", true).endObject().toString());
+                .member("returnByValue", true).member("awaitPromise", true).endObject().toString());
         if (result.get("exceptionDetails") != null) {
             throw new AssertionError(expression + ": " + result.get("exceptionDetails"));
         }
         return ((Map<?, ?>) result.get("result")).get("value");
     }
 
-    /** Until the expression is true. */
+    /** Until the expression is true. While the tab goes to another page, it cannot be. */
     void await(String what, String expression) {
-        Await.until(what, () -> Boolean.TRUE.equals(evaluate(expression)));
+        Await.until(what, () -> {
+            try {
+                return Boolean.TRUE.equals(evaluate("document.readyState === 'complete' && (" + expression + ")"));
+            } catch (AssertionError e) {
+                if (!String.valueOf(e.getMessage()).matches("(?s)Runtime.evaluate: .*(navigated|context).*")) {
+                    throw e;
+                }
+                return false;
+            }
+        });
+    }
+
+    /** Presses the button inside {@code within} whose text begins so, as soon as there is one. */
+    void press(String within, String text) {
+        await("the button " + text, "[...document.querySelectorAll('" + within + " button')].filter(b => b.textContent.startsWith('" + text
+                + "')).slice(0, 1).map(b => b.click()).length > 0");
+    }
+
+    /** Types into a field of the open dialog, or chooses in a list. */
+    void fill(String name, String text) {
+        evaluate("{ const e = document.querySelector('dialog [name=" + name + "]'); e.value = " + new JsonWriter().value(text)
+                + "; ['input', 'change'].forEach(kind => e.dispatchEvent(new Event(kind))); }");
+    }
+
+    /** Until the text of that element matches a regular expression of JavaScript. */
+    void awaitText(String selector, String pattern) {
+        await(selector + " says " + pattern, "/" + pattern + "/.test(document.querySelector('" + selector
+                + "')?.textContent.replaceAll('\\u00a0', ' '))");
     }
 
     /** As on a device of that size. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.tls.GroupKey;
 
 /** The page in a real browser. The pictures are left in {@code target/screenshots}; the documentation shows some of them. */
 class PageIT {
@@ -24,6 +25,9 @@ class PageIT {
     private static final int HEIGHT = 1130;
     private static final String HEAD = "document.getElementById('head').textContent";
     private static final String POLLS = "performance.getEntriesByType('resource').filter(e => e.name.includes('status?brief')).length";
+    private static final String RED_PIXELS = "{ const c = document.querySelector('figure canvas');"
+            + " c.getContext('2d').getImageData(0, 0, c.width, c.height).data"
+            + ".filter((v, i, p) => i % 4 === 0 && v > 3 * p[i + 1] && p[i + 3] > 110 && p[i + 3] < 130).length }";
     /** Counts how often each chart is drawn, and what moves without being asked to. */
     private static final String WATCH = "window.draws = new Map(); window.shift = 0; performance.setResourceTimingBufferSize(10000);"
             + "const clear = CanvasRenderingContext2D.prototype.clearRect;"
@@ -90,27 +94,129 @@ class PageIT {
                     + " && document.getElementById('story').textContent.includes('" + leader.id() + " was lost: its process ended.')");
             browser.evaluate("document.querySelector('[data-range=\"24h\"]').click()");
             browser.await("a day again", "document.querySelector('[data-range=\"24h\"]').getAttribute('aria-pressed') === 'true'");
-            browser.screenshot(PICTURES.resolve("page.png"));
+            browser.screenshot(PICTURES.resolve("page-missing.png"));
             assertTrue((Long) browser.evaluate("performance.getEntries().filter(e => !/[?]|neighbours/.test(e.name))"
                     + ".reduce((sum, e) => sum + (e.encodedBodySize || 0), 0)") < 200_000, "the page is small");
 
-            browser.dark(true);
-            browser.await("charts in other colours", "document.querySelectorAll('figure .u-over').length >= 3");
-            awaitPolls(browser, 2);
-            browser.screenshot(PICTURES.resolve("page-dark.png"));
-            browser.dark(false);
             browser.size(360, 1100, true);
             awaitPolls(browser, 2);
             assertEquals(360L, browser.evaluate("document.documentElement.scrollWidth"), "nothing is wider than a phone");
-            browser.screenshot(PICTURES.resolve("page-phone.png"));
             assertEquals(true, browser.evaluate("[...document.querySelectorAll('input,select,button')]"
                     + ".every(i => i.labels && i.labels.length || i.getAttribute('aria-label') || i.textContent)"), "all have names");
             assertEquals(List.of(), browser.errors());
 
+            Object view = browser.evaluate("location.hash");
             ours.kill9();
-            browser.await("a loud sign", HEAD + ".startsWith('" + ours.id() + " has not answered since ')"
-                    + " && document.querySelector('#notes a').textContent === '" + two.get(1).id() + "'");
+            browser.awaitText("#done", "^" + ours.id() + " stopped answering. This page now comes from " + two.get(1).id());
+            assertEquals(view, browser.evaluate("location.hash"));
+            two.get(1).kill9();
+            browser.awaitText("#head", "^" + two.get(1).id() + " has not answered since ");
         }
+    }
+
+    @Test
+    void aFreezerThawsInAGroupWithAKey() throws Exception {
+        try (Browser browser = new Browser(WIDTH, HEIGHT)) {
+            GroupKey key = GroupKey.random();
+            Path keyFile = peers.dir().resolve("group.key");
+            key.write(keyFile);
+            PeerProcess first = peers.start("pi1", "--group", "lab", "--key-file", keyFile.toString(), "--notify", "phone=run:true");
+            PeerProcess second = peers.start("pi2", "--group", "lab", "--key-file", keyFile.toString(), "--notify", "phone=run:true");
+            Peers.awaitOneGroup(List.of(first, second));
+            List<String> month = LabMonth.lines(Instant.now());
+            first.feed(month);
+            Peers.awaitSameRows(month.size(), List.of(first, second));
+            browser.size(WIDTH, HEIGHT, false);
+            browser.open("http://" + first.httpAddress() + "/?token=" + key.viewToken());
+            browser.awaitText("#head", "^Both hosts hold");
+            browser.await("living sensors, and no token", "location.search + location.hash === '#range=24h&sensors=door,freezer-1,freezer-2'");
+
+            aRuleIsAddedWithTheToken(browser, key);
+            chartsFitTheirSensors(browser);
+            theAlarmIsSeenToOnAPhone(browser);
+            assertEquals(List.of(), browser.errors().stream().filter(error -> !error.matches(".*status of 40[01].*")).toList());
+
+            Object view = browser.evaluate("location.hash");
+            first.kill9();
+            browser.awaitText("#done", "^pi1 stopped answering. This page now comes from pi2");
+            assertEquals("http://" + second.httpAddress() + "/" + view, browser.evaluate("location.href"));
+            browser.awaitText("#channels", "one host only");
+            browser.press("#hosts", "Retire");
+            browser.press("dialog", "Retire");
+            browser.awaitText("[data-host=pi1]", "retired Undo");
+            browser.press("#rules", "Remove");
+            browser.press("dialog", "Remove");
+            browser.await("no alarm", "!document.querySelector('.tile.alarm, #alarms li')");
+            browser.press("#done", "Undo");
+            browser.awaitText("#rules", "freezer-1 above -70");
+        }
+    }
+
+    private static void aRuleIsAddedWithTheToken(Browser browser, GroupKey key) throws IOException {
+        browser.press("main", "Add a rule");
+        browser.await("how to get a token", "document.querySelector('dialog').innerText.includes('peer link --change')");
+        browser.fill("sensor", "freezer-1");
+        browser.fill("high", "-70");
+        browser.fill("token", key.viewToken());
+        browser.press("dialog", "Add");
+        browser.awaitText("dialog .problem", "does not accept the token");
+        browser.fill("token", "http://lab.local/?token=" + key.viewToken() + "#change=" + key.changeToken());
+        browser.fill("rule", "frezer-1 above -70");
+        browser.press("dialog", "Add");
+        browser.awaitText("dialog .problem", "freezer-1");
+        browser.fill("high", "-70");
+        browser.press("dialog", "Add");
+        browser.awaitText("#head", "^Alarm: freezer-1 is at -58.6 °C, above -70.0 °C since ");
+        browser.await("red", "document.querySelector('#health.bad') && document.querySelector('.tile').matches('.alarm[data-sensor=freezer-1]')");
+        browser.press("#done", "×");
+        browser.press("#alarms", "Chart");
+        browser.awaitText("figure .legend", "^freezer-1[^f]*limit -70.0-58.6$");
+        browser.press("#history", "6 h");
+        browser.press("[data-sensor=freezer-2]", "freezer-2");
+        browser.awaitText("figure .legend", "freezer-2");
+        assertTrue(number(browser, RED_PIXELS) > 300, "the excursion is red");
+        browser.evaluate("scrollTo(0, 0)");
+        browser.screenshot(PICTURES.resolve("page.png"));
+    }
+
+    private static void chartsFitTheirSensors(Browser browser) throws IOException {
+        browser.awaitText("[data-sensor=door] .big", "^Closed $");
+        browser.dark(true);
+        browser.evaluate("import('/state.js').then(m => m.change({range: '30d', quantities: null,"
+                + " sensors: ['freezer-1', 'freezer-2', 'incubator', 'door', 'rain']}))");
+        browser.await("a chart for each kind", "[...document.querySelectorAll('figure')].map(f => f.dataset.kind + ' '"
+                + " + [...f.querySelectorAll('.legend span')].map(s => s.textContent)).join('; ')"
+                + " === 'lines freezer-1,freezer-2; lines incubator; onOff door; counter rain'");
+        browser.awaitText("[data-kind=counter]", "^Rain per day, mm.*" + LabMonth.RAIN_MM + " in these bars");
+        browser.evaluate("document.getElementById('history').scrollIntoView()");
+        browser.size(WIDTH, 860, false);
+        browser.screenshot(PICTURES.resolve("page-dark.png"));
+        browser.dark(false);
+        browser.press("header", "°F");
+        browser.awaitText("#head", "is at -73.5 °F, above -94.0 °F");
+        browser.awaitText("figure", "^Temperature, °F.*limit -94.0-73.5");
+        browser.press("header", "°C");
+    }
+
+    private static void theAlarmIsSeenToOnAPhone(Browser browser) throws IOException {
+        browser.size(375, 740, true);
+        browser.awaitText("#head", "°C");
+        browser.evaluate("scrollTo(0, 0)");
+        browser.screenshot(PICTURES.resolve("page-phone.png"));
+        assertEquals(375L, browser.evaluate("document.documentElement.scrollWidth"), "nothing is wider than a phone");
+        browser.press("#alarms", "Acknowledge");
+        browser.fill("comment", "<b>door</b> was ajar");
+        browser.fill("author", "Zoë");
+        browser.press("dialog", "Acknowledge");
+        browser.awaitText("#health.warn #alarms", "^Acknowledged by Zoë at .*<b>door<.b> was ajar");
+        browser.press("#alarms", "Snooze");
+        browser.press("dialog", "Snooze");
+        browser.awaitText("#rules", "freezer-1 is snoozed until");
+        browser.press("#alarms", "End snooze");
+        browser.awaitText("#done", "^Ended the snooze");
+        browser.press("[data-sensor=fridge]", "fridge");
+        browser.await("its chart is on the screen", "location.hash.endsWith('sensors=fridge')"
+                + " && Math.abs(document.getElementById('history').getBoundingClientRect().top) < 20");
     }
 
     @Test
@@ -163,14 +269,20 @@ class PageIT {
                     + ".test(document.querySelector('.never[data-sensor=roof]')?.textContent)");
             browser.await("a clock that is ahead", "document.querySelector('[data-sensor=late] .age')?.textContent === 'clock 2 h ahead'");
             browser.await("made-up readings", "document.querySelector('[data-sensor=made] .age')?.textContent.endsWith(' ago · made up')");
-            browser.await("every quantity", "document.querySelector('[data-sensor=early] .more')?.textContent === 'CO₂ 612 ppm'");
+            browser.awaitText("[data-sensor=early] .more", "^CO₂ 612 ppm$");
             browser.evaluate("document.querySelector('[data-range=all]').click()");
             browser.await("a clock that was not set", "document.querySelector('[data-sensor=early] .age').textContent === 'clock was not set'");
             browser.await("all times", "document.querySelector('[data-range=all]').getAttribute('aria-pressed') === 'true'");
             assertEquals(false, browser.evaluate("document.getElementById('times').textContent.includes('1970')"), "its times do not count");
             browser.screenshot(PICTURES.resolve("page-troubles.png"));
-            browser.evaluate("import('/panel.js').then(m => window.axis = m.panel('pressure_hpa', [{id: 'late', color: '--line0'}], {isLast: () => true})"
-                    + ".axis({lines: {late: {pressure_hpa: {least: 1013.25, greatest: 1013.25}}}}))");
+            browser.evaluate("import('/panel.js').then(m => window.axis = m.panel({kind: 'lines', quantity: 'pressure_hpa', sensors: [{id: 'late',"
+                    + " color: '--line0'}]}, {}).prepare({times: [], limits: [], lines: {late: {pressure_hpa: {least: 1013.25, greatest: 1013.25}}}}))");
+            assertEquals("1,2,3", growth(browser, "[5, 7, 10], max: [6, 8, 11]"));
+            assertEquals("1,3,2", growth(browser, "[50, 1, 2], max: [51, 53, 3]"), "a reset inside a part");
+            assertEquals("1,2,1", growth(browser, "[50, 0, 2], max: [51, 2, 3]"), "a reset between two parts");
+            assertEquals("0,4,1", growth(browser, "[1, 0, 4], max: [1, 4, 5]"), "the new run passes the old one at once");
+            assertEquals("0,0,1", growth(browser, "[100, 99, 101]"), "jitter is no reset");
+            assertEquals("1,1,0", growth(browser, "[1, 1, 2], max: [53, 2, 2]"), "a reset in the first part");
             browser.await("room for labels such as 1013.5 beside a level line", "window.axis >= 6.5 * '1013.5'.length + 14");
             browser.evaluate("import('/group.js').then(m => { m.steady([{id: 'x', mock_sensors: ['made'], last: 5}]); setTimeout(() =>"
                     + " window.late = JSON.stringify([m.steady([{id: 'x', error: 'no answer'}]), m.steady([])].map(l => l.filter(h => h.id === 'x'))), 20); })");
@@ -178,6 +290,11 @@ class PageIT {
                     + "[{\"id\":\"x\",\"mock_sensors\":[\"made\"]}]]'");
             assertEquals(List.of(), browser.errors());
         }
+    }
+
+    /** @param line the least values of three parts, and perhaps more members */
+    private static Object growth(Browser browser, String line) {
+        return browser.evaluate("import('/kinds.js').then(m => m.growth({at: [0, 1, 2], mean: " + line + "}).map(pair => pair[1]).join())");
     }
 
     /** Four sensors, of which one is silent for three hours, and one at the end. */

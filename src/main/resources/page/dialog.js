@@ -1,0 +1,110 @@
+// Everything that changes something goes through here: one dialog, and one line that says what was done.
+
+import {mayChange, recall, remember, unlock} from './access.js';
+import {$, button, make, say} from './dom.js';
+import {Refusal, tell} from './server.js';
+import {refresh} from './state.js';
+
+const DONE_MS = 12_000;
+let doneTimer = 0;
+
+export const field = (label, input, hint) => make('label', {class: 'field'}, make('span', {}, label), input, hint ? make('small', {}, hint) : null);
+
+/** @param options pairs of value and label */
+export const select = (name, options, chosen) =>
+  make('select', {name}, ...options.map(([value, label]) => make('option', {value, selected: value === chosen}, label)));
+
+function open(title, ...children) {
+  $('dialog').replaceChildren(make('h2', {id: 'h-dialog'}, title), ...children);
+  if (!$('dialog').open) $('dialog').showModal();
+}
+
+const close = () => $('dialog').close();
+
+/** @param choices pairs of label and function */
+export function menu(title, about, choices) {
+  open(title, make('p', {class: 'about'}, about), make('div', {class: 'menu'}, ...choices.map(([label, act]) => button(label, () => { close(); act(); }))),
+    make('p', {class: 'buttons'}, button('Close', close)));
+}
+
+function tokenBox() {
+  const input = make('input', {name: 'token', autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'});
+  return make('div', {class: 'locked'},
+    make('p', {}, 'This browser may look, but not change anything. On ', make('b', {}, $('peer').textContent), ', run ',
+      make('code', {}, 'peer link --change'), ' (with ', make('code', {}, '--key-file'), ' if the group has a key). Scan its QR code, or paste its link here.'),
+    field('Link or change token', input));
+}
+
+/**
+ * Asks for some fields, and for the change token if this browser has none. A refusal is shown in the dialog, which keeps what was typed.
+ *
+ * @param send gets the values by their names, and makes the change
+ */
+export function form({title, about, fields = [], action, send}) {
+  const locked = tokenBox(), problem = make('p', {class: 'problem', role: 'alert'}), submit = make('button', {class: 'main'}, action);
+  const author = make('input', {name: 'author', maxlength: 60, autocomplete: 'name', value: recall('author')});
+  const box = make('form', {}, about ? make('p', {class: 'about'}, about) : null, locked, ...fields, field('Your name, for the logbook (optional)', author),
+    problem, make('p', {class: 'buttons'}, button('Cancel', close), submit));
+  locked.hidden = mayChange();
+  box.addEventListener('submit', async event => {
+    event.preventDefault();
+    const values = Object.fromEntries(new FormData(box));
+    if (!mayChange() && !unlock(values.token)) return say(problem, 'Paste the link that peer link --change prints.');
+    remember('author', values.author.trim());
+    submit.disabled = true;
+    say(problem, '');
+    try {
+      await send(values);
+      if (box.isConnected) close();
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      if (box.isConnected && $('dialog').open) say(problem, error.message);
+      else done(error.message);
+    } finally {
+      submit.disabled = false;
+      locked.hidden = mayChange();
+      refresh();
+    }
+  });
+  open(title, box);
+  box.querySelector(mayChange() ? '.locked ~ * :is(input, select)' : 'input').focus();
+}
+
+/** Sends a change and says what was done. With `undo`, the path and body of the opposite change, it offers that. */
+export async function commit(path, body, undo) {
+  done((await tell(path, body)).text, undo);
+}
+
+/** A change that needs no question. Only a browser without the token gets a dialog. */
+export async function act(title, path, body, undo) {
+  if (!mayChange()) return form({title, action: title, send: () => commit(path, body, undo)});
+  try {
+    await commit(path, body, undo);
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    if (mayChange()) done(error.message);
+    else act(title, path, body, undo);
+  }
+  refresh();
+}
+
+export function done(text, undo) {
+  const hide = () => $('done').replaceChildren();
+  $('done').replaceChildren(make('span', {}, text), ...undo ? [button('Undo', () => { hide(); act('Undo', ...undo); })] : [],
+    button('×', hide, {'aria-label': 'Close'}));
+  clearTimeout(doneTimer);
+  doneTimer = setTimeout(hide, DONE_MS);
+}
+
+export function showAccess() {
+  say($('access'), mayChange() ? 'This browser may change things.' : 'This browser may only look.');
+  say($('lock'), mayChange() ? 'Forget the token' : 'Allow changes');
+}
+
+export function listen() {
+  $('lock').addEventListener('click', () => {
+    if (!mayChange()) return form({title: 'Allow changes', action: 'Keep the token', send: () => {}});
+    remember('change', '');
+    showAccess();
+  });
+}

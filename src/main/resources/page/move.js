@@ -1,0 +1,49 @@
+// Moves this tab to another host when its own has stopped answering.
+
+import {recall} from './access.js';
+
+const PROBE_MS = 2000;
+/** A name of the group (--mdns) passes to a living host by itself, and is the better address to stay on. */
+const WAIT_MS = 3000, NAME_WAIT_MS = 20_000;
+const LOOPBACK = /^(127\.|localhost$|\[::1]$)/;
+let targets = [], hasKey = false, isGroupName = false, own = '';
+
+/** The host that this tab has left, if it has just moved. */
+export const cameFrom = /^[\w.-]{1,64}$/.exec(new URLSearchParams(location.hash.slice(1)).get('left') ?? '')?.[0] ?? '';
+
+export const setGroupName = name => { isGroupName = name?.toLowerCase() === location.hostname; };
+
+/** With a key, one port speaks TLS to peers and plain HTTP to browsers, which do not know the group's CA. */
+const origin = http => (http.startsWith('https://') && !hasKey ? 'https://' : 'http://') + http.replace('https://', '');
+
+/** Notes where the others are. Their addresses come by datagram, so with TLS only a host that has proved itself there gets the tokens. */
+export function keepTargets(s, hosts) {
+  const hasTls = s.peer.http.startsWith('https://');
+  own = s.peer.id;
+  hasKey = hasTls && location.protocol === 'http:';
+  targets = hosts.filter(host => host.http && !Object.hasOwn(s.missing_since, host.id) && (!hasTls || !host.error && host.http.startsWith('https://')))
+    .map(host => ({id: host.id, origin: origin(host.http), hasTls, isSameRelease: host.version === s.peer.version}))
+    .filter(target => LOOPBACK.test(location.hostname) || !LOOPBACK.test(target.origin.replace(/^.*\/\/|:\d+$/g, '')))
+    .sort((a, b) => b.isSameRelease - a.isSameRelease);
+}
+
+export const others = () => targets.map(target => target.id);
+
+/** The present view on that host, with the tokens; '' if it has no page. Without a key a change token is valid on one host only, and stays here. */
+export function linkTo(id, more = '') {
+  const target = targets.find(one => one.id === id), [view, change] = [recall('view'), recall('change')];
+  return !target ? '' : `${target.origin}/${view && '?token=' + encodeURIComponent(view)}${location.hash || '#'}${more}`
+    + (change && hasKey ? '&change=' + encodeURIComponent(change) : '');
+}
+
+/** The address of a link that may be copied, and so has no token. */
+export const plainLinkTo = id => targets.find(one => one.id === id)?.origin.concat('/') ?? '';
+
+const lives = base => fetch(base + '/healthz', {mode: 'no-cors', signal: AbortSignal.timeout(PROBE_MS)}).then(() => true, () => false);
+
+/** Stays if this host is only slow, or if nobody answers: then it is this device that has lost the network. */
+export async function moveIfDead(silentMs) {
+  if (!targets.length || silentMs < (isGroupName ? NAME_WAIT_MS : WAIT_MS)) return;
+  const alive = await Promise.all(targets.map(target => lives(target.origin)));
+  if (alive.includes(true) && !await lives(location.origin)) location.replace(linkTo(targets[alive.indexOf(true)].id, '&left=' + own));
+}

@@ -1,0 +1,46 @@
+// The newest values of the sensors that are shown. Tiles, legends and alarms all read them here, so they agree.
+
+import {amounts, midnight} from './history.js';
+import {isCounter, wordsOf} from './kinds.js';
+import {ask, attempt, now} from './server.js';
+import {described, value, valuesOf} from './units.js';
+
+const TODAY_EVERY_MS = 15_000;
+const known = new Map(); // id -> its entry in /sensors
+const todays = new Map(); // "sensor quantity" -> {amount, total, day, at} of a counter
+
+export const sensorOf = id => known.get(id);
+export const nameOf = id => known.get(id)?.name || id;
+export const allSensors = () => [...known.values()];
+
+/** Begins a round with the sensors of the tiles, and asks for those of `others` that are not among them. */
+export async function learn(sensors, others) {
+  const absent = [...new Set(others)].filter(id => !sensors.some(sensor => sensor.id === id));
+  const more = absent.length ? (await ask('sensors', {limit: absent.length, first: absent})).sensors.filter(({id}) => absent.includes(id)) : [];
+  known.clear();
+  [...sensors, ...more].forEach(sensor => known.set(sensor.id, sensor));
+}
+
+/** Works out today's amounts for the counters of these sensors, if they have moved. */
+export async function countToday(ids) {
+  const counters = ids.filter(sensorOf).flatMap(id => valuesOf(sensorOf(id)).filter(([quantity]) => isCounter(id, quantity)).map(pair => [id, ...pair]));
+  [...todays.keys()].filter(key => !known.has(key.split(' ')[0])).forEach(key => todays.delete(key));
+  for (const [id, quantity, total] of counters) {
+    const last = todays.get(id + ' ' + quantity), day = midnight(now());
+    if (last?.day === day && (last.total === total || now() - last.at < TODAY_EVERY_MS)) continue;
+    await attempt(async () => {
+      const [today] = await amounts(id, quantity, {from: day, to: now()}, true);
+      todays.set(id + ' ' + quantity, {amount: today?.amount, total, day, at: now()});
+    });
+  }
+}
+
+/** A present value as people read it: {text, kind}, which is a word, a counter's amount of today, or a number. Null if there is none. */
+export function newest(id, quantity) {
+  const v = known.has(id) ? valuesOf(known.get(id)).find(([name]) => name === quantity)?.[1] : undefined;
+  if (v === undefined) return null;
+  const words = wordsOf(id, quantity, v), {unit} = described(quantity), today = todays.get(id + ' ' + quantity)?.amount;
+  if (words) return {text: words[v], kind: 'word'};
+  if (isCounter(id, quantity)) return {text: today === undefined ? '–' : value(today, unit), kind: 'today'};
+  return {text: value(v, unit), kind: 'number'};
+}
