@@ -1,6 +1,5 @@
 package sensornet;
 
-import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -116,8 +115,6 @@ final class AlarmThread implements Follower, AutoCloseable {
                 trouble = null;
                 return next;
             }
-        } catch (UncheckedIOException e) {
-            trouble = "alarms are delayed, because the record cannot be read: " + e.getCause();
         } catch (LogbookFullException e) {
             trouble = "alarms are delayed: " + e.getMessage();
         } catch (RuntimeException e) {

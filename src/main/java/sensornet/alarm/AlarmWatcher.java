@@ -76,7 +76,6 @@ public final class AlarmWatcher {
      * Decides. Call it after each change of the logbook or the roster, and when the time has come that it or {@link #onReading} returned.
      *
      * @return the steady time of the next step
-     * @throws java.io.UncheckedIOException the record cannot be read
      * @throws sensornet.logbook.LogbookFullException nothing was decided
      */
     public long step(Now now) {
@@ -223,6 +222,9 @@ public final class AlarmWatcher {
         if (result.withoutRoom() > 0 || tracker.isFull()) {
             troubles.add("more is wrong than can be raised, which is " + Assessment.MAX_OPEN_PER_RULE + " alarms for a rule and "
                     + Assessment.MAX_OPEN + " in all: narrow the rules");
+        }
+        if (tracker.trouble(result.now) != null) {
+            troubles.add("on " + roster.self() + ", " + tracker.trouble(result.now));
         }
         Set<String> names = channels.get();
         book.ruleList().stream().filter(rule -> rule.channel() != null && !names.contains(rule.channel())).forEach(rule -> troubles

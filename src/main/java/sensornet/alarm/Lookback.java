@@ -21,6 +21,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
     private static final int ENOUGH = 2_000;
     private static final int WIDENINGS = 5;
     private static final int WIDER = 8;
+    private static final int MOST_REPLAYED = 500_000;
     private static final int SORTED = 10_000;
 
     List<String> sensors() {
@@ -92,24 +93,41 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
      * @param alarmFrom on the sensor's clock, when an alarm began that is still open; {@link Long#MAX_VALUE} if none is
      */
     Streak streak(String id, Rule rule, Sample newest, long alarmFrom) {
-        long span = rule.forMs() + Spans.MINUTE;
-        for (int i = 0; ; i++, span *= WIDER) {
+        long span = Math.max(rule.forMs() + Spans.MINUTE, alarmFrom < newest.time() ? newest.time() - alarmFrom : 0);
+        boolean mayWiden = true;
+        for (int i = 0; ; i++) {
             Replayed replayed = new Replayed(rule, newest, alarmFrom);
-            between(id, Math.min(alarmFrom, newest.time() - span), newest.time() + 1, replayed);
+            try {
+                between(id, newest.time() - span, newest.time() + 1, replayed);
+            } catch (TooManyReadings e) {
+                mayWiden = false;
+                span /= WIDER * WIDER;
+                if (span > 0) {
+                    continue;
+                }
+                replayed = new Replayed(rule, newest, alarmFrom);
+            }
             replayed.streak.hasAlarm(alarmFrom != Long.MAX_VALUE);
             replayed.streak.take(newest);
             Streak.Excursion present = replayed.streak.present();
             boolean mayBeLonger = replayed.count == 0 || present != null && present.first().time() == replayed.firstTime;
-            if (!mayBeLonger || replayed.count >= ENOUGH || i == WIDENINGS) {
+            if (!mayBeLonger || !mayWiden || replayed.count >= ENOUGH || i == WIDENINGS) {
                 return replayed.streak;
             }
+            span *= WIDER;
         }
+    }
+
+    /** Ends the reading of a span that would hold up all other alarms. */
+    private static final class TooManyReadings extends RuntimeException {
+        private static final long serialVersionUID = 1;
     }
 
     private final class Replayed implements Consumer<CommittedReading> {
         private final Streak streak;
         private final Sample newest;
         private final long alarmFrom;
+        private int rows;
         private int count;
         private long firstTime;
         private long lastTime = Long.MIN_VALUE;
@@ -122,6 +140,9 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
 
         @Override
         public void accept(CommittedReading reading) {
+            if (++rows > MOST_REPLAYED) {
+                throw new TooManyReadings();
+            }
             long time = reading.millis();
             double value = value(reading, streak.rule.quantity());
             if (reading.sequence() >= newest.sequence() || time < lastTime || Double.isNaN(value)

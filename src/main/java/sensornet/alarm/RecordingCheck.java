@@ -1,5 +1,7 @@
 package sensornet.alarm;
 
+import java.io.UncheckedIOException;
+
 /** Finds out that the group records nothing: it is below its quorum, or no sensor reports. */
 final class RecordingCheck {
     private static final long LEAST_MS = 2 * Spans.MINUTE;
@@ -69,7 +71,11 @@ final class RecordingCheck {
     private long usualMs(Now now) {
         if (usualMs == 0 && lastSensor != null) {
             UsualInterval interval = new UsualInterval();
-            lookback.recent(lastSensor, now).forEach(reading -> interval.take(reading.millis()));
+            try {
+                lookback.recent(lastSensor, now).forEach(reading -> interval.take(reading.millis()));
+            } catch (UncheckedIOException e) {
+                return LEAST_MS; // better a message too early than none
+            }
             usualMs = interval.silenceMs();
         }
         return usualMs;

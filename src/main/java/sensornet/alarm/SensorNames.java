@@ -40,6 +40,10 @@ public interface SensorNames {
 
     /** Whether the selector means the sensor with that id, by its name or any of its ids. */
     default boolean selects(Selector selector, String id) {
-        return (selector.matches(name(id)) || ids(id).stream().anyMatch(selector::matches)) && !(selector.isPattern() && isHidden(id));
+        boolean matches = selector.matches(name(id));
+        for (String other : matches ? List.<String>of() : ids(id)) {
+            matches |= selector.matches(other);
+        }
+        return matches && !(selector.isPattern() && isHidden(id));
     }
 }

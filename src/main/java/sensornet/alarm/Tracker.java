@@ -1,6 +1,8 @@
 package sensornet.alarm;
 
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.feed.Arrival;
@@ -18,6 +21,7 @@ import sensornet.feed.SensorClock;
 final class Tracker {
     /** Bounds memory when many rules meet many bad sensors. */
     static final int MAX_STREAKS = 50_000;
+    private static final long TROUBLE_MS = Spans.HOUR;
     private static final WatchedSensor UNWATCHED = new WatchedSensor("", "");
 
     private final Lookback lookback;
@@ -25,11 +29,14 @@ final class Tracker {
     private final Map<String, WatchedSensor> byId = new HashMap<>();
     /** How far behind the clocks of sensors are, where they are wrong. */
     private final Map<String, Long> clockErrors = new HashMap<>();
-    private final Map<List<Rule>, List<RuleSet>> sharedSets = new HashMap<>();
+    /** By the places of their rules in {@link #rules}. */
+    private final Map<BitSet, List<RuleSet>> sharedSets = new HashMap<>();
     private Map<String, WatchedSensor> byName = new LinkedHashMap<>();
     private List<Rule> rules = List.of();
     private long namesVersion;
     private int streaks;
+    private String trouble;
+    private long troubleEnds = Now.LONG_AGO;
     /** Rows from the files count as having arrived then: only after a start may newer ones be just behind them. */
     private long started = Now.LONG_AGO;
 
@@ -46,7 +53,7 @@ final class Tracker {
         if (next.equals(rules) && version == namesVersion) {
             return;
         }
-        List<String> ids = new ArrayList<>(next.isEmpty() ? List.of() : lookback.sensors());
+        List<String> ids = new ArrayList<>(next.isEmpty() ? List.of() : orElse(lookback::sensors, List::<String>of, now));
         byName.values().forEach(sensor -> ids.add(sensor.id));
         Map<String, WatchedSensor> before = byName;
         rules = next;
@@ -55,15 +62,33 @@ final class Tracker {
         byId.clear();
         sharedSets.clear();
         streaks = 0;
-        boolean isComplete = false;
-        try {
-            for (String id : ids) {
-                resolve(id, before.get(names.name(id)), Long.MAX_VALUE, now);
-            }
-            isComplete = true;
-        } finally {
-            namesVersion = isComplete ? version : version - 1; // the record could not be read: the next call tries again
+        for (String id : ids) {
+            resolve(id, before.get(names.name(id)), Long.MAX_VALUE, now);
         }
+    }
+
+    /** A file that cannot be read must not keep new readings, or other sensors, from ringing. */
+    private <T> T orElse(Supplier<T> fromRecord, Supplier<T> without, Now now) {
+        try {
+            return fromRecord.get();
+        } catch (UncheckedIOException e) {
+            trouble = "the record cannot be read (" + e.getCause() + "), so the timers of rules begin again: run verify";
+            troubleEnds = now.steady() + TROUBLE_MS;
+            return without.get();
+        }
+    }
+
+    /** Null unless reading the record has failed lately. */
+    String trouble(Now now) {
+        return now.steady() < troubleEnds ? trouble : null;
+    }
+
+    private Streak replay(WatchedSensor sensor, Track track, Rule rule, long alarmFrom, Now now) {
+        return orElse(() -> lookback.streak(sensor.id, rule, track.newest, alarmFrom), () -> {
+            Streak streak = new Streak(rule);
+            streak.take(track.newest);
+            return streak;
+        }, now);
     }
 
     /** @param upTo the record is read up to this number */
@@ -71,10 +96,13 @@ final class Tracker {
         String name = names.name(id);
         WatchedSensor sensor = byName.get(name);
         if (sensor == null) {
-            List<Rule> own = rules.stream().filter(rule -> names.selects(rule.subject(), id)).toList();
+            BitSet own = new BitSet();
+            for (int i = 0; i < rules.size(); i++) {
+                own.set(i, names.selects(rules.get(i).subject(), id));
+            }
             sensor = own.isEmpty() ? UNWATCHED : before != null ? before : new WatchedSensor(name, id);
             if (sensor != UNWATCHED) {
-                equip(sensor, sharedSets.computeIfAbsent(own, Tracker::byQuantity), upTo, now);
+                equip(sensor, sharedSets.computeIfAbsent(own, this::byQuantity), upTo, now);
                 byName.put(name, sensor);
             }
         }
@@ -82,8 +110,9 @@ final class Tracker {
         return sensor;
     }
 
-    private static List<RuleSet> byQuantity(List<Rule> rules) {
-        return rules.stream().collect(Collectors.groupingBy(Rule::quantity, LinkedHashMap::new, Collectors.toList())).values().stream()
+    private List<RuleSet> byQuantity(BitSet chosen) {
+        return chosen.stream().mapToObj(rules::get)
+                .collect(Collectors.groupingBy(Rule::quantity, LinkedHashMap::new, Collectors.toList())).values().stream()
                 .map(RuleSet::of).toList();
     }
 
@@ -108,14 +137,15 @@ final class Tracker {
         for (Track track : tracks) {
             for (Rule rule : track.rules.onValues()) {
                 if (track.newest != null && streaks < MAX_STREAKS && track.needsStreak(rule)) {
-                    add(track, lookback.streak(sensor.id, rule, track.newest, Long.MAX_VALUE));
+                    add(track, replay(sensor, track, rule, Long.MAX_VALUE, now));
                 }
             }
         }
     }
 
     private void fill(WatchedSensor sensor, List<Track> tracks, long upTo, Now now) {
-        List<CommittedReading> rows = names.ids(sensor.id).stream().map(id -> lookback.recent(id, now)).filter(some -> !some.isEmpty())
+        List<CommittedReading> rows = names.ids(sensor.id).stream()
+                .map(id -> orElse(() -> lookback.recent(id, now), List::<CommittedReading>of, now)).filter(some -> !some.isEmpty())
                 .max(Comparator.comparingLong(some -> some.get(some.size() - 1).sequence())).orElse(List.of());
         for (CommittedReading row : rows) {
             if (row.sequence() > upTo) {
@@ -221,10 +251,10 @@ final class Tracker {
     }
 
     /** The streak for an open alarm. If this member did not see the alarm begin, it reads what has happened since. */
-    Streak streakOf(Alarm alarm, WatchedSensor sensor, Track track, Rule rule) {
+    Streak streakOf(Alarm alarm, WatchedSensor sensor, Track track, Rule rule, Now now) {
         Streak streak = track.streak(rule);
         if (streak == null || !streak.covers(alarm.evidence().from())) {
-            Streak replayed = lookback.streak(sensor.id, rule, track.newest, alarm.evidence().from());
+            Streak replayed = replay(sensor, track, rule, alarm.evidence().from(), now);
             streaks -= track.streaks.remove(streak) ? 1 : 0;
             add(track, replayed);
             return replayed;

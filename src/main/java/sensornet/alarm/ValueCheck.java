@@ -83,7 +83,7 @@ final class ValueCheck {
         if (track == null || track.newest == null || !track.rules.onValues().contains(rule)) {
             return; // no reading is no recovery
         }
-        Streak streak = tracker.streakOf(alarm, sensor, track, rule);
+        Streak streak = tracker.streakOf(alarm, sensor, track, rule, now);
         streak.hasAlarm(true);
         Sample good = streak.firstGood();
         Sample newest = track.newest;

@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +14,8 @@ import sensornet.feed.PastReadings;
 public final class MemoryReadings implements PastReadings {
     private final Map<String, List<CommittedReading>> bySensor = new HashMap<>();
     private long last;
+    /** The sensor whose file cannot be read, or null. */
+    String unreadable;
 
     /** Appends a reading with one value, and returns it as the feed would hand it over. */
     public CommittedReading add(String host, String sensor, long time, String quantity, double value) {
@@ -35,7 +38,10 @@ public final class MemoryReadings implements PastReadings {
     }
 
     @Override
-    public List<CommittedReading> recent(String sensor, int most, long now) {
+    public List<CommittedReading> recent(String sensor, int most, long now) throws IOException {
+        if (sensor.equals(unreadable)) {
+            throw new IOException("Input/output error");
+        }
         List<CommittedReading> rows = new ArrayList<>();
         for (CommittedReading row : after(sensor, 0, 4 * most)) {
             if (rows.isEmpty() || row.millis() >= rows.get(rows.size() - 1).millis()) {

@@ -256,6 +256,17 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
+    void aFileThatCannotBeReadStopsNoAlarm() throws RuleException {
+        g.reports("a-first", -20);
+        g.reports("freezer", -20);
+        ((MemoryReadings) g.lookback("a").past()).unreadable = "freezer";
+        g.add("* above -15");
+        g.reports("freezer", -10);
+        heard("raised");
+        assertTrue(g.board("a").troubles().get(0).contains("Input/output error"));
+    }
+
+    @Test
     void calmReadingsWakeNobody() throws RuleException {
         watch("freezer above -15");
         int steps = g.member("a").steps();
