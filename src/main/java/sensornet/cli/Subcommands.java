@@ -14,6 +14,7 @@ import sensornet.cli.command.AlarmCommand;
 import sensornet.cli.command.CompletionCommand;
 import sensornet.cli.command.ExportCommand;
 import sensornet.cli.command.HideCommand;
+import sensornet.cli.command.ImportCommand;
 import sensornet.cli.command.KeyCommand;
 import sensornet.cli.command.LinkCommand;
 import sensornet.cli.command.LogbookCommand;
@@ -41,6 +42,7 @@ public final class Subcommands {
                 new StatusCommand(),
                 new TailCommand(),
                 new ExportCommand(),
+                new ImportCommand(),
                 new AlarmCommand(),
                 new NameCommand(),
                 new NoteCommand(),
