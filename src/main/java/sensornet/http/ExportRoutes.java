@@ -12,7 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import sensornet.alarm.SensorNames;
+import sensornet.catalog.LiveCatalog;
 import sensornet.export.table.ExportRequest;
 import sensornet.export.table.RecordView;
 import sensornet.export.table.RequestOptions;
@@ -20,6 +20,9 @@ import sensornet.export.table.RequestRefused;
 import sensornet.export.table.TableExport;
 import sensornet.logbook.Logbook;
 import sensornet.query.SensorHistory;
+import sensornet.report.ReportRequest;
+import sensornet.report.ReportSource;
+import sensornet.report.SensorReport;
 import sensornet.status.DiskSpace;
 
 /** {@code /export} and {@code /report}. Their parameters are the options of the commands with these names. */
@@ -32,21 +35,32 @@ public final class ExportRoutes {
     private static final byte[] NOTHING = {};
     private static final String CSV = "text/csv; charset=utf-8";
     private static final String XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+    /** The report carries its own style, and may load and run nothing. */
+    private static final String REPORT_POLICY =
+            "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     private final String group;
     private final Path directory;
     private final SensorHistory history;
     private final Logbook logbook;
+    private final LiveCatalog catalog;
     private final LongSupplier delivered;
     private final Supplier<DiskSpace.Held> held;
     private final Semaphore free = new Semaphore(AT_ONCE, true);
+
+    /** With a catalog of its own. */
+    public ExportRoutes(String group, Path directory, SensorHistory history, Logbook logbook, LongSupplier delivered,
+            Supplier<DiskSpace.Held> held) {
+        this(group, directory, history, logbook, LiveCatalog.following(logbook, stopped -> { }), delivered, held);
+    }
 
     /**
      * @param directory of the peer's data
      * @param delivered the number of the last row in the CSV files
      */
-    public ExportRoutes(String group, Path directory, SensorHistory history, Logbook logbook, LongSupplier delivered,
+    public ExportRoutes(String group, Path directory, SensorHistory history, Logbook logbook, LiveCatalog catalog, LongSupplier delivered,
             Supplier<DiskSpace.Held> held) {
+        this.catalog = catalog;
         this.group = group;
         this.directory = directory;
         this.history = history;
@@ -57,6 +71,7 @@ public final class ExportRoutes {
 
     public void serve(HttpFront front) {
         front.serve(EXPORT, exchange -> inTurn(exchange, this::export));
+        front.serve(REPORT, exchange -> inTurn(exchange, this::report));
     }
 
     private void inTurn(HttpExchange exchange, HttpHandler handler) throws IOException {
@@ -97,6 +112,20 @@ public final class ExportRoutes {
         }
     }
 
+    private void report(HttpExchange exchange) throws IOException {
+        long now = System.currentTimeMillis();
+        ReportRequest request = ReportRequest.of(options(exchange, ReportRequest.OPTIONS), now);
+        SensorReport report = new SensorReport(request,
+                new ReportSource(group, directory, record(exchange), held.get().before() + 1, logbook, catalog, now));
+        if (request.isCsv()) {
+            attach(exchange, "report.csv");
+        }
+        exchange.getResponseHeaders().set("Content-Security-Policy", REPORT_POLICY);
+        if (Answers.begin(exchange, request.isCsv() ? CSV : "text/html; charset=utf-8")) {
+            report.writeTo(exchange.getResponseBody());
+        }
+    }
+
     private static RequestOptions options(HttpExchange exchange, List<String> names) throws Query.Refused {
         Query query = new Query(exchange, names.toArray(String[]::new));
         Map<String, List<String>> values = new HashMap<>();
@@ -106,8 +135,7 @@ public final class ExportRoutes {
 
     /** An empty write tells the front that the answer is being worked on, so that it does not end it as stalled. */
     private RecordView record(HttpExchange exchange) {
-        return new RecordView(history, delivered.getAsLong(), SensorNames.IDS, id -> List.of(),
-                () -> exchange.getResponseBody().write(NOTHING));
+        return new RecordView(history, delivered.getAsLong(), catalog.get(), () -> exchange.getResponseBody().write(NOTHING));
     }
 
     private static void attach(HttpExchange exchange, String file) {

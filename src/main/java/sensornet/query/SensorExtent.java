@@ -2,7 +2,6 @@ package sensornet.query;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,9 +13,6 @@ import java.util.Optional;
  * @param quantities those that have a value in any row
  */
 public record SensorExtent(long earliest, long latest, List<String> quantities) {
-    /** Orders names as people do: {@code room-2} comes before {@code room-10}. */
-    public static final Comparator<String> NAME_ORDER = NaturalOrder::compare;
-
     /** Empty if the sensor has no readings. */
     public static Optional<SensorExtent> of(SensorHistory history, String sensor, Heartbeat heartbeat) throws IOException {
         try {

@@ -1,16 +1,17 @@
 package sensornet.export.table;
 
 import java.util.List;
+import sensornet.catalog.Note;
 
 /** Tells whether a time lies in an excluded stretch of a sensor. The times that it is asked must not fall. */
 public final class Exclusions {
-    private final List<SensorRemark> stretches;
+    private final List<Note> stretches;
     private int next;
     /** The greatest end of the stretches that have begun. */
     private long until = Long.MIN_VALUE;
 
     public Exclusions(NamedSensor sensor) {
-        stretches = sensor.remarks().stream().filter(SensorRemark::excludes).toList();
+        stretches = sensor.notes().stream().filter(Note::excludes).toList();
     }
 
     public boolean contains(long time) {

@@ -1,6 +1,8 @@
 package sensornet.export.table;
 
 import java.util.List;
+import sensornet.catalog.Derived;
+import sensornet.catalog.Note;
 
 /**
  * A sensor as people know it, with what was chosen of it.
@@ -8,15 +10,17 @@ import java.util.List;
  * @param name its id if it has no other
  * @param ids those that have readings
  * @param earliest the time of its first reading, in milliseconds since 1970
- * @param remarks by their beginning
+ * @param notes by their beginning
  */
-public record NamedSensor(String name, List<String> ids, List<String> quantities, long earliest, List<SensorRemark> remarks) {
+public record NamedSensor(String name, List<String> ids, List<String> quantities, long earliest, List<Note> notes) {
+    public static final List<String> DERIVED_FROM = List.of(Derived.TEMPERATURE, Derived.HUMIDITY);
+
     /** The same with only the notes about that span of time. */
     public NamedSensor during(long from, long to) {
-        return new NamedSensor(name, ids, quantities, earliest, remarks.stream().filter(remark -> remark.touches(from, to)).toList());
+        return new NamedSensor(name, ids, quantities, earliest, notes.stream().filter(note -> note.touches(from, to)).toList());
     }
 
     public boolean hasExclusions() {
-        return remarks.stream().anyMatch(SensorRemark::excludes);
+        return notes.stream().anyMatch(Note::excludes);
     }
 }

@@ -1,6 +1,7 @@
 package sensornet.export.table;
 
 import java.io.IOException;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -9,23 +10,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import sensornet.alarm.Selector;
-import sensornet.alarm.SensorNames;
+import sensornet.catalog.Catalog;
+import sensornet.catalog.Derived;
 import sensornet.feed.CommittedReading.Value;
 import sensornet.query.CsvReadings;
 import sensornet.query.Heartbeat;
+import sensornet.query.NaturalOrder;
 import sensornet.query.SensorExtent;
 import sensornet.query.SensorHistory;
 import sensornet.query.TimeOrderedRows;
 
-/**
- * The record up to one sequence number, by the sensors that people know. It serves one export or report.
- *
- * @param remarks the notes about the sensor that has this id
- */
-public record RecordView(SensorHistory history, long lastSequence, SensorNames names, Function<String, List<SensorRemark>> remarks,
-        Heartbeat heartbeat) {
+/** The record up to one sequence number, by the sensors that people know. It serves one export or report. */
+public record RecordView(SensorHistory history, long lastSequence, Catalog catalog, Heartbeat heartbeat) {
     /** For the rows that wait for their turn, of all sensors together. */
     private static final int MEMORY = 6 << 20;
 
@@ -35,9 +32,9 @@ public record RecordView(SensorHistory history, long lastSequence, SensorNames n
      * @throws RequestRefused a sensor or a quantity that was named has no readings
      */
     public List<NamedSensor> sensors(SensorChoice choice) throws IOException {
-        Map<String, List<String>> byName = new TreeMap<>(SensorExtent.NAME_ORDER);
+        Map<String, List<String>> byName = new TreeMap<>(NaturalOrder::compare);
         for (String id : new CsvReadings(history).sensors()) {
-            byName.computeIfAbsent(names.name(id), name -> new ArrayList<>()).add(id);
+            byName.computeIfAbsent(catalog.name(id), name -> new ArrayList<>()).add(id);
         }
         Set<String> chosen = new LinkedHashSet<>();
         for (String wanted : choice.sensors().isEmpty() ? List.of("*") : choice.sensors()) {
@@ -62,13 +59,15 @@ public record RecordView(SensorHistory history, long lastSequence, SensorNames n
     }
 
     private List<String> matching(String wanted, Map<String, List<String>> byName, boolean withHidden) {
-        if (byName.containsKey(wanted)) {
-            return List.of(wanted);
+        for (String name : List.of(catalog.name(wanted), Normalizer.normalize(wanted, Normalizer.Form.NFC))) {
+            if (!wanted.equals("*") && byName.containsKey(name)) {
+                return List.of(name);
+            }
         }
         Selector selector = new Selector(wanted);
         return byName.entrySet().stream()
                 .filter(sensor -> selector.matches(sensor.getKey()) || sensor.getValue().stream().anyMatch(selector::matches))
-                .filter(sensor -> withHidden || !selector.isPattern() || !sensor.getValue().stream().allMatch(names::isHidden))
+                .filter(sensor -> withHidden || !selector.isPattern() || !catalog.isHidden(sensor.getValue().get(0)))
                 .map(Map.Entry::getKey).toList();
     }
 
@@ -86,12 +85,10 @@ public record RecordView(SensorHistory history, long lastSequence, SensorNames n
         }
         List<String> quantities = wanted.isEmpty()
                 ? measured.stream().sorted(Comparator.comparing(quantity -> new Value(quantity, ""), Value.ORDER)).toList()
-                : wanted.stream().filter(measured::contains).toList();
-        if (quantities.isEmpty()) {
-            return Optional.empty();
-        }
-        List<SensorRemark> notes = remarks.apply(held.get(0)).stream().sorted(Comparator.comparingLong(SensorRemark::from)).toList();
-        return Optional.of(new NamedSensor(name, held, quantities, earliest, notes));
+                : wanted.stream().filter(quantity -> measured.contains(quantity)
+                        || Derived.named(quantity).isPresent() && measured.containsAll(NamedSensor.DERIVED_FROM)).toList();
+        return quantities.isEmpty() ? Optional.empty()
+                : Optional.of(new NamedSensor(name, held, quantities, earliest, catalog.notes(held.get(0))));
     }
 
     /**

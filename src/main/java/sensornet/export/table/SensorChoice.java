@@ -15,12 +15,14 @@ public record SensorChoice(List<String> sensors, List<String> quantities, boolea
                 options.flag("hidden"));
     }
 
-    /** The short words of alarm rules. */
+    /** The usual quantities need no unit. */
     private static String column(String word) {
         return switch (word) {
             case "temperature" -> "temperature_c";
             case "humidity" -> "humidity_pct";
             case "pressure" -> "pressure_hpa";
+            case "dew_point" -> "dew_point_c";
+            case "vpd" -> "vpd_kpa";
             default -> word;
         };
     }

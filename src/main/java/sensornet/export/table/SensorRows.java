@@ -1,9 +1,13 @@
 package sensornet.export.table;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.BiFunction;
+import sensornet.catalog.Derived;
 import sensornet.query.TimeOrderedRows;
 import sensornet.query.TimedRow;
 
@@ -14,13 +18,20 @@ public final class SensorRows {
 
     private final NamedSensor sensor;
     private final PriorityQueue<Head> heads = new PriorityQueue<>((a, b) -> TimedRow.compare(a.row, b.row));
+    /** For each quantity, its formula or null. */
+    private final Derived[] formulas;
     private TimedRow row;
 
     /** @param files opens the rows of an id with some quantities */
     SensorRows(NamedSensor sensor, BiFunction<String, List<String>, TimeOrderedRows> files) throws IOException {
         this.sensor = sensor;
+        formulas = sensor.quantities().stream().map(quantity -> Derived.named(quantity).orElse(null)).toArray(Derived[]::new);
+        List<String> read = new ArrayList<>(sensor.quantities());
+        if (Arrays.stream(formulas).anyMatch(Objects::nonNull)) {
+            read.addAll(NamedSensor.DERIVED_FROM);
+        }
         for (String id : sensor.ids()) {
-            queueNext(files.apply(id, sensor.quantities()));
+            queueNext(files.apply(id, read));
         }
         advance();
     }
@@ -71,11 +82,13 @@ public final class SensorRows {
 
     /** Of the sensor's quantity with this index; NaN if the reading lacks it. */
     public double value(int quantity) {
-        return row.value(quantity);
+        double measured = row.value(quantity);
+        return formulas[quantity] == null || !Double.isNaN(measured) ? measured
+                : formulas[quantity].of(row.value(formulas.length), row.value(formulas.length + 1));
     }
 
     /** The same as text; empty if the reading lacks it. */
     String digits(int quantity) {
-        return row.digits(quantity);
+        return Double.isNaN(row.value(quantity)) ? CellText.number(value(quantity)) : row.digits(quantity);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.zip.Deflater;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
+import sensornet.catalog.Note;
 
 /** Writes a table as XLSX, with real dates and numbers. Text is stored as text, so it never becomes a formula. */
 final class XlsxTable implements TableSink {
@@ -89,13 +90,13 @@ final class XlsxTable implements TableSink {
             notes.width(i, TIME_WIDTH);
         }
         for (NamedSensor sensor : sensors) {
-            for (SensorRemark remark : sensor.remarks()) {
+            for (Note note : sensor.notes()) {
                 notes.value(++r, 0, sensor.name());
-                time(notes, r, 1, Instant.ofEpochMilli(remark.from()));
-                time(notes, r, 2, Instant.ofEpochMilli(remark.to()));
-                notes.value(r, 3, remark.excludes() ? "yes" : "no");
-                notes.value(r, 4, remark.author());
-                notes.value(r, 5, remark.text());
+                time(notes, r, 1, Instant.ofEpochMilli(note.from()));
+                time(notes, r, 2, Instant.ofEpochMilli(note.to()));
+                notes.value(r, 3, note.excludes() ? "yes" : "no");
+                notes.value(r, 4, note.author());
+                notes.value(r, 5, note.text());
                 if (r % (CELLS_IN_MEMORY / titles.size()) == 0) {
                     notes.flush();
                 }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.CellType;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
@@ -83,6 +84,40 @@ class ExportCommandTest {
     }
 
     @Test
+    void idsWithOneNameShareAColumnAndHiddenSensorsHaveNone() throws IOException, UsageException {
+        record.add("old", "2026-01-01T00:02:00Z", "2");
+        record.add("new", "2026-01-01T00:01:00Z", "1");
+        record.add("junk", "2026-01-01T00:01:00Z", "9");
+        record.name("old", "=Kühler, \"1\";@x");
+        record.name("new", "=Kühler, \"1\";@x");
+        record.put("hide", "j*", Map.of());
+        String table = """
+                time,"'=Kühler, ""1"";'@x temperature (°C)"
+                2026-01-01T00:01:00.000Z,1
+                2026-01-01T00:02:00.000Z,2
+                """;
+        assertEquals(List.of(table, table, table), List.of(export(), export("--sensor", "old"), export("--sensor", "=Kühler, \"1\";@x")));
+        assertTrue(export("--hidden").contains(",1,9\n"));
+        assertTrue(export("--sensor", "junk").endsWith("Z,9\n"));
+    }
+
+    @Test
+    void excludedReadingsLeaveTheMeansAndAreCounted() throws IOException, UsageException {
+        record.add("f", "2026-01-01T00:00:00Z", Duration.ofMinutes(15), 4, i -> i == 1 || i == 2 ? "22" : "-20");
+        record.note("f", "2026-01-01T00:15:00Z", "2026-01-01T00:45:00Z", "on the bench", true);
+        assertEquals("time,f temperature mean (°C),f excluded readings\n2026-01-01T00:00:00Z,-20,2\n", export("--every", "1h"));
+        assertEquals(5, export().lines().count());
+    }
+
+    @Test
+    void derivedQuantitiesComeWhenTheyAreNamed() throws IOException, UsageException {
+        record.add("g", "2026-01-01T00:00:00Z", "20,50");
+        record.add("g", "2026-01-01T00:01:00Z", "20");
+        assertEquals("time,g dew point (°C),g vpd (kPa)\n2026-01-01T00:00:00.000Z,9.26,1.17\n",
+                export("--quantity", "dew_point_c", "--quantity", "vpd"));
+    }
+
+    @Test
     void aClockThatStoodAt1970AddsOneRow() throws IOException, UsageException {
         record.add("f", "2026-01-01T00:00:00Z", "1");
         record.add("f", "1970-01-01T00:00:07Z", "2");
@@ -92,6 +127,8 @@ class ExportCommandTest {
     @Test
     void aWorkbookHasDatesAndNumbersAndNoFormula() throws IOException, UsageException {
         record.add("f", "2026-07-01T10:00:00Z", Duration.ofSeconds(1), 6_000, i -> i + ".5");
+        record.name("f", "=1+1");
+        record.note("f", "2026-07-01T10:00:00Z", "2026-07-01T10:00:00Z", "=2+2 <&>", false);
         Path file = dir.resolve("out.xlsx");
         export("--output", file.toString(), "--time-zone", "Europe/Berlin");
         try (ReadableWorkbook book = new ReadableWorkbook(file.toFile())) {
@@ -100,6 +137,8 @@ class ExportCommandTest {
             assertEquals(CellType.STRING, rows.get(0).getCell(1).getType());
             assertEquals(LocalDateTime.parse("2026-07-01T13:39:59"), rows.get(6_000).getCell(0).asDate());
             assertEquals(5_999.5, rows.get(6_000).getCell(1).asNumber().doubleValue());
+            Row note = book.getSheet(1).orElseThrow().read().get(2);
+            assertEquals(List.of(CellType.STRING, "=2+2 <&>"), List.of(note.getCell(5).getType(), note.getCellText(5)));
         }
     }
 

@@ -14,14 +14,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import sensornet.base.Counters;
+import sensornet.catalog.LiveCatalog;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Subcommands;
 import sensornet.cli.UsageException;
 import sensornet.http.ExportRoutes;
 import sensornet.http.HttpFront;
+import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.query.SensorHistory;
@@ -31,17 +34,17 @@ import sensornet.status.DiskSpace;
 final class ServedRecord implements AutoCloseable {
     private static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa,co2_ppm\n";
 
-    final MemoryLogbooks logbooks = new MemoryLogbooks(() -> Instant.parse("2025-11-03T10:30:00Z").toEpochMilli());
-    final Logbook logbook = logbooks.host("attic");
     final HttpFront front;
     final Path dir;
+    private final Logbook logbook = new MemoryLogbooks(() -> Instant.parse("2025-11-03T10:30:00Z").toEpochMilli()).host("attic");
+    private final LiveCatalog catalog = LiveCatalog.following(logbook, stopped -> { });
     private final AtomicLong sequence = new AtomicLong();
 
     ServedRecord(Path dir) throws IOException {
         this.dir = Files.createDirectories(dir);
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
-        new ExportRoutes("lab", dir, new SensorHistory(dir), logbook, sequence::get, () -> new DiskSpace.Held(true, 0, sequence.get()))
-                .serve(front);
+        new ExportRoutes("lab", dir, new SensorHistory(dir), logbook, catalog, sequence::get,
+                () -> new DiskSpace.Held(true, 0, sequence.get())).serve(front);
         front.serve("/healthz", exchange -> exchange.sendResponseHeaders(200, -1));
         front.start();
     }
@@ -69,6 +72,20 @@ final class ServedRecord implements AutoCloseable {
     private void append(String sensor, String rows) throws IOException {
         Path file = dir.resolve(sensor + ".csv");
         Files.writeString(file, (Files.exists(file) ? "" : HEADER) + rows, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    void put(String kind, String key, Map<String, String> fields) {
+        logbook.append("anna@lab", Edit.put(kind, key, fields));
+        catalog.changed();
+    }
+
+    void name(String id, String name) {
+        put("name", id, Map.of("name", name));
+    }
+
+    void note(String sensor, String from, String to, String text, boolean excludes) {
+        put("note", sensor + from, Map.of("sensor", sensor, "from", Long.toString(Instant.parse(from).toEpochMilli()),
+                "to", Long.toString(Instant.parse(to).toEpochMilli()), "text", text, "exclude", Boolean.toString(excludes)));
     }
 
     /** What the command prints; in UTC unless the arguments name a zone. */

@@ -1,0 +1,46 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.cli.PeerCommand;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.export.table.RequestRefused;
+import sensornet.http.ExportRoutes;
+import sensornet.report.ReportRequest;
+
+/** {@code report}: days, excursions and gaps of each sensor, as a page to print or as CSV. */
+public final class ReportCommand implements Subcommand {
+    private static final List<String> FORMATS = List.of("html", "csv");
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("report");
+        Download.addChoice(spec);
+        Download.addText(spec, "--month", "YYYY-MM", "Default: last month.");
+        Download.addText(spec, "--from", "T", "In place of a month: a day or a time, such as 2026-11-01 or 2026-11-01T08:00.");
+        Download.addText(spec, "--to", "T", "The same; it is not included. Default: now.");
+        Download.addFlag(spec, "--full-hash", "Print the hash of verify also for a long record, which is then read whole.");
+        Download.addOutput(spec, FORMATS);
+        spec.usageMessage().header("Writes a report to print: each sensor's chart, days, excursions and gaps.", "",
+                        "  java -jar peer.jar report --month 2026-11 --output november.html", "")
+                .footer("", "Limits are those of the alarm rules. For a PDF, open the file in a browser and print it.",
+                        "Exit codes: 0 done, 1 no peer answers or the answer is incomplete, 2 bad usage.");
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        Download download = new Download(line, ReportRequest.OPTIONS, FORMATS);
+        try {
+            ReportRequest.of(download.options(), System.currentTimeMillis());
+        } catch (RequestRefused e) {
+            throw new UsageException(e.getMessage());
+        }
+        download.run(ExportRoutes.REPORT, out);
+        return PeerCommand.OK;
+    }
+}

@@ -1,0 +1,55 @@
+package sensornet.report;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.util.List;
+
+/** Writes a table of the page row by row. Titles and cells are HTML. */
+final class HtmlTable {
+    /** @param style the class of its cells: "text" is aligned left and wraps, "time" is aligned left, and "" is for numbers */
+    record Column(String title, String style) {
+        static Column number(String title) {
+            return new Column(title, "");
+        }
+
+        static Column text(String title) {
+            return new Column(title, "text");
+        }
+
+        static Column time(String title) {
+            return new Column(title, "time");
+        }
+    }
+
+    private final Writer out;
+    private final List<Column> columns;
+
+    HtmlTable(Writer out, List<Column> columns) throws IOException {
+        this.out = out;
+        this.columns = columns;
+        out.write("<table><thead>");
+        write("<tr>", "th", columns.stream().map(Column::title).toList());
+        out.write("</thead><tbody>\n");
+    }
+
+    void row(List<String> cells) throws IOException {
+        write("<tr>", "td", cells);
+    }
+
+    void totalRow(List<String> cells) throws IOException {
+        write("<tr class=\"total\">", "td", cells);
+    }
+
+    private void write(String start, String tag, List<String> cells) throws IOException {
+        out.write(start);
+        for (int i = 0; i < cells.size(); i++) {
+            String style = columns.get(i).style;
+            out.write("<" + tag + (style.isEmpty() ? ">" : " class=\"" + style + "\">") + cells.get(i) + "</" + tag + ">");
+        }
+        out.write("</tr>\n");
+    }
+
+    void end() throws IOException {
+        out.write("</tbody></table>\n");
+    }
+}

@@ -1,0 +1,53 @@
+package sensornet.report;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import sensornet.export.table.CellText;
+import sensornet.export.table.NamedSensor;
+
+/** A report as CSV: a row for each sensor, quantity and day. */
+final class ReportCsv {
+    private static final String HEADER = "day,sensor,quantity,min,max,mean,minutes_out_of_range,minutes_without_data,minutes_excluded,"
+            + "minutes,min_time,max_time,mean_kinetic_temperature_c,readings,readings_excluded,limits,sensor_ids,notes\n";
+
+    private final Writer out;
+    private final ReportPeriod period;
+
+    ReportCsv(Writer out, ReportPeriod period) throws IOException {
+        this.out = out;
+        this.period = period;
+        out.write(HEADER);
+    }
+
+    void write(List<QuantitySummary> summaries) throws IOException {
+        for (QuantitySummary summary : summaries) {
+            NamedSensor sensor = summary.sensor();
+            String subject = CellText.csv(sensor.name()) + "," + CellText.csv(summary.quantity());
+            String limits = CellText.csv(summary.range().words(summary.title()));
+            String ids = CellText.csv(String.join(" ", sensor.ids()));
+            for (int i = 0; i < period.days().size(); i++) {
+                ReportPeriod.Day day = period.days().get(i);
+                Figures figures = summary.days().get(i);
+                out.write(String.join(",", day.date().toString(), subject, CellText.number(figures.min()), CellText.number(figures.max()),
+                        CellText.mean(figures.mean(), summary.decimals()), ReportText.minutes(figures.outOfRangeMs()),
+                        ReportText.minutes(figures.withoutDataMs()), ReportText.minutes(figures.excludedMs()),
+                        ReportText.minutes(day.length()), time(figures, figures.minTime()), time(figures, figures.maxTime()),
+                        CellText.mean(figures.meanKineticTemperature(), 1), Long.toString(figures.readings()),
+                        Long.toString(figures.excludedReadings()), limits, ids, notes(sensor, day)) + "\n");
+            }
+        }
+    }
+
+    private String time(Figures figures, long time) {
+        return figures.readings() == 0 ? "" : CellText.time(Instant.ofEpochSecond(Math.floorDiv(time, 1_000)), period.zone(), false);
+    }
+
+    private static String notes(NamedSensor sensor, ReportPeriod.Day day) {
+        return sensor.notes().isEmpty() ? "" : CellText.csv(sensor.during(day.from(), day.to()).notes().stream()
+                .map(note -> note.text() + " (" + (note.excludes() ? "excluded by " : "") + note.author() + ")")
+                .collect(Collectors.joining(" | ")));
+    }
+}

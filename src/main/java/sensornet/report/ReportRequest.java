@@ -1,0 +1,52 @@
+package sensornet.report;
+
+import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.List;
+import sensornet.export.table.Intervals;
+import sensornet.export.table.RequestOptions;
+import sensornet.export.table.RequestRefused;
+import sensornet.export.table.SensorChoice;
+
+/**
+ * What {@code peer report} was asked for. Times are milliseconds since 1970.
+ *
+ * @param to exclusive
+ * @param withFullHash whether to hash the whole record, however long that takes
+ */
+public record ReportRequest(SensorChoice choice, long from, long to, ZoneId zone, boolean isCsv, boolean withFullHash) {
+    public static final List<String> OPTIONS =
+            List.of("sensor", "quantity", "hidden", "month", "from", "to", RequestOptions.ZONE, "format", "full-hash");
+    private static final int MAX_DAYS = 3_700;
+
+    /** Without a period, the month before {@code now}; without an end, up to {@code now}. */
+    public static ReportRequest of(RequestOptions options, long now) throws RequestRefused {
+        ZoneId zone = options.zone();
+        if (options.has("month") && (options.has("from") || options.has("to"))) {
+            throw options.refuse("month", "cannot be combined with --from or --to");
+        }
+        if (options.has("to") && !options.has("from")) {
+            throw options.refuse("to", "needs --from");
+        }
+        String text = options.text("month", YearMonth.from(Instant.ofEpochMilli(now).atZone(zone)).minusMonths(1).toString());
+        if (!text.matches("\\d{4}-(0[1-9]|1[0-2])")) {
+            throw options.refuse("month", "must be a year and a month, such as 2026-11");
+        }
+        YearMonth month = YearMonth.parse(text);
+        long from = options.time("from").orElse(beginning(month, zone));
+        long to = options.time("to").orElse(options.has("from") ? now : beginning(month.plusMonths(1), zone));
+        if (from >= to) {
+            throw options.refuse("from", options.has("to") ? "must be before --to, which is not included" : "is in the future");
+        }
+        if (to - from > MAX_DAYS * Intervals.DAY) {
+            throw options.refuse("from", "makes a report of more than ten years: choose a shorter time");
+        }
+        return new ReportRequest(SensorChoice.of(options), from, to, zone, options.choice("format", "html", "csv").equals("csv"),
+                options.flag("full-hash"));
+    }
+
+    private static long beginning(YearMonth month, ZoneId zone) {
+        return month.atDay(1).atStartOfDay(zone).toInstant().toEpochMilli();
+    }
+}
