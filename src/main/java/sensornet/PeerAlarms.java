@@ -9,9 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,10 +26,10 @@ import sensornet.base.Threads;
 import sensornet.feed.Follower;
 import sensornet.http.AlarmService;
 import sensornet.http.ChangeRefused;
+import sensornet.http.LogbookChanges;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
-import sensornet.logbook.LogbookFullException;
 import sensornet.logbook.Roster;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.Notifier;
@@ -42,10 +39,7 @@ import sensornet.notify.Receipt;
 /** Joins a peer's watcher to its logbook, its feed, its channels and its routes. */
 final class PeerAlarms implements AlarmService, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAlarms.class);
-    /** The logbook itself gives up after 30 s. */
-    private static final long CONFIRM_MS = 35_000;
     private static final long TEST_MS = 25_000;
-    private static final long CATCH_UP_MS = 5_000;
     private static final long LOOK_MS = 50;
 
     private final Logbook logbook;
@@ -150,51 +144,30 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     @Override
     public String change(String author, Request request) throws IOException {
-        awaitCatchUp();
-        CompletableFuture<Logbook.Outcome> outcome = new CompletableFuture<>();
-        String text;
+        LogbookChanges.awaitCatchUp(logbook);
+        AlarmDesk.Accepted accepted;
+        CompletableFuture<Logbook.Outcome> outcome;
         try {
             synchronized (watcher) {
-                AlarmDesk.Accepted accepted = request.put(new AlarmDesk(watcher), thread.now());
-                text = accepted.text();
-                if (accepted.edits().isEmpty()) {
-                    return text;
-                }
-                logbook.append(author, accepted.edits(), outcome::complete);
-            }
-            if (outcome.get(CONFIRM_MS, TimeUnit.MILLISECONDS) == Logbook.Outcome.CONFIRMED) {
-                return text;
+                accepted = request.put(new AlarmDesk(watcher), thread.now());
+                outcome = LogbookChanges.append(logbook, author, accepted.edits());
             }
         } catch (RuleException | IllegalArgumentException e) {
             throw new ChangeRefused(400, e.getMessage());
-        } catch (LogbookFullException e) {
-            throw new ChangeRefused(503, e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("a change was not confirmed", e);
         }
-        throw new ChangeRefused(503, "this host has the change, but not every member has confirmed it: it still spreads; look at status");
-    }
-
-    /** A peer that has just started would refuse what the group knows well, such as a rule to remove. */
-    private void awaitCatchUp() {
-        long deadline = thread.now().steady() + CATCH_UP_MS;
-        boolean goesOn = true;
-        while (goesOn && !logbook.roster().caughtUp() && thread.now().steady() < deadline) {
-            goesOn = Threads.sleep(LOOK_MS);
-        }
+        LogbookChanges.awaitConfirmed(outcome);
+        return accepted.text();
     }
 
     @Override
     public List<Receipt> test(String author) throws IOException {
-        awaitCatchUp();
+        LogbookChanges.awaitCatchUp(logbook);
         if (channelNames().isEmpty()) {
             throw new ChangeRefused(409, "no host of the group has a channel: start the peers with --notify URL");
         }
         Notice notice = Notice.test(UUID.randomUUID().toString(), System.currentTimeMillis(),
                 "This is a test by " + author + ". Alarms will reach you this way.");
-        change(author, (desk, now) -> new AlarmDesk.Accepted(List.of(notice.edit()), ""));
+        LogbookChanges.append(logbook, author, List.of(notice.edit())); // the receipts say more than a confirmation
         long deadline = thread.now().steady() + TEST_MS;
         List<Receipt> receipts = List.of();
         while ((receipts.isEmpty() || receipts.stream().anyMatch(receipt -> receipt.status() == Receipt.Status.WAITING))

@@ -43,7 +43,8 @@ final class AlarmBook {
 
     static Optional<Rule> rule(LogbookEvent event) {
         try {
-            return Optional.of(RuleParser.parse(event.key())).filter(rule -> rule.text().equals(event.key()));
+            return Optional.of(RuleParser.parse(event.key())).filter(rule -> rule.text().equals(event.key()))
+                    .map(rule -> rule.withBearer(event.field("bearer")));
         } catch (RuleException e) {
             return Optional.empty(); // of a later release
         }

@@ -48,15 +48,17 @@ public final class AlarmDesk {
             throw new RuleException("the group has " + MAX_RULES
                     + " rules, which is the limit: remove some, or use patterns such as freezer*");
         }
-        List<String> subjects = rule.isAboutHosts() ? hosts(rule.subject())
-                : new RuleSubjects(watcher.lookback).of(rule, now).stream().map(names::name).distinct().toList();
+        List<String> ids = rule.isAboutHosts() ? List.of() : new RuleSubjects(watcher.lookback).of(rule, now);
+        List<String> subjects = rule.isAboutHosts() ? hosts(rule.subject()) : ids.stream().map(names::name).distinct().toList();
+        String bearer = ids.isEmpty() || rule.subject().isPattern() ? "" : ids.get(0);
         Set<String> channels = watcher.channels.get();
         if (rule.channel() != null && !channels.contains(rule.channel())) {
             throw new RuleException("no host has a channel named " + rule.channel() + ": " + Nearest.of(rule.channel(), channels)
                     .map(name -> "did you mean " + name + "? Otherwise ").orElse("") + "start a peer with --notify " + rule.channel()
                     + "=URL");
         }
-        return new Accepted(List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, "Added the rule " + rule.text()))), words
+        return new Accepted(List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, "Added the rule " + rule.text(), "bearer", bearer))),
+                words
                 + (rule.subject().isPattern() ? "\nIt now matches " + Sentences.some(subjects) + "." : "")
                 + (channels.isEmpty() ? "\nNo host has --notify, so an alarm shows only on the page and in status." : ""));
     }

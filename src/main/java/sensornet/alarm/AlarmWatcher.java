@@ -88,7 +88,7 @@ public final class AlarmWatcher {
         List<Edit> edits = new ArrayList<>();
         if (roster.caughtUp() && !logbook.all(AlarmBook.CHANNELS).isEmpty()) {
             edits.addAll(own.edits(roster.self(), book, now));
-            result.isDue(own.nextLook(now));
+            result.lookAgainAt(own.nextLook(now));
         }
         if (result.isDue(presence.informedFrom()) && roster.isWatcher()) {
             edits.addAll(new Decisions(result).make(presence, checked.missed()));

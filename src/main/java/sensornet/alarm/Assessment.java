@@ -73,9 +73,13 @@ final class Assessment {
     /** Whether that steady time has come. If not, the next assessment is made then. */
     boolean isDue(long time) {
         if (time > now.steady()) {
-            wake = Math.min(wake, time);
+            lookAgainAt(time);
         }
         return time <= now.steady();
+    }
+
+    void lookAgainAt(long time) {
+        wake = Math.min(wake, time);
     }
 
     long wake() {

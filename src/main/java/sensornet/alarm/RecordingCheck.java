@@ -46,7 +46,7 @@ final class RecordingCheck {
             found(result, Alarm.Kind.IDLE, lastSensor == null ? changed : lastHeard, "no sensor reports");
         }
         if (hasChannel) {
-            result.isDue(result.now.steady() + LEAST_MS); // readings may come and stop again, and none of them wakes the watcher
+            result.lookAgainAt(result.now.steady() + LEAST_MS); // readings may come and stop again, and none of them wakes the watcher
         }
         for (Stamped<Alarm> open : result.open(Alarm.Kind.QUORUM)) {
             if (presence.isRecording()) {

@@ -26,6 +26,11 @@ public record Rule(String text, Selector subject, String quantity, Condition con
 
     /** Whether both say the same, however they are spelled. */
     public boolean means(Rule other) {
-        return equals(new Rule(text, other.subject, other.quantity, other.condition, other.forMs, other.during, other.channel));
+        return subject.text().equals(other.subject.text())
+                && equals(new Rule(text, subject, other.quantity, other.condition, other.forMs, other.during, other.channel));
+    }
+
+    Rule withBearer(String id) {
+        return new Rule(text, new Selector(subject.text(), id), quantity, condition, forMs, during, channel);
     }
 }

@@ -1,7 +1,15 @@
 package sensornet.alarm;
 
-/** Chooses sensors or hosts: an id, a name, or a pattern in which {@code *} stands for any text. */
-public record Selector(String text) {
+/**
+ * Chooses sensors or hosts: an id, a name, or a pattern in which {@code *} stands for any text.
+ *
+ * @param bearer the id that had this name when a rule was added, or empty. Renaming a sensor must not leave it unwatched
+ */
+public record Selector(String text, String bearer) {
+    public Selector(String text) {
+        this(text, "");
+    }
+
     public boolean isPattern() {
         return text.indexOf('*') >= 0;
     }

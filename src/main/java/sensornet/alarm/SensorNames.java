@@ -13,6 +13,11 @@ public interface SensorNames {
         return id;
     }
 
+    /** Whether any sensor has been given that name. */
+    default boolean isName(String name) {
+        return false;
+    }
+
     /** All ids of the sensor that has this one. */
     default List<String> ids(String id) {
         return List.of(id);
@@ -38,11 +43,14 @@ public interface SensorNames {
         return 0;
     }
 
-    /** Whether the selector means the sensor with that id, by its name or any of its ids. */
+    /** Whether the selector means the sensor with that id, by its name, any of its ids, or a former name that is free now. */
     default boolean selects(Selector selector, String id) {
         boolean matches = selector.matches(name(id));
         for (String other : matches ? List.<String>of() : ids(id)) {
             matches |= selector.matches(other);
+        }
+        if (!matches && !selector.bearer().isEmpty()) {
+            return !isName(selector.text()) && ids(id).contains(selector.bearer());
         }
         return matches && !(selector.isPattern() && isHidden(id));
     }

@@ -36,9 +36,9 @@ public final class Sentences {
         String text = "Alarm when " + who;
         if (rule.condition() instanceof Condition.Limits limits) {
             text += " is " + beyond(limits, rule.quantity()) + lasting;
-            if (limits.goodLow() != limits.low() || limits.goodHigh() != limits.high()) {
+            if (limits.goodLow() > limits.low() || limits.goodHigh() < limits.high()) {
                 text += ", until it is back at "
-                        + (limits.goodLow() != limits.low() ? amount(limits.goodLow(), rule.quantity()) + " or above"
+                        + (limits.goodLow() > limits.low() ? amount(limits.goodLow(), rule.quantity()) + " or above"
                         : amount(limits.goodHigh(), rule.quantity()) + " or below");
             }
         } else if (rule.condition() instanceof Condition.Silent) {

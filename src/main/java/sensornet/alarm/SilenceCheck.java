@@ -56,18 +56,24 @@ final class SilenceCheck {
     static List<AlarmBoard.QuietSensor> quiet(Tracker tracker, Now now) {
         List<AlarmBoard.QuietSensor> quiet = new ArrayList<>();
         for (WatchedSensor sensor : tracker.sensors()) {
-            sensor.tracks.stream().filter(track -> track.newest != null && now.steady() - track.newest.heard() > quietMs(sensor, track))
-                    .findFirst().ifPresent(track -> quiet.add(new AlarmBoard.QuietSensor(sensor.id, sensor.name,
-                    now.toWall(track.newest.heard()))));
+            for (Track track : sensor.tracks) {
+                if (track.newest != null && isQuiet(sensor, track, now.steady() - track.newest.heard())) {
+                    quiet.add(new AlarmBoard.QuietSensor(sensor.id, sensor.name, now.toWall(track.newest.heard())));
+                    break;
+                }
+            }
         }
         return quiet;
     }
 
     /** A rule that allows a long silence says that it is usual. */
-    private static long quietMs(WatchedSensor sensor, Track track) {
+    private static boolean isQuiet(WatchedSensor sensor, Track track, long silenceMs) {
+        if (silenceMs < track.rules.leastSilenceMs() && !track.interval.isQuietAfter(silenceMs)) {
+            return false;
+        }
         Track whole = sensor.track(Rule.ANY);
         List<Rule> rules = track.rules.onSilence().isEmpty() && whole != null ? whole.rules.onSilence() : track.rules.onSilence();
-        return rules.stream().mapToLong(Rule::forMs).filter(ms -> ms > 0).min().orElseGet(track.interval::quietMs);
+        return silenceMs > rules.stream().mapToLong(Rule::forMs).filter(ms -> ms > 0).min().orElseGet(track.interval::quietMs);
     }
 
     private void judge(WatchedSensor sensor) {
@@ -137,7 +143,7 @@ final class SilenceCheck {
     private void judgeWithoutRule(WatchedSensor sensor, Track track, long sensorHeard) {
         long limit = track.interval.silenceMs();
         if (sensor.track(Rule.ANY) != null && sensorHeard - track.newest.heard() < limit) {
-            result.isDue(now.steady() + limit);
+            result.lookAgainAt(now.steady() + limit);
             return; // the whole sensor is silent, and a rule says how long it may be
         }
         if (result.isDue(Math.max(track.newest.heard(), audibleFrom(sensor, track)) + limit)) {

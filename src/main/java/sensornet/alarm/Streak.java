@@ -41,7 +41,7 @@ final class Streak {
                 end(sample);
                 firstGood = !limits.isGood(sample.value()) ? null : firstGood == null ? sample : firstGood;
             }
-        } else if (previous != null && previous.value() == sample.value()) {
+        } else if (previous != null && Double.compare(previous.value(), sample.value()) == 0) {
             bad(previous, sample);
         } else {
             end(sample);

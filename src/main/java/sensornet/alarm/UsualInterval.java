@@ -38,6 +38,11 @@ final class UsualInterval {
         return Math.max(LEAST_QUIET_MS, MISSED_READINGS * usual);
     }
 
+    /** As a comparison with {@link #quietMs}, which most sensors are spared. */
+    boolean isQuietAfter(long silenceMs) {
+        return silenceMs > (long) MISSED_READINGS * intervals[Math.floorMod(next - 1, intervals.length)] && silenceMs > quietMs();
+    }
+
     long silenceMs() {
         return Math.max(LEAST_SILENCE_MS, quietMs());
     }

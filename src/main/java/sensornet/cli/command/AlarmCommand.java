@@ -15,6 +15,7 @@ import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
 import sensornet.alarm.Spans;
 import sensornet.cli.ChangeOptions;
+import sensornet.cli.PathText;
 import sensornet.cli.PeerCommand;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
@@ -94,6 +95,9 @@ public final class AlarmCommand implements Subcommand {
             throw new UsageException("alarm needs one more word: there are " + WORDS + "; see alarm --help");
         }
         ParseResult line = all.subcommand();
+        for (String word : line.originalArgs()) {
+            PathText.checkLetters("'" + Table.printable(word) + "'", word);
+        }
         try {
             return run(line.commandSpec().name(), line, out);
         } catch (RuleException e) {

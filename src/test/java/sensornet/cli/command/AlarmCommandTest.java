@@ -54,6 +54,33 @@ class AlarmCommandTest {
         peer.record(List.of("{\"sensor\":\"f\",\"time\":\"" + Instant.now() + "\",\"temperature\":" + value + "}"));
     }
 
+    private void reports(String sensor, double celsius) throws IOException {
+        peer.record(List.of("{\"sensor\":\"" + sensor + "\",\"temperature\":" + celsius + ",\"humidity\":90}"));
+    }
+
+    @Test
+    void aRuleFollowsANameOverIdsAndRenaming() throws IOException, UsageException {
+        try (StandIn webhook = new StandIn(); InProcessPeer started = InProcessPeer.ready(dir, "--notify", "http://" + webhook.address())) {
+            peer = started;
+            reports("old", 4);
+            reports("new", 5);
+            reports("other", 5);
+            run(new NameCommand(), "a-old", "Cold room");
+            run(new NameCommand(), "a-new", "Cold room");
+            alarm("add", "\"Cold room\" dew_point_c above 10");
+            reports("new", 20);
+            Await.until("the alarm", () -> webhook.requests().size() == 1);
+            has(webhook.last().body(), "\"sensor\":\"a-new\"", "Cold room (dew point) is at 18.3");
+
+            run(new NameCommand(), "Cold room", "Cellar");
+            has(alarm("list"), "ALARM: Cellar (dew point)");
+            has(alarm("ack", "Cellar"), "Acknowledged: Cellar");
+            run(new NameCommand(), "a-other", "Cold room");
+            Await.until("the end", () -> webhook.requests().size() == 2);
+            has(webhook.last().body(), "its rule does not name it any more");
+        }
+    }
+
     @Test
     void anAlarmFromItsRuleToItsHistory() throws IOException, UsageException {
         try (StandIn webhook = new StandIn(); InProcessPeer started = InProcessPeer.ready(dir, "--notify",
