@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 /** Keeps the package map of docs/architecture.md true, and the protocol free of the real world: so it can be simulated. */
 class PurityTest {
     private static final Path MAIN = Path.of("src/main/java/sensornet");
+    /** Adapters under the names that classes had in a release. */
+    private static final Path OLD_NAMES = Path.of("src/compat");
     private static final Path MAP = Path.of("docs/architecture.md");
     /** What the map calls this package itself. */
     private static final String ROOT = "sensornet";
@@ -79,7 +81,7 @@ class PurityTest {
     void noTwoClassesHaveTheSameSimpleName() throws IOException {
         Map<String, List<Path>> files = new LinkedHashMap<>();
         try (Stream<Path> all = Files.walk(Path.of("src"))) {
-            all.filter(f -> f.toString().endsWith(".java") && !f.endsWith("package-info.java")).sorted()
+            all.filter(f -> f.toString().endsWith(".java") && !f.endsWith("package-info.java") && !f.startsWith(OLD_NAMES)).sorted()
                     .forEach(f -> files.computeIfAbsent(f.getFileName().toString(), name -> new ArrayList<>()).add(f));
         }
         assertEquals(List.of(), files.values().stream().filter(same -> same.size() > 1).toList());

@@ -41,14 +41,18 @@ public final class PeerOptions {
 
     /** Asks peers, with TLS if the options say so. */
     public static HttpText client(ParseResult line) throws UsageException, IOException {
+        return new HttpText(tls(line));
+    }
+
+    private static Tls tls(ParseResult line) throws UsageException, IOException {
         Path keystore = path(line, Opt.TLS_KEYSTORE);
         List<GroupKey> keys = keys(line);
         if (!keys.isEmpty()) {
-            return new HttpText(Tls.of(keys, "command"));
+            return Tls.of(keys, "command");
         }
         Opt named = keystore == null ? Opt.TLS_PASSWORD_FILE : Opt.TLS_KEYSTORE;
         String text = line.matchedOptionValue(named.flag, fromEnvironment(named));
-        return new HttpText(TlsOptions.load(keystore, path(line, Opt.TLS_PASSWORD_FILE), shown(line, named, text)));
+        return TlsOptions.load(keystore, path(line, Opt.TLS_PASSWORD_FILE), shown(line, named, text));
     }
 
     /** Those of {@code --key-file}; none without it. */
@@ -56,9 +60,10 @@ public final class PeerOptions {
         return TlsOptions.keys(path(line, Opt.KEY_FILE), isGiven(line, Opt.TLS_KEYSTORE));
     }
 
-    /** The name of {@link #client} in 0.2.0. */
-    public static HttpText asker(ParseResult line) throws UsageException, IOException {
-        return client(line);
+    /** @deprecated as in release 0.2.0; use {@link #client} */
+    @Deprecated
+    public static sensornet.status.HttpText asker(ParseResult line) throws UsageException, IOException {
+        return new sensornet.status.HttpText(tls(line));
     }
 
     static Path path(ParseResult line, Opt opt) throws UsageException {

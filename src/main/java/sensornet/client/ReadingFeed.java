@@ -56,6 +56,7 @@ public final class ReadingFeed {
 
     private final HttpText asker;
     private final ReadingProgress progress;
+    private final Object monitor;
     private final long first;
     private final boolean allPositions;
     private final Sink sink;
@@ -71,6 +72,12 @@ public final class ReadingFeed {
      * @param allPositions whether the sink needs the position of each reading, which can be longer than all the rest
      */
     public ReadingFeed(HttpText asker, ReadingProgress progress, long first, boolean allPositions, Sink sink) {
+        this(asker, progress, progress, first, allPositions, sink);
+    }
+
+    /** The same with another monitor than that of {@code progress}. */
+    public ReadingFeed(HttpText asker, ReadingProgress progress, Object monitor, long first, boolean allPositions, Sink sink) {
+        this.monitor = monitor;
         this.asker = asker;
         this.progress = progress;
         this.first = first;
@@ -160,7 +167,7 @@ public final class ReadingFeed {
         if (!Positions.isPosition(position)) {
             throw noIdentity(peer);
         }
-        synchronized (progress) {
+        synchronized (monitor) {
             progress.reached(position);
         }
     }
@@ -183,7 +190,7 @@ public final class ReadingFeed {
 
     private boolean note(CommittedReading reading, String position) {
         if (reading.sequence() == first - 1) {
-            synchronized (progress) {
+            synchronized (monitor) {
                 progress.note(reading.origin(), reading.counter());
             }
             highest = first - 1;
@@ -193,7 +200,7 @@ public final class ReadingFeed {
     }
 
     private boolean take(CommittedReading reading, String position) throws IOException {
-        synchronized (progress) {
+        synchronized (monitor) {
             if (progress.isNew(reading.origin(), reading.counter())) {
                 if (reading.sequence() <= highest) {
                     sink.changed(reading.sequence() - 1);

@@ -67,12 +67,6 @@ public final class SensorFile implements Closeable {
         }
     }
 
-    /** {@link #newestRows} as the cells of each row. */
-    public List<String[]> newest(int most, long since) throws IOException {
-        return newestRows(most, since).stream().map(row -> Stream.concat(Stream.of(Long.toString(row.sequence()), row.timestamp(),
-                row.sensor()), row.values().stream()).toArray(String[]::new)).toList();
-    }
-
     /**
      * Takes complete lines from the end on: the first may begin before the text, and the last may be half written. False if
      * rows in front of the text are wanted, too.

@@ -63,15 +63,17 @@ public final class PeerPages {
      * @param delivered the number of rows in the CSV files
      * @param broadcastPort the UDP port to find other peers
      * @param asker asks other peers
+     * @deprecated as in release 0.2.0; use the method with {@link Sources}
      */
+    @Deprecated
     public static void serve(HttpFront front, StatusSource status, Path directory, SensorHistory history, LongSupplier delivered,
-                             TimedDisk disk, int broadcastPort, String version, HttpText asker) {
+                             TimedDisk disk, int broadcastPort, String version, sensornet.status.HttpText asker) {
         RecordFeed feed = new RecordFeed(directory, status.journalViews(), delivered, new CsvReadings(history));
         serve(front, status, new Sources(directory, history, feed, SensorTable.following(feed, history), null, () -> Catalog.EMPTY), disk,
-                broadcastPort, version, asker);
+                broadcastPort, version, asker.client());
     }
 
-    /** The same with the peer's own feed and its followers. */
+    /** Adds all paths to a front that has not started yet. */
     public static void serve(HttpFront front, StatusSource status, Sources sources, TimedDisk disk, int broadcastPort, String version,
                              HttpText asker) {
         SensorTable sensors = sources.sensors();

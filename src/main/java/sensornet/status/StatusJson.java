@@ -22,17 +22,18 @@ public final class StatusJson {
     private StatusJson() {
     }
 
+    /** @deprecated as in release 0.2.0; use the method with a catalog */
+    @Deprecated
+    public static String write(Snapshot s, String http, String version, List<SensorTable.Last> sensors, int limit) {
+        return write(s, http, version, sensors == null ? null : sensors.stream().map(SensorTable.Last::target).toList(), limit, Catalog.EMPTY);
+    }
+
     /**
      * Writes one object, without sensors if {@code sensors} is null.
      *
      * @param http the address of this peer's page
      * @param limit how many sensors to list
      */
-    public static String write(Snapshot s, String http, String version, List<Last> sensors, int limit) {
-        return write(s, http, version, sensors, limit, Catalog.EMPTY);
-    }
-
-    /** The same with the names of the sensors. */
     public static String write(Snapshot s, String http, String version, List<Last> sensors, int limit, Catalog catalog) {
         JsonWriter json = new JsonWriter().beginObject();
         json.name("peer").beginObject().member("id", s.self().id())
@@ -138,15 +139,16 @@ public final class StatusJson {
         }
     }
 
+    /** @deprecated as in release 0.2.0; use the method with a catalog */
+    @Deprecated
+    public static void sensors(JsonWriter json, List<SensorTable.Last> sensors, Instant now) {
+        sensors(json, sensors.stream().map(SensorTable.Last::target).toList(), now, Catalog.EMPTY);
+    }
+
     /**
      * Writes an array of sensors. The quantities that only some sensors have are in the object {@code further}, and the names of
      * all that the sensor has at present in {@code quantities}.
      */
-    public static void sensors(JsonWriter json, List<Last> sensors, Instant now) {
-        sensors(json, sensors, now, Catalog.EMPTY);
-    }
-
-    /** The same with their names, all their ids, and the derived quantities that they do not measure themselves. */
     public static void sensors(JsonWriter json, List<Last> sensors, Instant now, Catalog catalog) {
         json.beginArray();
         for (Last l : sensors) {

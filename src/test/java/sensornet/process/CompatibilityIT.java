@@ -28,11 +28,6 @@ import sensornet.json.JsonReader;
 
 /** The two promises of CONTRIBUTING.md. What is expected comes from running each earlier release, not from a copy of its output. */
 class CompatibilityIT {
-    /** Public classes of 0.2.0 that have moved and have no adapter in src/compat/java yet. */
-    private static final List<String> PENDING = Stream.of("HttpText", "IdentityLines", "Moments", "Pace", "PeerFinder", "ReadingFeed",
-            "ReadingProgress", "RowFilter", "RowFormat", "RowInput", "RowOutput", "SensorFile", "SensorTable")
-            .map(name -> "sensornet.status." + name).toList();
-
     private static final List<String> SAME_BYTES = List.of("/healthz", "/readyz", "/readings", "/readings?from=3&limit=2",
             "/readings?format=json", "/readings?format=influx", "/readings?from=2&_=1700000000000");
     private static final List<String> SAME_BYTES_SINCE_0_2 = List.of("/readings?identity", "/readings?identity&format=json",
@@ -191,11 +186,7 @@ class CompatibilityIT {
              URLClassLoader present = loader(Path.of("target", "peer-bridges.jar"))) {
             List<Class<?>> classes = PublicApi.classesIn(last.classes(), old);
             assertTrue(classes.size() > 100, classes::toString);
-            List<String> breaks = PublicApi.breaks(classes, present);
-            assertEquals("", breaks.stream().filter(line -> PENDING.stream().noneMatch(name -> names(line, name)))
-                    .collect(Collectors.joining("\n")));
-            assertEquals(List.of(), PENDING.stream().filter(name -> breaks.stream().noneMatch(line -> names(line, name))).toList(),
-                    "these link again: take them out of PENDING");
+            assertEquals("", String.join("\n", PublicApi.breaks(classes, present)));
         }
     }
 
@@ -204,10 +195,6 @@ class CompatibilityIT {
         String text = Files.readString(Path.of("CONTRIBUTING.md"));
         assertEquals(Stream.of(OldRelease.values()).map(release -> release.commit).collect(Collectors.toSet()),
                 find("(?<=`)[0-9a-f]{7}(?=`)", text));
-    }
-
-    private static boolean names(String line, String type) {
-        return Pattern.compile(Pattern.quote(type) + "\\b").matcher(line).find();
     }
 
     private static URLClassLoader loader(Path... path) throws IOException {

@@ -63,7 +63,7 @@ public final class StatusCommand implements Subcommand {
         if (sensors < 0 || sensors > 10_000) {
             throw new UsageException("--sensors " + sensors + " must be a whole number from 0 to 10000");
         }
-        HttpText asker = PeerOptions.asker(line);
+        HttpText asker = PeerOptions.client(line);
         if (!line.hasMatchedOption("--watch")) {
             return show(said(line, asker, sensors), peers -> alarms(asker, peers), json, out, err);
         }

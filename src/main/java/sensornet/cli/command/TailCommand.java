@@ -94,7 +94,7 @@ public final class TailCommand implements Subcommand {
         String resume = line.matchedOptionValue("--resume", null);
         ResumeFile file = resume == null ? null : new ResumeFile(resumePath(resume));
         ReadingProgress progress = file == null ? new ReadingProgress() : file.load();
-        HttpText asker = PeerOptions.asker(line);
+        HttpText asker = PeerOptions.client(line);
         List<String> peers = PeerOptions.find(line);
         long first = progress.position() != null ? 0 : from.equals("end") ? end(asker, peers.get(0)) : Long.parseLong(from);
         ReadingFeed[] feed = {null};
