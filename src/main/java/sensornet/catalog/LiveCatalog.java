@@ -72,6 +72,11 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
     }
 
     @Override
+    public boolean isName(String name) {
+        return !get().resolve(name, List.of()).isEmpty();
+    }
+
+    @Override
     public List<String> ids(String id) {
         return get().ids(id);
     }
