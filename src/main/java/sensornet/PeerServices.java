@@ -83,7 +83,7 @@ final class PeerServices implements AutoCloseable {
                 config.broadcastPort(), version, new HttpText(config.tls()));
         http.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
         imports.serve(http);
-        new ExportRoutes(config.group(), config.peerDir(), history, logbook, delivered, held).serve(http);
+        new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, held).serve(http);
         CatalogRoutes.serve(http, catalog, logbook, currentValues, history);
     }
 

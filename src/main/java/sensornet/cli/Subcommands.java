@@ -21,6 +21,7 @@ import sensornet.cli.command.LogbookCommand;
 import sensornet.cli.command.ManCommand;
 import sensornet.cli.command.NameCommand;
 import sensornet.cli.command.NoteCommand;
+import sensornet.cli.command.ReportCommand;
 import sensornet.cli.command.RetireCommand;
 import sensornet.cli.command.SensorsCommand;
 import sensornet.cli.command.StatusCommand;
@@ -42,6 +43,7 @@ public final class Subcommands {
                 new StatusCommand(),
                 new TailCommand(),
                 new ExportCommand(),
+                new ReportCommand(),
                 new ImportCommand(),
                 new AlarmCommand(),
                 new NameCommand(),
