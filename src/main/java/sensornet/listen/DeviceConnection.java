@@ -1,0 +1,159 @@
+package sensornet.listen;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One client, served by a thread of its own, so that a slow one holds up nobody else. */
+final class DeviceConnection {
+    private static final Logger LOG = LoggerFactory.getLogger(DeviceConnection.class);
+    private static final Duration IDLE = Duration.ofSeconds(75);
+    private static final Duration LINGER = Duration.ofSeconds(2);
+    private static final Duration MEMORY_WAIT = Duration.ofSeconds(2);
+    /** Each 50,000 bytes give a request another second. */
+    private static final long NANOS_PER_BYTE = 20_000;
+
+    private final Socket socket;
+    private final DeviceRoutes routes;
+    private final Semaphore memory;
+    private final Duration requestTime;
+    private long deadline;
+    /** How many more bytes extend the deadline. */
+    private int credit;
+    private int reserved;
+    private volatile long waitingSince = System.nanoTime();
+    private volatile boolean isWaitingForClient = true;
+
+    /** @param memory bytes for the large bodies of all connections */
+    DeviceConnection(Socket socket, DeviceRoutes routes, Semaphore memory, Duration requestTime) {
+        this.socket = socket;
+        this.routes = routes;
+        this.memory = memory;
+        this.requestTime = requestTime;
+    }
+
+    /** For how long the client has been idle, sending or not reading; -1 while it waits for this peer. Any thread. */
+    long stalledNanos(long now) {
+        return isWaitingForClient ? Math.max(0, now - waitingSince) : -1;
+    }
+
+    void run() {
+        try (socket; InputStream in = new TimedInput(socket.getInputStream())) {
+            socket.setTcpNoDelay(true);
+            OutputStream out = socket.getOutputStream();
+            RequestReader reader = new RequestReader(in, out);
+            allow(requestTime, 0);
+            while (reader.awaitRequest()) {
+                allow(requestTime, RequestReader.MAX_BODY);
+                if (!serve(reader, out)) {
+                    // A close with unread input sends a reset, which can overtake the answer.
+                    socket.shutdownOutput();
+                    allow(LINGER, 0);
+                    in.transferTo(OutputStream.nullOutputStream());
+                    return;
+                }
+                allow(IDLE, 0);
+            }
+        } catch (IOException e) {
+            LOG.trace("the connection of a device ends: {}", e.toString());
+        }
+    }
+
+    /** False if the connection ends with this request. */
+    private boolean serve(RequestReader reader, OutputStream out) throws IOException {
+        RequestHead head = null;
+        DeviceAnswer answer;
+        try {
+            RequestHead read = reader.head();
+            head = read;
+            answer = routes.answer(head, ifLarge -> body(reader, read, ifLarge));
+        } catch (Rejection e) {
+            answer = routes.rejected(head, e, client());
+        } catch (SocketTimeoutException e) {
+            answer = routes.rejected(head, new Rejection(408, "the request did not end within " + requestTime.toSeconds()
+                    + " s: is its Content-Length right, and does an empty line follow the headers?"), client());
+        } finally {
+            memory.release(reserved);
+            reserved = 0;
+            waitingSince = System.nanoTime();
+            isWaitingForClient = true;
+        }
+        boolean goesOn = head != null && head.keepsAlive() && !reader.hasUnreadBody();
+        out.write(answer.bytes(head == null || !head.method().equals("HEAD"), goesOn));
+        return goesOn;
+    }
+
+    private byte[] body(RequestReader reader, RequestHead head, Rejection ifLarge) throws IOException {
+        byte[] body = reader.body(head, bytes -> {
+            if (ifLarge != null) {
+                throw ifLarge;
+            }
+            reserve(bytes);
+        });
+        isWaitingForClient = false;
+        int spare = Math.max(0, reserved - body.length);
+        memory.release(spare);
+        reserved -= spare;
+        return body;
+    }
+
+    private void reserve(int bytes) {
+        try {
+            if (memory.tryAcquire(bytes, MEMORY_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
+                reserved += bytes;
+                return;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throw new Rejection(503, "too many large requests come at the same time: send this one again");
+    }
+
+    private String client() {
+        return socket.getInetAddress().getHostAddress();
+    }
+
+    private void allow(Duration time, int extendingBytes) {
+        deadline = System.nanoTime() + time.toNanos();
+        credit = extendingBytes;
+    }
+
+    /** Any thread. */
+    void close() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            LOG.trace("closing the connection of a device: {}", e.toString());
+        }
+    }
+
+    /** A timeout for each read would let a client that sends a byte now and then stay for ever. */
+    private final class TimedInput extends FilterInputStream {
+        TimedInput(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        public int read(byte[] into, int at, int most) throws IOException {
+            long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            if (left <= 0) {
+                throw new SocketTimeoutException();
+            }
+            socket.setSoTimeout((int) Math.min(left, IDLE.toMillis()));
+            int n = in.read(into, at, most);
+            int earned = Math.min(credit, Math.max(0, n));
+            credit -= earned;
+            // What a fast start has earned does not pay for a long stall.
+            deadline = Math.min(deadline + earned * NANOS_PER_BYTE, earned == 0 ? deadline : System.nanoTime() + requestTime.toNanos());
+            return n;
+        }
+    }
+}

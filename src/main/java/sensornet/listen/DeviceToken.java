@@ -1,0 +1,72 @@
+package sensornet.listen;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** The secret that allows adding readings at one port, and nothing else. Never shown, and compared in constant time. */
+final class DeviceToken {
+    /** Wunderground's and Ecowitt's names, and ours. In lower case. */
+    private static final Set<String> PARAMETERS = Set.of("token", "password", "passkey");
+    /** A message may quote a line that was cut within the token. */
+    private static final int TELLING_PREFIX = 6;
+
+    private final String secret;
+
+    DeviceToken(String secret) {
+        this.secret = secret;
+    }
+
+    static boolean isParameter(String name) {
+        return PARAMETERS.contains(name.toLowerCase(Locale.ROOT));
+    }
+
+    boolean isShort() {
+        return secret.length() < 16;
+    }
+
+    /** {@code Bearer X}, {@code Token X}, or {@code Basic} with any user. InfluxDB 1.8 also knows {@code Token USER:X}. */
+    boolean isInHeader(String authorization) {
+        String given = authorization.substring(authorization.indexOf(' ') + 1).strip();
+        if (authorization.regionMatches(true, 0, "Basic ", 0, "Basic ".length())) {
+            try {
+                given = new String(Base64.getDecoder().decode(given), StandardCharsets.UTF_8);
+            } catch (IllegalArgumentException e) {
+                return false;
+            }
+        }
+        int colon = given.indexOf(':');
+        return is(given) || colon >= 0 && (is(given.substring(colon + 1)) || is(given.substring(0, colon)));
+    }
+
+    boolean isAmong(Map<String, String> fields) {
+        return fields.entrySet().stream().anyMatch(each -> isParameter(each.getKey()) && isValue(each.getValue()));
+    }
+
+    /** The plus of a Base64 token that was pasted into a URL arrives as a blank. */
+    boolean isValue(String parameter) {
+        return is(parameter) || is(parameter.replace(' ', '+'));
+    }
+
+    private boolean is(String guess) {
+        return MessageDigest.isEqual(guess.getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The message without the token, for a device that sent it in the wrong place. */
+    String masked(String message) {
+        StringBuilder out = new StringBuilder();
+        for (int at = 0; at < message.length();) {
+            int same = 0;
+            while (same < secret.length() && message.regionMatches(true, at + same, secret, same, 1)) {
+                same++;
+            }
+            boolean tells = same >= Math.min(TELLING_PREFIX, secret.length());
+            out.append(tells ? "***" : message.substring(at, at + 1));
+            at += tells ? same : 1;
+        }
+        return out.toString();
+    }
+}

@@ -1,0 +1,45 @@
+package sensornet.listen;
+
+import java.util.regex.Pattern;
+
+/** Turns a JSON list of objects into one object a line, without building a tree of a large batch. */
+final class JsonList {
+    private static final Pattern START = Pattern.compile("\\s*+\\[\\s*+\\{");
+
+    private JsonList() {
+    }
+
+    static boolean is(String text) {
+        return START.matcher(text).lookingAt();
+    }
+
+    /** What is inside the objects is left to the parser of lines. */
+    static String lines(String text) {
+        String list = text.strip();
+        StringBuilder lines = new StringBuilder(list.length());
+        int depth = 0;
+        boolean inString = false;
+        for (int i = 1; i < list.length() - 1; i++) {
+            char c = list.charAt(i);
+            if (inString && c == '\\') {
+                lines.append(c).append(list.charAt(++i));
+            } else if (inString || c == '"') {
+                inString ^= c == '"';
+                lines.append(c);
+            } else if (depth == 0 && c != '{' && c != ',' && c > ' ') {
+                throw broken();
+            } else {
+                depth += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
+                lines.append(c == ',' && depth == 0 ? '\n' : c < ' ' ? ' ' : c);
+            }
+        }
+        if (depth != 0 || inString || !list.endsWith("]")) {
+            throw broken();
+        }
+        return lines.toString();
+    }
+
+    private static Rejection broken() {
+        return new Rejection(400, "the body is not one whole JSON list of objects: nothing of it is recorded");
+    }
+}

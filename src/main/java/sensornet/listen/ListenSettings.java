@@ -1,0 +1,117 @@
+package sensornet.listen;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import sensornet.sensor.SensorSpec;
+import sensornet.sensor.source.SensorOption;
+import sensornet.sensor.source.SensorOptions;
+import sensornet.sensor.source.Texts;
+import sensornet.tls.SecretFiles;
+import sensornet.tls.TlsException;
+
+/** One {@code --sensor listen:PORT}, checked. The command line uses this before logging is set up, so it has no logger. */
+public final class ListenSettings {
+    private static final String SOURCE = "listen";
+    private static final String TOKEN_FILE = "token-file";
+    private static final String NO_TOKEN = "none";
+
+    private final String sensor;
+    private final int port;
+    private final SensorOptions options;
+    private final DeviceToken token;
+
+    /** @param token null if everybody may add readings */
+    ListenSettings(String sensor, int port, SensorOptions options, DeviceToken token) {
+        this.sensor = sensor;
+        this.port = port;
+        this.options = options;
+        this.token = token;
+    }
+
+    /**
+     * The listeners among a peer's sensors, with their tokens.
+     *
+     * @param isThisMachineOnly whether no other host can reach the address of {@code --bind}
+     * @throws IllegalArgumentException with one line
+     */
+    public static List<ListenSettings> of(List<SensorSpec> sensors, boolean isThisMachineOnly) {
+        List<SensorSpec> listeners = sensors.stream().filter(spec -> spec.source().equals(SOURCE)).toList();
+        List<ListenSettings> all = new ArrayList<>();
+        for (SensorSpec spec : listeners) {
+            int port = port(spec.argument());
+            if (port != 0 && all.stream().anyMatch(other -> other.port == port)) {
+                throw new IllegalArgumentException("--sensor listen:" + port + " is there twice: one port serves all devices");
+            }
+            String file = tokenFile(spec, listeners);
+            if (file == null && !isThisMachineOnly) {
+                throw new IllegalArgumentException("--sensor listen:" + port + " would let everybody on the network add readings: give"
+                        + " --sensor-option token-file=FILE (openssl rand -hex 12 > FILE), or token-file=none if that is meant");
+            }
+            List<SensorOption> others = spec.options().all().stream().filter(option -> !isTokenFile(option)).toList();
+            all.add(new ListenSettings(spec.id(), port, new SensorOptions(others), file == null || file.equals(NO_TOKEN) ? null
+                    : token(file)));
+        }
+        return all;
+    }
+
+    private static int port(String text) {
+        if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > 65_535) {
+            throw new IllegalArgumentException("--sensor " + Texts.shown("listen:" + text) + " must end in a port up to 65535, such as"
+                    + " listen:8086; --bind gives the address");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static boolean isTokenFile(SensorOption option) {
+        return option.key().word().equals(TOKEN_FILE);
+    }
+
+    /** Null if there is none. A mistyped id must not leave a port open. */
+    private static String tokenFile(SensorSpec spec, List<SensorSpec> listeners) {
+        String own = null;
+        String general = null;
+        for (SensorOption option : spec.options().all().stream().filter(ListenSettings::isTokenFile).toList()) {
+            if (option.sensor().isEmpty()) {
+                general = option.value();
+            } else if (option.sensor().equals(spec.id())) {
+                own = option.value();
+            } else if (listeners.stream().noneMatch(other -> other.id().equals(option.sensor()))) {
+                throw new IllegalArgumentException("--sensor-option " + option.sensor() + ":token-file names no listen: source: a token"
+                        + " holds for a whole port, such as that of " + spec.id());
+            }
+        }
+        return own == null ? general : own;
+    }
+
+    private static DeviceToken token(String file) {
+        try {
+            return new DeviceToken(SecretFiles.line(TOKEN_FILE, Path.of(file)));
+        } catch (TlsException | InvalidPathException e) {
+            throw new IllegalArgumentException("--sensor-option " + e.getMessage().replaceFirst(" \\(scripts/.*", ""), e);
+        }
+    }
+
+    String sensor() {
+        return sensor;
+    }
+
+    int port() {
+        return port;
+    }
+
+    /** Without {@code token-file}. */
+    SensorOptions options() {
+        return options;
+    }
+
+    /** Null if there is none. */
+    DeviceToken token() {
+        return token;
+    }
+
+    String masked(String message) {
+        return token == null ? message : token.masked(message);
+    }
+}

@@ -1,0 +1,89 @@
+package sensornet.listen;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.base.Counters;
+import sensornet.feed.RecordFeed;
+import sensornet.sensor.SensorSpec;
+import sensornet.sensor.source.FormerIds;
+import sensornet.sensor.source.RecordedIds;
+import sensornet.submit.Submitter;
+
+/** The {@code listen:} sources of one peer. Without any, it has no socket and no thread. Any thread. */
+public final class Listeners implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
+    /** Many HTTP clients of small devices give up after five seconds. */
+    private static final Duration PATIENCE = Duration.ofSeconds(4);
+
+    private final Map<ListenSettings, DeviceServer> servers = new LinkedHashMap<>();
+    private final List<UploadParser> parsers = new CopyOnWriteArrayList<>();
+    private UploadQueue queue;
+
+    private Listeners() {
+    }
+
+    /**
+     * Takes the ports; nobody is answered yet.
+     *
+     * @throws IOException with one line
+     */
+    public static Listeners bind(List<SensorSpec> sensors, InetAddress address) throws IOException {
+        Listeners all = new Listeners();
+        Semaphore memory = new Semaphore(2 * RequestReader.MAX_BODY, true);
+        try {
+            for (ListenSettings each : ListenSettings.of(sensors, address.isLoopbackAddress())) {
+                all.servers.put(each, new DeviceServer(each.sensor(), address, each.port(), DeviceServer.Bounds.USUAL, memory));
+            }
+            return all;
+        } catch (IOException | IllegalArgumentException e) {
+            all.close();
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** @param directory the peer's data directory */
+    public synchronized void start(Submitter submitter, RecordFeed feed, Path directory, Counters counters) {
+        if (servers.isEmpty()) {
+            return;
+        }
+        queue = new UploadQueue(submitter, new LatestTimes(feed.past(), new JournalTail(feed)));
+        for (Map.Entry<ListenSettings, DeviceServer> each : servers.entrySet()) {
+            ListenSettings settings = each.getKey();
+            if (settings.token() != null && settings.token().isShort()) {
+                LOG.warn("Sensor {}: a token of less than 16 characters can be guessed: make one with openssl rand -hex 12",
+                        settings.sensor());
+            }
+            UploadParser parser = new UploadParser(settings, Clock.systemUTC(), new FormerIds(new RecordedIds(directory)::has, null));
+            parsers.add(parser);
+            each.getValue().start(new DeviceRoutes(settings, parser, queue, PATIENCE, counters));
+        }
+    }
+
+    /** The address of {@code --bind} has changed. */
+    public void moveTo(InetAddress next) {
+        servers.values().forEach(server -> server.moveTo(next));
+    }
+
+    /** How many values came and were not recorded although their request was. */
+    public long omitted() {
+        return parsers.stream().mapToLong(UploadParser::omitted).sum();
+    }
+
+    @Override
+    public synchronized void close() {
+        servers.values().forEach(DeviceServer::close);
+        if (queue != null) {
+            queue.close();
+        }
+    }
+}

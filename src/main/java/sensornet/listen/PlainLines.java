@@ -1,0 +1,106 @@
+package sensornet.listen;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import sensornet.payload.Ids;
+import sensornet.payload.Numbers;
+import sensornet.payload.Payload;
+import sensornet.payload.Scan;
+import sensornet.payload.Times;
+import sensornet.sensor.guard.Ranges;
+import sensornet.sensor.source.Range;
+
+/**
+ * The fast path for batches, as {@code stdin} has one: lines of the form {@code DATA|id|time|t|h|p} or {@code id,time,t,h,p} with a time in
+ * UTC and ordinary values are checked and copied. For a body that it takes, the full parser would give the same readings.
+ */
+final class PlainLines {
+    private static final byte[] DATA = "DATA|".getBytes(StandardCharsets.US_ASCII);
+    /** Below it are the codes for "no value". */
+    private static final double COLDEST = -126;
+    private static final double[] LEAST = {COLDEST, least(Ranges.PROGRAM.humidity()), least(Ranges.PROGRAM.pressure())};
+    private static final double[] MOST = {most(Ranges.PROGRAM.temperature()), most(Ranges.PROGRAM.humidity()),
+        most(Ranges.PROGRAM.pressure())};
+    /** A number of this length is exact as a double, unless it has an exponent. */
+    private static final int EXACT_LENGTH = 15;
+
+    private final Payload payload = new Payload();
+    private final byte[] line = new byte[Payload.MAX_LENGTH + DATA.length + Ids.MAX_LENGTH];
+    private final byte[] sensor;
+
+    private PlainLines(String sensor) {
+        this.sensor = sensor == null ? null : sensor.getBytes(StandardCharsets.US_ASCII);
+        System.arraycopy(DATA, 0, line, 0, DATA.length);
+    }
+
+    private static double least(Range range) {
+        return range.least().doubleValue();
+    }
+
+    private static double most(Range range) {
+        return range.most().doubleValue();
+    }
+
+    /**
+     * Null unless every line is plain.
+     *
+     * @param sensor the id of all readings; null to let the lines decide
+     */
+    static Upload read(String sensor, byte[] body) {
+        PlainLines lines = new PlainLines(sensor);
+        Upload upload = new Upload();
+        for (int from = 0, end; from < body.length; from = end + 1) {
+            end = Scan.indexOf(body, from, body.length, (byte) '\n');
+            int length = lines.convert(body, from, end > from && body[end - 1] == '\r' ? end - 1 : end);
+            if (length < 0 || !lines.isOrdinary(length)) {
+                return null;
+            }
+            upload.add(lines.line, 0, length, true);
+        }
+        return upload;
+    }
+
+    /** Puts the line into the form of a payload, unchecked. Returns its length, or -1. */
+    private int convert(byte[] body, int from, int to) {
+        boolean isData = to - from > DATA.length && Arrays.equals(body, from, from + DATA.length, DATA, 0, DATA.length);
+        int id = isData ? from + DATA.length : from;
+        int rest = Ids.endOfName(body, id, to);
+        if (rest == id || to - from > Payload.MAX_LENGTH) {
+            return -1;
+        }
+        int at = DATA.length + (sensor == null ? rest - id : sensor.length);
+        System.arraycopy(sensor == null ? body : sensor, sensor == null ? id : 0, line, DATA.length, at - DATA.length);
+        for (int i = rest; i < to; i++) {
+            if (!isData && (body[i] == Payload.BAR || body[i] == Payload.EQUALS)) {
+                return -1;
+            }
+            line[at++] = !isData && body[i] == ',' ? Payload.BAR : body[i];
+        }
+        return at;
+    }
+
+    private boolean isOrdinary(int length) {
+        if (payload.read(line, 0, length) != length || payload.isEmpty()
+                || !Times.exists(line, payload.from(Payload.TIME), payload.to(Payload.TIME))) {
+            return false;
+        }
+        for (int i = 0; i < LEAST.length; i++) {
+            int from = payload.from(Payload.TEMPERATURE + i);
+            int to = payload.to(Payload.TEMPERATURE + i);
+            if (to > from && !isWithin(from, to, LEAST[i], MOST[i])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isWithin(int from, int to, double least, double most) {
+        for (int i = from; i < to; i++) {
+            if (line[i] > '9') {
+                return false; // an exponent
+            }
+        }
+        double value = Numbers.value(line, from, to);
+        return to - from <= EXACT_LENGTH ? value >= least && value <= most : value > least && value < most;
+    }
+}

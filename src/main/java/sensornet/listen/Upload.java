@@ -1,0 +1,92 @@
+package sensornet.listen;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import sensornet.payload.Payload;
+import sensornet.payload.Scan;
+import sensornet.payload.Times;
+
+/** The readings of one request, as payloads in one array. One thread fills it, and then hands it to another. */
+final class Upload {
+    /** The time of a reading that got its time from this host. It cannot be told from a repeat. */
+    static final long NO_OWN_TIME = Long.MIN_VALUE;
+    /** A short line can make a long payload, such as one below a header with many names. */
+    static final int MAX_BYTES = 6 << 20;
+
+    private static final int ID_START = "DATA|".length();
+
+    private byte[] bytes = new byte[128];
+    private int[] starts = new int[2];
+    private long[] times = new long[1];
+    private int size;
+    private long latest = NO_OWN_TIME;
+    private boolean isSentOnce;
+    private String remark;
+
+    /** Adds the valid payload {@code from[start..end)}. */
+    void add(byte[] from, int start, int end, boolean hasOwnTime) {
+        int at = starts[size];
+        int next = at + end - start;
+        if (next > MAX_BYTES) {
+            throw new Rejection(413, "these are more than " + (MAX_BYTES >> 20) + " MiB of readings: send smaller batches");
+        }
+        if (next > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.min(MAX_BYTES, 2 * next));
+        }
+        if (size == times.length) {
+            times = Arrays.copyOf(times, 2 * size);
+            starts = Arrays.copyOf(starts, 2 * size + 1);
+        }
+        System.arraycopy(from, start, bytes, at, end - start);
+        int time = Scan.indexOf(bytes, at + ID_START, next, Payload.BAR) + 1;
+        times[size] = hasOwnTime ? Times.millis(bytes, time, Scan.indexOf(bytes, time, next, Payload.BAR)) : NO_OWN_TIME;
+        latest = Math.max(latest, times[size]);
+        starts[++size] = next;
+    }
+
+    int size() {
+        return size;
+    }
+
+    int byteCount() {
+        return starts[size];
+    }
+
+    byte[] payload(int index) {
+        return Arrays.copyOfRange(bytes, starts[index], starts[index + 1]);
+    }
+
+    String sensor(int index) {
+        int id = starts[index] + ID_START;
+        return new String(bytes, id, Scan.indexOf(bytes, id, starts[index + 1], Payload.BAR) - id, StandardCharsets.US_ASCII);
+    }
+
+    /** Milliseconds since 1970, or {@link #NO_OWN_TIME}. */
+    long ownTime(int index) {
+        return times[index];
+    }
+
+    /** The greatest {@link #ownTime}. */
+    long latest() {
+        return latest;
+    }
+
+    /** Says that these readings will not come again after a 503. */
+    void markSentOnce() {
+        isSentOnce = true;
+    }
+
+    /** Whether its sender can make up for a 503. A reading without a time cannot be sent again as the same reading. */
+    boolean canBeRepeated() {
+        return !isSentOnce && Arrays.stream(times, 0, size).noneMatch(time -> time == NO_OWN_TIME);
+    }
+
+    /** What was left out, in one line; or null. */
+    String remark() {
+        return remark;
+    }
+
+    void remark(String line) {
+        remark = line;
+    }
+}

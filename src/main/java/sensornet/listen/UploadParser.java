@@ -1,0 +1,187 @@
+package sensornet.listen;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.base.RateLimitedLog;
+import sensornet.sensor.guard.Spells;
+import sensornet.sensor.source.FormerIds;
+import sensornet.sensor.source.OptionKey;
+import sensornet.sensor.source.Reading;
+import sensornet.sensor.source.SourceSetup;
+import sensornet.sensor.source.Timestamps;
+import sensornet.sensor.text.LineText;
+import sensornet.sensor.text.TextReadings;
+import sensornet.sensor.text.TextReadings.BadLine;
+
+/**
+ * Hands the content of requests to the parsers that {@code follow} uses. A request with a bad line is rejected as a whole, so its sender
+ * knows what was recorded. Each method may throw a {@link Rejection}. Thread-safe.
+ */
+final class UploadParser {
+    private static final Logger LOG = LoggerFactory.getLogger(UploadParser.class);
+    private static final int SHOWN_BAD_LINES = 3;
+
+    private final ListenSettings settings;
+    private final Clock clock;
+    private final SourceSetup setup;
+    private final Spells spells;
+    private final RateLimitedLog log = new RateLimitedLog(LOG, 50, Duration.ofMinutes(10));
+    private final boolean dropsRepeats;
+    /** Whether the user has asked for values to be left out, so that a request without a reading may be right. */
+    private final boolean dropsValues;
+    private TextReadings readings;
+    /** The one time of the request that is being parsed. A reading that has it got it from this host. */
+    private Instant now;
+    private String nowText;
+    private Upload upload;
+    private long omittedBefore;
+    private volatile long omitted;
+
+    UploadParser(ListenSettings settings, Clock clock, FormerIds former) {
+        this.settings = settings;
+        this.clock = clock;
+        String sensor = settings.sensor();
+        setup = new SourceSetup(sensor, "", "listen", settings.options(), Duration.ZERO, null, new RequestClock(), null, null, former);
+        spells = new Spells(sensor, line -> log.warn("range", settings.masked(line)), this::info);
+        dropsRepeats = has(OptionKey.DEDUP);
+        dropsValues = dropsRepeats || has(OptionKey.ONLY) || has(OptionKey.DROP);
+    }
+
+    private boolean has(OptionKey key) {
+        return settings.options().all().stream().anyMatch(option -> option.key() == key);
+    }
+
+    private void info(String line) {
+        log.info("remark", settings.masked(line));
+    }
+
+    /**
+     * JSON, or lines of any form.
+     *
+     * @param sensor a valid id for all readings; null to let the text decide
+     */
+    Upload text(String sensor, byte[] body) {
+        Upload plain = settings.options().all().isEmpty() ? PlainLines.read(sensor, body) : null;
+        return plain != null ? plain : fullText(sensor, body);
+    }
+
+    /** As {@link #text}, without the fast path. */
+    synchronized Upload fullText(String sensor, byte[] body) {
+        String marked = LineText.ofAll(body);
+        String text = marked.startsWith("\uFEFF") ? marked.substring(1) : marked;
+        ThingsUplink uplink = ThingsUplink.parse(sensor, text);
+        if (uplink == null) {
+            return parse(true, () -> readings.lines(sensor, JsonList.is(text) ? JsonList.lines(text) : text).bad());
+        }
+        Upload decoded = uplink.json() == null ? new Upload() : parse(false, () -> readings.lines(uplink.sensor(), uplink.json()).bad());
+        decoded.markSentOnce();
+        return decoded;
+    }
+
+    /** Clients such as Telegraf also send points that have only text, so a request may have no reading. */
+    synchronized Upload influx(byte[] body, TimeUnit precision) {
+        return parse(false, () -> readings.influx(LineText.ofAll(body), precision).bad());
+    }
+
+    synchronized Upload values(String sensor, Map<String, String> values) {
+        return parse(true, () -> readings.values(sensor, values).bad());
+    }
+
+    synchronized Upload station(WeatherUpload station) {
+        Upload channels = parse(true, () -> {
+            List<BadLine> bad = new ArrayList<>();
+            station.bySensor().forEach((sensor, values) -> bad.addAll(readings.values(sensor, values).bad()));
+            return bad;
+        });
+        channels.markSentOnce();
+        return channels;
+    }
+
+    private Upload parse(boolean needsReading, Supplier<List<BadLine>> read) {
+        if (readings == null) {
+            readings = new TextReadings(setup, spells, this::info);
+            readings.passTo(this::add);
+        }
+        now = clock.instant();
+        nowText = Timestamps.format(now);
+        Upload made = new Upload();
+        upload = made;
+        long outOfRange = spells.total();
+        try {
+            check(read.get());
+        } finally {
+            upload = null;
+            omitted = omittedBefore + readings.omitted() + spells.total();
+        }
+        if (spells.total() > outOfRange) {
+            made.remark(spells.latest() == null ? "a value is out of range: not recorded" : spells.latest());
+        }
+        if (made.size() == 0 && (made.remark() != null || needsReading && !dropsValues)) {
+            throw new Rejection(400, made.remark() != null ? made.remark()
+                    : "the request holds no reading: send numbers with names, such as /in/attic?temp=21.5 or {\"temp\":21.5}");
+        }
+        if (dropsRepeats) {
+            made.markSentOnce(); // a copy that comes while this one waits is dropped
+        }
+        return made;
+    }
+
+    private void add(Reading reading) {
+        byte[] payload = reading.payload();
+        upload.add(payload, 0, payload.length, !reading.timestamp().equals(nowText));
+    }
+
+    private static void check(List<BadLine> bad) {
+        if (!bad.isEmpty()) {
+            throw new Rejection(400, bad.stream().limit(SHOWN_BAD_LINES).map(line -> "line " + line.number() + ": " + line.reason())
+                    .collect(Collectors.joining("; ")) + (bad.size() > SHOWN_BAD_LINES ? "; and more" : "")
+                    + "; nothing of this request is recorded");
+        }
+    }
+
+    /** Call it after a request has failed: {@code dedup} has seen its readings, and would drop them when they are sent again. */
+    void forgetRepeats() {
+        if (dropsRepeats) {
+            synchronized (this) {
+                omittedBefore += readings == null ? 0 : readings.omitted();
+                readings = null;
+            }
+        }
+    }
+
+    /** How many values came and were not recorded. Does not wait for a request that is being parsed. */
+    long omitted() {
+        return omitted;
+    }
+
+    /** Stands still during a request. */
+    private final class RequestClock extends Clock {
+        @Override
+        public Instant instant() {
+            synchronized (UploadParser.this) {
+                return now;
+            }
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return ZoneOffset.UTC;
+        }
+
+        @Override
+        public Clock withZone(ZoneId zone) {
+            return Clock.fixed(instant(), zone);
+        }
+    }
+}

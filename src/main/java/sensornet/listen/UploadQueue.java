@@ -1,0 +1,203 @@
+package sensornet.listen;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.base.RateLimitedLog;
+import sensornet.base.Threads;
+import sensornet.payload.Payload;
+import sensornet.sensor.limit.Refusal;
+import sensornet.submit.ReadingBatch;
+import sensornet.submit.Submitted;
+import sensornet.submit.Submitter;
+
+/**
+ * Group commit for requests: one thread takes all uploads that wait, leaves out repeats, submits the rest together, and tells their
+ * senders when every member has them. A round begins after the one before is in the record, so a repeat always finds its first copy.
+ *
+ * <p>An upload whose sender got 503 is dropped if it has not been submitted and can be repeated: the repeat may go to another host, and
+ * both would submit at the moment at which the group is back. All other uploads are kept, as far as there is room. Any thread.
+ */
+final class UploadQueue implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(UploadQueue.class);
+    private static final int MAX_BYTES = 8 << 20;
+    /** What an upload takes beside its payloads. */
+    private static final int OVERHEAD = 512;
+    /** Bounds the memory for checking and comparing readings. */
+    private static final int BATCH_BYTES = 512 * 1024;
+    /** A round outlasts its requests, so that what is kept gets through a long stall. */
+    private static final Duration ROUND_PATIENCE = Duration.ofHours(1);
+    private static final long IDLE_SECONDS = 2;
+
+    private static final class Ticket {
+        private final Upload upload;
+        private final CountDownLatch done = new CountDownLatch(1);
+        private volatile boolean isAbandoned;
+        private volatile Rejection failure;
+
+        Ticket(Upload upload) {
+            this.upload = upload;
+        }
+
+        int weight() {
+            return OVERHEAD + upload.byteCount();
+        }
+    }
+
+    /** Readings of several uploads, on their way to one call of the submitter. */
+    private final class SharedBatch {
+        private final boolean mayRepeat;
+        private final ByteArrayOutputStream payloads = new ByteArrayOutputStream();
+        private final List<Ticket> owners = new ArrayList<>();
+
+        SharedBatch(boolean mayRepeat) {
+            this.mayRepeat = mayRepeat;
+        }
+
+        void add(Ticket owner, int index) {
+            if (!owners.isEmpty()) {
+                payloads.write(Payload.SEPARATOR);
+            }
+            payloads.writeBytes(owner.upload.payload(index));
+            owners.add(owner);
+        }
+
+        void submit() throws IOException, InterruptedException {
+            if (owners.isEmpty()) {
+                return;
+            }
+            ReadingBatch batch = ReadingBatch.parse(payloads.toByteArray());
+            Submitted result = mayRepeat ? submitter.submitNew(batch, ROUND_PATIENCE) : submitter.submit(batch, ROUND_PATIENCE);
+            require(result.isConfirmed());
+            for (Refusal refusal : result.refused()) {
+                Ticket owner = owners.get(refusal.index());
+                if (owner.failure == null) {
+                    owner.failure = new Rejection(400, refusal.message() + "; readings of the sensors that are admitted were recorded");
+                }
+            }
+            payloads.reset();
+            owners.clear();
+        }
+    }
+
+    private final Submitter submitter;
+    private final LatestTimes times;
+    private final BlockingQueue<Ticket> waiting = new LinkedBlockingQueue<>();
+    private final Semaphore room = new Semaphore(MAX_BYTES);
+    private final RateLimitedLog trouble = new RateLimitedLog(LOG);
+    private final Thread thread;
+
+    UploadQueue(Submitter submitter, LatestTimes times) {
+        this.submitter = submitter;
+        this.times = times;
+        thread = Threads.start("uploads", this::run);
+    }
+
+    /**
+     * Returns when every member has the readings.
+     *
+     * @param deadline as {@link System#nanoTime}
+     * @throws Rejection otherwise
+     */
+    void record(Upload upload, long deadline) {
+        Ticket ticket = new Ticket(upload);
+        try {
+            if (!room.tryAcquire(ticket.weight(), deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                throw new Rejection(503, "too many readings wait for the group, and these were not taken: send them again");
+            }
+            waiting.add(ticket);
+            if (ticket.done.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                if (ticket.failure != null) {
+                    throw ticket.failure;
+                }
+                return;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        ticket.isAbandoned = upload.canBeRepeated();
+        if (ticket.isAbandoned && waiting.remove(ticket)) {
+            room.release(ticket.weight());
+        }
+        throw new Rejection(503, "the group has not confirmed the readings in time: send them again; those with their own time are"
+                + " recorded once");
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                Ticket first = waiting.poll(IDLE_SECONDS, TimeUnit.SECONDS);
+                if (first == null) {
+                    times.forget(); // an open segment of the journal would keep its space when it expires
+                    first = waiting.take();
+                }
+                List<Ticket> round = new ArrayList<>(List.of(first));
+                waiting.drainTo(round);
+                finish(round);
+            }
+        } catch (InterruptedException e) {
+            times.forget();
+        }
+    }
+
+    private void finish(List<Ticket> round) throws InterruptedException {
+        try {
+            submit(round);
+        } catch (IOException | RuntimeException | OutOfMemoryError e) { // this thread has to outlive it, or the port is dead
+            times.forget();
+            trouble.warn("round", "Readings of " + round.size() + " requests of devices may not be recorded: " + e);
+            round.forEach(ticket -> ticket.failure = new Rejection(503, "this host cannot record the readings now: send them again"));
+        }
+        for (Ticket ticket : round) {
+            room.release(ticket.weight());
+            ticket.done.countDown();
+        }
+    }
+
+    private void submit(List<Ticket> round) throws IOException, InterruptedException {
+        if (round.stream().anyMatch(ticket -> ticket.upload.latest() != Upload.NO_OWN_TIME)) {
+            // What another host had confirmed before these requests came is in this journal, but perhaps not yet in the files.
+            require(submitter.awaitRecord(ROUND_PATIENCE));
+            times.catchUp();
+        }
+        SharedBatch fresh = new SharedBatch(false);
+        SharedBatch doubtful = new SharedBatch(true);
+        for (Ticket ticket : round) {
+            Upload upload = ticket.upload;
+            int size = ticket.isAbandoned ? 0 : upload.size();
+            boolean hasDoubt = false; // it lasts to the end of the upload, so that its readings keep their order
+            for (int i = 0; i < size; i++) {
+                boolean hasOwnTime = upload.ownTime(i) != Upload.NO_OWN_TIME;
+                hasDoubt |= hasOwnTime && !times.isNew(upload.sensor(i), upload.ownTime(i), upload.latest());
+                (hasOwnTime && hasDoubt ? doubtful : fresh).add(ticket, i);
+                if (fresh.payloads.size() + doubtful.payloads.size() > BATCH_BYTES) {
+                    fresh.submit();
+                    doubtful.submit();
+                }
+            }
+        }
+        fresh.submit();
+        doubtful.submit();
+    }
+
+    private static void require(boolean isConfirmed) throws IOException {
+        if (!isConfirmed) {
+            throw new IOException("the group has confirmed nothing for " + ROUND_PATIENCE.toMinutes() + " minutes");
+        }
+    }
+
+    /** Uploads that still wait are lost. None of them was answered with success. */
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}
