@@ -37,7 +37,7 @@ public final class ListenSettings {
      * @throws IllegalArgumentException with one line
      */
     public static List<ListenSettings> of(List<SensorSpec> sensors, boolean isThisMachineOnly) {
-        List<SensorSpec> listeners = sensors.stream().filter(spec -> spec.source().equals(SOURCE)).toList();
+        List<SensorSpec> listeners = sensors.stream().filter(ListenSettings::isListener).toList();
         List<ListenSettings> all = new ArrayList<>();
         for (SensorSpec spec : listeners) {
             int port = port(spec.argument());
@@ -54,6 +54,10 @@ public final class ListenSettings {
                     : token(file)));
         }
         return all;
+    }
+
+    public static boolean isListener(SensorSpec spec) {
+        return spec.source().equals(SOURCE);
     }
 
     private static int port(String text) {

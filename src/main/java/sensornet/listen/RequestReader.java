@@ -21,8 +21,8 @@ import sensornet.sensor.text.LineText;
 
 /**
  * Reads the HTTP/1 requests of one connection. It accepts the faults of small devices whose meaning is clear (blanks in the query, lines
- * that end without CR, no Host), and rejects all that may be a part of a request. The JDK's server is not used because it drops what follows
- * a blank in the query, and because its limits hold for the whole process, the page included. Not thread-safe.
+ * that end without CR, no Host), and rejects all that may be a part of a request. The JDK's server is not used because it drops what
+ * follows a blank in the query, and because its limits hold for the whole process, the page included. Not thread-safe.
  */
 final class RequestReader {
     static final int MAX_HEAD = 16 * 1024;

@@ -1,0 +1,165 @@
+package sensornet.listen;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.listen.ListenerRig.assertStatus;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.PastReadings;
+import sensornet.submit.MemoryRecord;
+
+/** When a request is answered, and what a repeat does. */
+class UploadQueueTest {
+    private static final String FIRST = "/in/a?time=2026-01-01T00:00:00Z&temp=1";
+    private static final Duration SHORT = Duration.ofMillis(300);
+    private static final Duration LONG = Duration.ofSeconds(30);
+
+    @TempDir
+    Path dir;
+    private ListenerRig rig;
+
+    @BeforeEach
+    void start() throws IOException {
+        rig = new ListenerRig(dir, new MemoryRecord(), null);
+    }
+
+    @AfterEach
+    void stop() {
+        rig.close();
+    }
+
+    @Test
+    void aRepeatAfter503FindsItsFirstCopyInTheOutbox() throws IOException {
+        rig.serve(DeviceServer.Bounds.USUAL, SHORT);
+        rig.record.stall(true);
+        String answer = rig.get(FIRST);
+        assertStatus(503, answer);
+        assertTrue(answer.contains("\r\nRetry-After: 5\r\n"), answer);
+        assertStatus(503, rig.get(FIRST));
+        rig.record.stall(false);
+        rig.serve(DeviceServer.Bounds.USUAL, LONG);
+        assertStatus(200, rig.get(FIRST.replace("temp=1", "temp=1.0")));
+        assertEquals(1, rig.rows().size());
+    }
+
+    @Test
+    void aStallKeepsWhatNobodyWillSendAgain() throws IOException {
+        rig.serve(DeviceServer.Bounds.USUAL, SHORT);
+        rig.record.stall(true);
+        for (String target : List.of("/in/a?temp=1", "/in/a?temp=2", "/in/b?time=2026-01-01T00:00:00Z&temp=3",
+                "/in/c?dateutc=2026-01-01+00:00:00&tempf=32")) {
+            assertStatus(503, rig.get(target));
+        }
+        rig.record.stall(false);
+        rig.serve(DeviceServer.Bounds.USUAL, LONG);
+        assertStatus(200, rig.get("/in/a?temp=2"));
+        assertEquals(List.of("a now temperature_c=1", "a now temperature_c=2", "c 2026-01-01T00:00:00Z temperature_c=0.00",
+                "a now temperature_c=2"), rig.rows());
+    }
+
+    @Test
+    void dedupDoesNotSwallowTheRepeatOfARejectedRequest() throws IOException {
+        try (ListenerRig radio = new ListenerRig(dir, new MemoryRecord(), null, "dedup=PT5S")) {
+            assertStatus(400, radio.post("/in/a", "{\"temp\":1}\n{\"temp\n"));
+            assertStatus(200, radio.post("/in/a", "{\"temp\":1}"));
+            assertStatus(200, radio.post("/in/a", "{\"temp\":1}"));
+            assertEquals(List.of("a now temperature_c=1"), radio.rows());
+        }
+    }
+
+    @Test
+    void aRefusedSensorIsNoSuccessAndHoldsUpNoOther() throws IOException {
+        rig.limit.stopRecording("tyre"::equals);
+        String answer = rig.post("/write", "a temp=1\ntyre temp=2\nb temp=3");
+        assertStatus(400, answer);
+        assertTrue(answer.contains("sensor tyre was stopped"), answer);
+        assertEquals(List.of("a now temperature_c=1", "b now temperature_c=3"), rig.rows());
+    }
+
+    @Test
+    void readingsInAnyOrderAtTwoHostsAreRecordedOnce() throws IOException {
+        try (ListenerRig other = new ListenerRig(dir, rig.record, null)) {
+            Random random = new Random(1);
+            Set<String> sent = new HashSet<>();
+            for (int request = 0; request < 150; request++) {
+                List<String> lines = new ArrayList<>();
+                for (int i = random.nextInt(4); i >= 0; i--) {
+                    long minute = random.nextInt(10) == 0 ? random.nextInt(200) : request / 2 + random.nextInt(3);
+                    lines.add("s" + random.nextInt(2) + ',' + Instant.ofEpochSecond(minute * 240) + ',' + random.nextInt(2) + ",,");
+                }
+                assertStatus(200, (random.nextBoolean() ? rig : other).post("/in", String.join("\n", lines)));
+                sent.addAll(lines);
+                assertEquals(sent.size(), rig.rows().size(), "after request " + request);
+            }
+        }
+    }
+
+    @Test
+    void requestsAtTheSameTimeAreRecordedOnceIfTheyHaveATime() throws Exception {
+        List<Callable<String>> requests = new ArrayList<>();
+        for (int i = 0; i < 40; i++) {
+            requests.add(() -> rig.get(FIRST));
+            requests.add(() -> rig.get("/in/door?open=1"));
+        }
+        ExecutorService devices = Executors.newFixedThreadPool(20);
+        try {
+            for (Future<String> answer : devices.invokeAll(requests)) {
+                assertStatus(200, answer.get());
+            }
+        } finally {
+            devices.shutdown();
+        }
+        assertEquals(41, rig.rows().size());
+    }
+
+    @Test
+    void aSensorWhoseTimesRiseIsLookedUpOnce() throws IOException {
+        List<String> looks = new ArrayList<>();
+        LatestTimes times = new LatestTimes(new NotedLooks(looks), ListenerRig.tail(rig.record));
+        for (int second = 1; second < 10; second++) {
+            times.catchUp();
+            assertTrue(times.isNew("a", second * 1_000L, second * 1_000L));
+        }
+        rig.record.tryPut("DATA|a|1970-01-01T00:00:10Z|1||".getBytes(StandardCharsets.US_ASCII), 1);
+        times.catchUp();
+        assertEquals(List.of(false, true), List.of(times.isNew("a", 10_000, 11_000), times.isNew("a", 11_000, 11_000)));
+        assertEquals(List.of("a"), looks);
+    }
+
+    /** An empty record. */
+    private record NotedLooks(List<String> sensors) implements PastReadings {
+        @Override
+        public List<CommittedReading> recent(String sensor, int most, long now) {
+            return List.of();
+        }
+
+        @Override
+        public List<CommittedReading> after(String sensor, long sequence, int most) {
+            return List.of();
+        }
+
+        @Override
+        public void between(String sensor, long from, long to, Consumer<CommittedReading> sink) {
+            sensors.add(sensor);
+        }
+    }
+}
