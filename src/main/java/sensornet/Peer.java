@@ -23,6 +23,7 @@ import sensornet.journal.JournalState;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreOp;
 import sensornet.mdns.GroupName;
+import sensornet.listen.Listeners;
 import sensornet.model.Member;
 import sensornet.net.BindAddress;
 import sensornet.protocol.PeerProtocol;
@@ -66,6 +67,7 @@ public final class Peer {
     private TimerThread timer;
     /** Null until the peer has a place in the group; asked by other threads. */
     private volatile Sensors sensors;
+    private Listeners listeners;
     private PeerServices services;
     private TimedDisk disk;
     private Rates rates;
@@ -135,6 +137,7 @@ public final class Peer {
         directory = DataDirectory.lock(config.peerDir());
         whereabouts.bind();
         page.bind(whereabouts.address());
+        listeners = Listeners.bind(config.sensors(), whereabouts.address().address());
         disk = new TimedDisk(directory.disk());
         Store store = new Store(disk, config.keepData(), config.fsync(), System::nanoTime, System::currentTimeMillis,
                 config.archive() == null ? null : new Archive(config.archive(), config.peerDir(), config.peerId()));
@@ -195,6 +198,7 @@ public final class Peer {
         }
         sensors = Sensors.start(config.sensors(), config.sensorInterval(), services.limit().before(protocol::put),
                 directory.path().resolve(DataDirectory.SENSOR_IDS), config.peerId(), config.peerDir());
+        services.listen(listeners, counters);
         whereabouts.watch();
     }
 
@@ -215,7 +219,7 @@ public final class Peer {
         all.put("malformed_readings", store.malformedReadings()); // written by the store's thread: perhaps a moment old
         all.put("values_without_column", store.valuesWithoutColumn());
         Sensors started = sensors;
-        all.put("sensor_input_not_recorded", started == null ? 0 : started.omitted());
+        all.put("sensor_input_not_recorded", started == null ? 0 : started.omitted() + listeners.omitted());
         all.putAll(services.limit().counters());
         return all;
     }
@@ -276,6 +280,9 @@ public final class Peer {
             groupName.close();
         }
         page.close();
+        if (listeners != null) {
+            listeners.close();
+        }
         if (services != null) {
             services.close();
         }
@@ -319,6 +326,7 @@ public final class Peer {
         @Override
         public String movePage(BindAddress next) throws IOException {
             page.move(next);
+            listeners.moveTo(next.address());
             return page.address();
         }
 

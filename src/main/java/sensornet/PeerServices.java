@@ -4,6 +4,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import sensornet.alarm.Lookback;
 import sensornet.alarm.OwnHost;
+import sensornet.base.Counters;
 import sensornet.catalog.LiveCatalog;
 import sensornet.client.HttpText;
 import sensornet.feed.JournalViews;
@@ -14,6 +15,7 @@ import sensornet.http.ExportRoutes;
 import sensornet.http.HttpFront;
 import sensornet.http.LogbookHandler;
 import sensornet.http.PeerPages;
+import sensornet.listen.Listeners;
 import sensornet.logbook.Logbook;
 import sensornet.notify.PageLink;
 import sensornet.protocol.PeerProtocol;
@@ -85,6 +87,10 @@ final class PeerServices implements AutoCloseable {
         imports.serve(http);
         new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, held).serve(http);
         CatalogRoutes.serve(http, catalog, logbook, currentValues, history);
+    }
+
+    void listen(Listeners listeners, Counters counters) {
+        listeners.start(imports.submitter(), feed, config.peerDir(), counters);
     }
 
     /** Everything that this peer submits goes through it. */

@@ -11,6 +11,7 @@ import sensornet.PeerConfig;
 import sensornet.cli.RawOptions.Value;
 import sensornet.group.Priority;
 import sensornet.group.Settings;
+import sensornet.listen.ListenSettings;
 import sensornet.net.Interfaces;
 import sensornet.notify.NotifySettings;
 import sensornet.sensor.SensorSpec;
@@ -303,6 +304,13 @@ final class ConfigReader {
             } catch (IllegalArgumentException e) {
                 throw new UsageException(value.shown() + ": " + e.getMessage());
             }
+        }
+        try {
+            if (sensors.stream().anyMatch(ListenSettings::isListener)) {
+                ListenSettings.of(sensors, Interfaces.isThisMachineOnly(notBlank(Opt.BIND)));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
         }
         return sensors;
     }

@@ -24,14 +24,16 @@ enum Opt {
     JOIN_TIMEOUT("--join-timeout", "D", "2s", "How long a new peer looks for a group before it starts one."),
     SENSOR("--sensor", "[ID=]SOURCE", "mock", "mock (made-up weather), iio[:NAME|PATH] or hwmon[:CHIP[/LABEL]|PATH] (Linux"
             + " devices; 'sensors' lists them), exec:COMMAND (runs at every interval and prints readings),"
-            + " serial:DEVICE[@BAUD] (the lines of a serial port; 9600 baud unless given), follow:COMMAND (keeps"
+            + " serial:DEVICE[@BAUD] (the lines of a serial port; 9600 baud unless given),"
+            + " listen:PORT (devices send readings over HTTP, to the address of --bind), follow:COMMAND (keeps"
             + " running and prints a reading a line), stdin (a reading a line) or none. Repeatable. With --keep-data, or a --bind"
             + " that other machines can reach, the default is none."),
     SENSOR_OPTION("--sensor-option", "[ID:]KEY=VALUE", null, "For one sensor, or for all: temperature-offset, humidity-offset,"
             + " pressure-offset (added to each value); temperature-range, humidity-range, pressure-range (MIN..MAX; other"
             + " values are rejected); temperature-unit (auto, celsius, milli-celsius);"
             + " humidity-unit (auto, percent, milli-percent); time-limit (D, for one reading; default 10s); of named"
-            + " values: map (PATH:NAME), only and drop (NAME,...), dedup (D, without repeats), time-zone (of times without one). Repeatable."),
+            + " values: map (PATH:NAME), only and drop (NAME,...), dedup (D, without repeats), time-zone (of times without one);"
+            + " of listen: token-file (FILE, or none). Repeatable."),
     SENSOR_INTERVAL("--sensor-interval", "D", "15s", "For sources that are polled; 0 = as fast as the group accepts readings."),
     MAX_SENSORS("--max-sensors", "N", Integer.toString(PeerConfig.MAX_SENSORS), "Once the record has N sensors, this peer refuses and"
             + " counts its readings of further sensor ids. Sensors that the record has always go on."),

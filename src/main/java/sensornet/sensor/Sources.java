@@ -67,6 +67,8 @@ final class Sources {
             new Source("exec", ":COMMAND", PROGRAM_KEYS, false, true, s -> one(s, ExecPoll.source(s))),
             new Source("follow", ":COMMAND", PROGRAM_KEYS, false, true, s -> one(s, FollowSource.of(s))),
             new Source(SERIAL, ":DEVICE[@BAUD]", PROGRAM_KEYS, false, true, s -> one(s, new SerialSource(s))),
+            // The package listen serves it, since its senders wait for the group.
+            new Source("listen", ":PORT", listenKeys(), false, true, s -> List.of()),
             new Source("stdin", "", OptionKey.FIELDS, true, true,
                     s -> one(s, new StdinSource(s))),
             new Source("none", "", Set.of(), false, false, s -> one(s, sink -> { })));
@@ -89,6 +91,12 @@ final class Sources {
 
     private static Set<OptionKey> programKeys() {
         Set<OptionKey> keys = keys(OptionKey.TIME_LIMIT);
+        keys.addAll(OptionKey.FIELDS);
+        return keys;
+    }
+
+    private static Set<OptionKey> listenKeys() {
+        Set<OptionKey> keys = keys(OptionKey.TOKEN_FILE);
         keys.addAll(OptionKey.FIELDS);
         return keys;
     }

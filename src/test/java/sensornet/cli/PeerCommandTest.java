@@ -128,7 +128,7 @@ class PeerCommandTest {
                 Map.entry("--peer-id nul", "--peer-id nul: peer id 'nul' is a device name on Windows: choose another"),
                 Map.entry("--group -", "--group -: group name '-' must be 1-64 of A-Z a-z 0-9 . _ -, starting with a letter or digit"),
                 Map.entry("--sensor mok", "--sensor mok: there is no source 'mok': known are mock, iio[:NAME|PATH],"
-                        + " hwmon[:CHIP[/LABEL]|PATH], exec:COMMAND, follow:COMMAND, serial:DEVICE[@BAUD], stdin, none"),
+                        + " hwmon[:CHIP[/LABEL]|PATH], exec:COMMAND, follow:COMMAND, serial:DEVICE[@BAUD], listen:PORT, stdin, none"),
                 Map.entry("--sensor stdin --sensor a=stdin", "--sensor stdin --sensor a=stdin: a peer can have the source 'stdin'"
                         + " only once"),
                 Map.entry("--sensor exec", "--sensor exec: the source exec needs more: exec:COMMAND"),
@@ -136,7 +136,7 @@ class PeerCommandTest {
                         + " peer has p"),
                 Map.entry("--sensor iio --sensor-option offset=1", "--sensor-option offset=1: there is no key 'offset': known are"
                         + " temperature-offset, humidity-offset, pressure-offset, temperature-range, humidity-range, pressure-range,"
-                        + " temperature-unit, humidity-unit, time-limit, map, only, drop, dedup, time-zone"),
+                        + " temperature-unit, humidity-unit, time-limit, map, only, drop, dedup, time-zone, token-file"),
                 Map.entry("--sensor stdin --sensor-option map=co2", "--sensor-option map=co2: map 'co2' must be PATH:NAME such as"
                         + " BME280.Temperature:temperature_c"),
                 Map.entry("--sensor mock --sensor-option only=co2", "--sensor-option only=co2: the source mock takes no only: it takes none"),

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import sensornet.alarm.RuleFuzz;
+import sensornet.listen.RequestFuzz;
 import sensornet.mdns.DnsFuzz;
 import sensornet.net.DatagramFuzz;
 import sensornet.notify.ChannelUrlFuzz;
@@ -27,6 +28,7 @@ enum FuzzTarget {
     KEY(KeyFuzz.class, KeyFuzz::fuzzerTestOneInput, KeyFuzz::seeds, 500),
     LOGBOOK(LogbookFuzz.class, LogbookFuzz::fuzzerTestOneInput, LogbookFuzz::seeds, 2_000),
     NOTIFY(ChannelUrlFuzz.class, ChannelUrlFuzz::fuzzerTestOneInput, ChannelUrlFuzz::seeds, 1_000),
+    REQUEST(RequestFuzz.class, RequestFuzz::fuzzerTestOneInput, RequestFuzz::seeds, 2_000),
     PROTOCOL(ProtocolFuzz.class, ProtocolFuzz::fuzzerTestOneInput, ProtocolFuzz::seeds, 16_000);
 
     final Class<?> type;

@@ -17,7 +17,8 @@ public enum OptionKey {
     TEMPERATURE_OFFSET, HUMIDITY_OFFSET, PRESSURE_OFFSET,
     TEMPERATURE_RANGE, HUMIDITY_RANGE, PRESSURE_RANGE,
     TEMPERATURE_UNIT, HUMIDITY_UNIT, TIME_LIMIT,
-    MAP, ONLY, DROP, DEDUP, TIME_ZONE;
+    MAP, ONLY, DROP, DEDUP, TIME_ZONE,
+    TOKEN_FILE;
 
     private static final String NAME = "such as co2_ppm: a to z, then also 0 to 9 and _, at most " + QuantityNames.MAX_LENGTH
             + " characters";
@@ -73,6 +74,12 @@ public enum OptionKey {
             }
             case HUMIDITY_UNIT -> {
                 HumidityUnit.named(value);
+                return value;
+            }
+            case TOKEN_FILE -> {
+                if (value.isBlank()) {
+                    throw new IllegalArgumentException("must be the name of a file, or none");
+                }
                 return value;
             }
             case MAP -> {
