@@ -259,15 +259,13 @@ public final class LineReader {
         return Arrays.copyOfRange(buf, start, pos);
     }
 
-    /** Skips a payload, and those that follow it in the same shape. True if a separator comes next. */
+    /** Skips a payload. True if a separator comes next. */
     private boolean skip(Payload payload) throws WireException {
         if (payload.read(buf, pos, limit) < 0) {
             throw new WireException(payload.fault());
         }
-        int following = payload.following(limit, Integer.MAX_VALUE);
-        payload.advance(following);
         pos = payload.end();
-        payloadCount += 1 + following;
+        payloadCount++;
         payloadsHaveFurther |= payload.further() > 0;
         return peek() == Payload.SEPARATOR;
     }
