@@ -48,23 +48,17 @@ public final class ExportRoutes {
     private final Supplier<DiskSpace.Held> held;
     private final Semaphore free = new Semaphore(AT_ONCE, true);
 
-    /** With a catalog of its own. */
-    public ExportRoutes(String group, Path directory, SensorHistory history, Logbook logbook, LongSupplier delivered,
-            Supplier<DiskSpace.Held> held) {
-        this(group, directory, history, logbook, LiveCatalog.following(logbook, stopped -> { }), delivered, held);
-    }
-
     /**
      * @param directory of the peer's data
      * @param delivered the number of the last row in the CSV files
      */
     public ExportRoutes(String group, Path directory, SensorHistory history, Logbook logbook, LiveCatalog catalog, LongSupplier delivered,
             Supplier<DiskSpace.Held> held) {
-        this.catalog = catalog;
         this.group = group;
         this.directory = directory;
         this.history = history;
         this.logbook = logbook;
+        this.catalog = catalog;
         this.delivered = delivered;
         this.held = held;
     }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Writes a table of the page row by row. Titles and cells are HTML. */
 final class HtmlTable {
-    /** @param style the class of its cells: "text" is aligned left and wraps, "time" is aligned left, and "" is for numbers */
+    /** @param style the class of its cells: "text" is aligned left and wraps, "time" does not wrap, and "" is for numbers */
     record Column(String title, String style) {
         static Column number(String title) {
             return new Column(title, "");

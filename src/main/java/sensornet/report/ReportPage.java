@@ -85,9 +85,10 @@ final class ReportPage {
     }
 
     private void overview(List<List<QuantitySummary>> sensors) throws IOException {
-        HtmlTable table = new HtmlTable(out, List.of(Column.text("Sensor"), Column.text("Quantity"), Column.number("Min"),
+        HtmlTable table = new HtmlTable(out, List.of(Column.text("Sensor"), Column.time("Quantity"), Column.number("Min"),
                 Column.number("Max"), Column.number("Mean"), Column.number("MKT"), Column.number("Excursions"),
-                Column.number("Minutes out<br>of range"), Column.number("Minutes<br>without data"), Column.number("Minutes<br>excluded")));
+                Column.number("Minutes<br>out of<br>range"), Column.number("Minutes<br>without<br>data"),
+                Column.number("Minutes<br>excluded")));
         for (int i = 0; i < sensors.size(); i++) {
             for (QuantitySummary summary : sensors.get(i)) {
                 Figures total = summary.total();

@@ -78,10 +78,11 @@ final class SensorSection {
 
     private void days(QuantitySummary summary) throws IOException {
         List<Column> columns = new ArrayList<>(List.of(Column.time("Day"), Column.number("Min"), Column.time("at"), Column.number("Max"),
-                Column.time("at"), Column.number("Mean"), Column.number("Minutes out of range"), Column.number("Minutes without data")));
+                Column.time("at"), Column.number("Mean"), Column.number("Minutes out<br>of range"),
+                Column.number("Minutes<br>without data")));
         boolean withExcluded = summary.total().excludedMs() > 0;
         if (withExcluded) {
-            columns.add(Column.number("Minutes excluded"));
+            columns.add(Column.number("Minutes<br>excluded"));
         }
         HtmlTable table = new HtmlTable(out, columns);
         for (int i = 0; i < period.days().size(); i++) {

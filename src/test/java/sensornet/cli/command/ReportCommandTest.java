@@ -6,13 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -179,8 +183,20 @@ class ReportCommandTest {
         String page = report("--month 2025-11");
         assertHas(page, "sha256 of 1..1000: <code>" + Verify.run(List.of(record.dir), 0, (done, all) -> { }).found().get(0).sha256());
         assertFalse(page.matches("(?s).*(<script|src=|href=\"[^#]|url\\(|NaN|Infinity).*"), page);
-        Files.delete(record.dir.resolve("b.csv"));
-        assertHas(report("--month 2025-11"), "Rows of the record were missing");
+    }
+
+    /** A long record gets the same kind of hash. */
+    @Test
+    void aRecordWithAGapGetsTheHashOfTheReportsOwnRows() throws IOException, UsageException, NoSuchAlgorithmException {
+        record.add("gone", DAY, "1");
+        record.add("a", "2025-11-30T23:59:59.5Z", "1");
+        record.add("a", "2025-12-01T00:00Z", "2");
+        record.add("a", "2025-11-01T00:00Z", "3");
+        Files.delete(record.dir.resolve("gone.csv"));
+        byte[] rows = "2,2025-11-30T23:59:59.5Z,a,1\n4,2025-11-01T00:00Z,a,3\n".getBytes(StandardCharsets.US_ASCII);
+        String text = text("--month 2025-11");
+        assertHas(text, "up to sequence 4: " + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(rows)));
+        assertHas(text, "Rows of the record were missing");
     }
 
     @Test
