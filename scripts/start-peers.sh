@@ -29,13 +29,16 @@ option_value() {
     printf '%s' "$value"
 }
 
-# Copies standard input with the name in front until its peer has ended, and notes when all peers are in one view.
+# Copies standard input with the name in front until its peer has ended, and notes its page and when all peers are in one view.
 # Ignores signals: on Ctrl-C it still has to show the last lines of its peer.
 prefix() {
     trap '' INT TERM HUP
     local name=$1 line ids
     while IFS= read -r line || [[ -n $line ]]; do
         printf '%-*s | %s\n' "$((4 + ${#count}))" "$name" "$line"
+        if [[ $line == *"Page, /status and /metrics at "* ]]; then
+            printf '%s' "${line##* at }" >"$notes/$name.page"
+        fi
         if [[ $line == *"Updated group view: "*"members=["*"]"* ]]; then
             ids=${line##*members=[}
             ids=${ids%%]*}
@@ -162,8 +165,8 @@ while ((asked == 0)); do
     if ((told == 0)); then
         together=0
         [[ $(find "$notes" -name '*.view' | wc -l) -eq $count ]] && together=1
-        if ((together == 1 || SECONDS - started >= 15)); then
-            ((together == 1)) || say "after 15 s the peers are not one group yet: see the logs"
+        if ((together == 1 || SECONDS - started >= 45)); then
+            ((together == 1)) || say "after 45 s the peers are not one group yet: see the logs"
             if ((count == 1)); then
                 say "CSVs: $data/peer1/"
                 say "Logs: $logs/peer1_log.txt"
@@ -172,6 +175,9 @@ while ((asked == 0)); do
                 say "Logs: $logs/peer1_log.txt to $logs/peer${count}_log.txt"
             fi
             say "Ctrl-C stops all"
+            for page in "$notes"/*.page; do
+                [[ -s $page ]] && say "Open this address: $(<"$page")" && break
+            done
             told=1
         fi
     fi

@@ -33,6 +33,9 @@ class LauncherIT {
             }
             Await.until("it says where the files are", () -> text(console).contains(": " + data + "/")
                     && text(console).lines().anyMatch(l -> l.contains(peers.dir().resolve("logs") + "/peer")));
+            Await.until("it ends its start with the page", () -> text(console).matches("(?s).*Open this address: http://\\S+/\n.*"));
+            String page = text(console).replaceAll("(?s).*Open this address: (\\S+).*", "$1");
+            assertTrue(text(console).lines().anyMatch(l -> l.startsWith("peer1 ") && l.endsWith(" at " + page)), page);
             family = script.descendants().toList();
             assertTrue(family.size() >= 3);
             script.destroy();
