@@ -78,10 +78,11 @@ final class Presence {
     /**
      * The time from which this member may act on its logbook. When power returns, each host is a group of its own for a moment, and one
      * that had died earlier would ring for an alarm that the others have long sent and acknowledged. So it waits a little for the hosts
-     * that were there when it last ran.
+     * that were there when it last ran, and while it has met nobody, for any.
      */
     long informedFrom() {
-        boolean awaitsOthers = book.permanent.keys().stream().anyMatch(host -> !hasSeen(host) && !book.gone.has(host)
+        boolean awaitsOthers = book.permanent.keys().stream().anyMatch(host -> !hasSeen(host)
+                && (changed.size() <= 1 || !book.gone.has(host))
                 && !book.retired.has(host));
         return awaitsOthers ? started + MEETING_MS : Now.LONG_AGO;
     }

@@ -19,6 +19,10 @@ final class Streak {
     private Sample firstBad;
     private long badSince;
     private boolean isSinceCertain;
+    /** Whether a reading that is not bad is known before {@link #firstBad}. */
+    private boolean hasSeenStart;
+    /** The feed has skipped readings since {@link #firstBad}, and one of them may have been good. */
+    private boolean mayHaveGap;
     private double worst = Double.NaN;
     private Sample firstGood;
     /** An excursion that was long enough, and ended before an alarm was seen for it: it was brief, or the watcher had just died. */
@@ -54,6 +58,7 @@ final class Streak {
     private void bad(Sample first, Sample sample) {
         if (firstBad == null) {
             firstBad = first;
+            hasSeenStart = first == sample ? previous != null : firstGood != null;
             badSince = first.heard();
             isSinceCertain = first.isLive();
         }
@@ -64,12 +69,33 @@ final class Streak {
     }
 
     private void end(Sample sample) {
-        if (firstBad != null && missed == null && !hasAlarm && previous.isLive() && sample.isLive()
+        if (firstBad != null && missed == null && !hasAlarm && !mayHaveGap && previous.isLive() && sample.isLive()
                 && sample.heard() - badSince >= rule.forMs()) {
             missed = new Excursion(firstBad, previous, worst, badSince, Math.max(badSince, sample.heard()));
         }
         firstBad = null;
+        mayHaveGap = false;
         worst = Double.NaN;
+    }
+
+    /** Call it before a reading that may not be the next one. */
+    void skipped() {
+        mayHaveGap = firstBad != null;
+    }
+
+    boolean mayHaveGap() {
+        return mayHaveGap;
+    }
+
+    /** Takes the start of the present excursion from a streak that has read the record up to the same reading, if that found it. */
+    void closeGap(Streak replayed) {
+        mayHaveGap = false;
+        if (replayed.firstBad != null && replayed.hasSeenStart && replayed.firstBad.time() > firstBad.time()) {
+            firstBad = replayed.firstBad;
+            badSince = replayed.badSince;
+            worst = replayed.worst;
+            worstOfAlarm = replayed.worst;
+        }
     }
 
     /** Null unless the newest reading is bad. */

@@ -83,7 +83,7 @@ final class Tracker {
         return now.steady() < troubleEnds ? trouble : null;
     }
 
-    private Streak replay(WatchedSensor sensor, Track track, Rule rule, long alarmFrom, Now now) {
+    Streak replay(WatchedSensor sensor, Track track, Rule rule, long alarmFrom, Now now) {
         return orElse(() -> lookback.streak(sensor.id, rule, track.newest, alarmFrom), () -> {
             Streak streak = new Streak(rule);
             streak.take(track.newest);
@@ -196,6 +196,9 @@ final class Tracker {
         sensor.sequence = reading.sequence();
         long next = Long.MAX_VALUE;
         for (Track track : sensor.tracks) {
+            if (reading.origin().isEmpty()) { // the feed has skipped ahead in a flood
+                track.streaks.forEach(Streak::skipped);
+            }
             double value = lookback.value(reading, track.rules.quantity());
             if (!Double.isNaN(value)) {
                 next = Math.min(next, take(track, new Sample(reading.sequence(), time == CommittedReading.NO_TIME ? arrival.heard() : time,

@@ -44,6 +44,9 @@ final class ValueCheck {
             }
             streak.dropMissed();
         }
+        if (!isOpen && streak.mayHaveGap() && streak.nextDecision() <= now.steady()) {
+            streak.closeGap(tracker.replay(sensor, track, rule, Long.MAX_VALUE, now));
+        }
         Streak.Excursion present = streak.present();
         if (present == null || result.isOutdated(topic, present.last())) {
             return;

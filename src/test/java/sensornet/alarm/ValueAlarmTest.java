@@ -267,6 +267,19 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
+    void aGoodReadingThatTheFeedSkippedRestartsTheTimer() throws RuleException {
+        g.kill("b", "c");
+        g.reports("a", "freezer", Rule.TEMPERATURE, -10);
+        g.add("freezer above -15 for 1m");
+        g.run(30 * SECOND);
+        MemoryReadings record = (MemoryReadings) g.lookback("a").past();
+        record.add("a", "freezer", g.wall("a"), Rule.TEMPERATURE, -20);
+        record.add("a", "freezer", g.wall("a"), Rule.TEMPERATURE, -10);
+        g.member("a").take(record.after("freezer", 0, 1).get(0));
+        after(MINUTE, "raised");
+    }
+
+    @Test
     void calmReadingsWakeNobody() throws RuleException {
         watch("freezer above -15");
         int steps = g.member("a").steps();
