@@ -3,7 +3,7 @@
 import {act, commit, field, form, select} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
 import {wordsOf} from './kinds.js';
-import {nameOf, sensorOf} from './sensors.js';
+import {canonical, nameOf, sensorOf} from './sensors.js';
 import {ask, attempt, now} from './server.js';
 import {focusOn} from './state.js';
 import {amount, converted, described, moment, rawValuesOf} from './units.js';
@@ -24,7 +24,7 @@ export async function refresh() {
   board.alarms.sort((a, b) => isRinging(b) - isRinging(a));
 }
 
-export const alarmsOf = id => board.alarms.filter(alarm => alarm.sensor === id);
+export const alarmsOf = id => board.alarms.filter(alarm => canonical(alarm.sensor) === canonical(id));
 export const alarmed = () => [...new Set(board.alarms.slice(0, MOST_LISTED).map(alarm => alarm.sensor).filter(id => id))];
 
 /** The peer's own sentence has the value at the time of the alarm, in °C, and its host's time zone. This one agrees with the tile. */
@@ -92,7 +92,7 @@ function row(alarm) {
     make('span', {class: 'buttons'},
       alarm.state === 'raised' ? button('Acknowledge', () => acknowledge(alarm), {class: 'main'}) : null,
       alarm.snoozed && snoozed ? button('End snooze', () => endSnooze(snoozed.sensor)) : button('Snooze', () => snooze(target, subject(alarm))),
-      alarm.sensor ? button('Chart', () => focusOn(alarm.sensor, alarm.quantity, Date.parse(alarm.since))) : null));
+      alarm.sensor ? button('Chart', () => focusOn(canonical(alarm.sensor), alarm.quantity, Date.parse(alarm.since))) : null));
 }
 
 const commentField = () => field('Comment (optional)', make('input', {name: 'comment', maxlength: 500, autocomplete: 'off', placeholder: 'What did you find, or do?'}));

@@ -2,10 +2,12 @@
 
 import {cameFrom, moveIfDead, setGroupName} from './move.js';
 import * as alarms from './alarms.js';
+import * as care from './care.js';
 import * as charts from './charts.js';
 import * as dialog from './dialog.js';
 import * as download from './download.js';
 import {hostsOf, showGroup, showOffline, steady} from './group.js';
+import * as notes from './notes.js';
 import * as rules from './rules.js';
 import {ask, attempt, Refusal} from './server.js';
 import {onChange} from './state.js';
@@ -23,10 +25,11 @@ async function round(isFirst) {
   answeredAt = performance.now();
   const hosts = hostsOf(status, others);
   await alarms.refresh();
-  await tiles.refresh(hosts);
+  await tiles.refresh(hosts, status.shared_sensors);
   showGroup(status, hosts); // before the charts, which can be slow: an alarm must not wait for them
   alarms.showAlarms();
   if (isFirst || !document.hidden) {
+    await care.refresh();
     await rules.refreshPast();
     await charts.refresh();
   }
@@ -45,7 +48,7 @@ function soon() {
 }
 
 onChange(soon);
-[tiles, charts, download, dialog, rules].forEach(module => module.listen());
+[tiles, charts, download, dialog, notes, rules].forEach(module => module.listen());
 document.addEventListener('visibilitychange', soon);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { charts.redraw(); soon(); });
 new ResizeObserver(charts.resize).observe(document.getElementById('panels'));

@@ -1,15 +1,79 @@
-// The menu of a tile.
+// Care of the record: the menu of a tile, names, and hidden sensors. Rows never change, so all of it can be undone.
 
-import {snooze} from './alarms.js';
-import {menu} from './dialog.js';
+import {recall, remember} from './access.js';
+import {board, snooze} from './alarms.js';
+import {act, check, commit, field, form, menu} from './dialog.js';
+import {$, button, make, refill, say} from './dom.js';
+import {addNote} from './notes.js';
 import {addRule} from './rules.js';
-import {nameOf} from './sensors.js';
+import {allSensors, nameOf, sensorOf} from './sensors.js';
+import {ask, attempt, changesSent, now} from './server.js';
 import {change, MOST_CHARTED, state, toggled} from './state.js';
 
+const EVERY_MS = 20_000, MOST_DECLINED = 50;
+let catalog = {hidden: [], suggestions: []}, askedAt = 0, askedAfter = 0;
+
+/** For sensors of other hosts that have never given a value. The peer itself leaves out all others. */
+export const isHidden = id => catalog.hidden.some(({pattern}) => pattern === id);
+
 export function showMenu(id) {
-  const name = nameOf(id), charted = state.sensors ?? [];
-  menu(name, name === id ? '' : id, [
+  const name = nameOf(id), ids = sensorOf(id)?.ids ?? [id], charted = state.sensors ?? [];
+  menu(name, ids.join() === name ? '' : 'Recorded as ' + ids.join(', '), [
     [charted.includes(id) ? 'Take out of the charts' : 'Add to the charts', () => change({sensors: toggled(charted, id).slice(-MOST_CHARTED)})],
     ['Add a rule …', () => addRule(id)],
-    ['Snooze its alarms …', () => snooze(id, name)]]);
+    ['Snooze its alarms …', () => snooze(ids.length > 1 ? name : id, name)],
+    ['Add a note …', () => addNote(id)],
+    ['Rename …', () => rename(id, ids, name)],
+    ...ids.length < 2 ? [] : ids.map(one => ['Separate ' + one, () => act('Separate ' + one, 'name', {sensor: one, undo: true}, ['name', {sensor: one, name}])]),
+    ['Hide …', () => hide(id, name)]]);
+}
+
+function rename(id, ids, before) {
+  const isOne = ids.length === 1, hadName = !isOne || before !== id, sensor = isOne ? id : before;
+  const bound = board.rules.filter(rule => hadName && rule.sensor === before).map(rule => rule.rule);
+  form({title: 'Rename ' + before, action: 'Rename',
+    about: bound.length ? `These rules use the present name, and must be added again with the new one: ${bound.join('; ')}` : '',
+    fields: [field('Name', make('input', {name: 'name', maxlength: 100, autocomplete: 'off', value: hadName ? before : ''}),
+      'Two sensors with one name become one. Without a name, the id is shown.')],
+    send(values) {
+      const name = values.name.trim(), canGoBack = isOne || name && !allSensors().some(other => other.name === name);
+      const back = hadName ? {sensor: isOne ? id : name, name: before} : {sensor, undo: true};
+      return commit('name', name ? {sensor, name} : {sensor, undo: true}, canGoBack ? ['name', back] : null);
+    }});
+}
+
+function hide(id, name) {
+  form({title: 'Hide ' + name, about: 'It leaves the page, exports, reports, and rules with a *. Its readings stay.', action: 'Hide',
+    fields: [field('Sensor', make('input', {name: 'pattern', required: true, maxlength: 100, autocomplete: 'off', value: name}), 'With a *, as in Toyota-*, it covers future sensors too.'),
+      check('stop', 'Also stop recording it. What it sends from now on is lost.')],
+    send: ({pattern, stop}) => commit('hide', {pattern, stop_recording: Boolean(stop)}, ['hide', {pattern, undo: true}])});
+}
+
+export async function refresh() {
+  if (now() - askedAt >= EVERY_MS || askedAfter !== changesSent()) {
+    [askedAt, askedAfter] = [now(), changesSent()];
+    await attempt(async () => { catalog = await ask('catalog'); });
+  }
+  show();
+}
+
+const declined = () => recall('declined').split(' ');
+
+function show() {
+  const {hidden} = catalog, open = catalog.suggestions.filter(({id, before}) => !declined().includes(before + '>' + id));
+  refill($('suggestions'), JSON.stringify(open), () => open.map(suggestion));
+  $('hidden').parentNode.hidden = !hidden.length;
+  say($('hidden').previousElementSibling, `Hidden (${hidden.length})`);
+  refill($('hidden'), JSON.stringify(hidden), () => hidden.map(({pattern, stop_recording: stops, by}) => make('li', {},
+    make('p', {}, catalog.names.find(({id}) => id === pattern)?.name ?? pattern, make('small', {}, `${stops ? 'Hidden and not recorded' : 'Hidden'}, by ${by}`)),
+    button('Show again', () => act('Show again', 'hide', {pattern, undo: true}, ['hide', {pattern, stop_recording: stops}])))));
+}
+
+function suggestion({id, name, before}) {
+  return make('li', {}, make('p', {}, make('b', {}, `Is ${id} the same sensor as ${name}?`), ` It appeared when ${before} fell silent, as after a new battery.`),
+    make('span', {class: 'buttons'}, button('Yes, join them', () => act('Join them', 'name', {sensor: id, name}, ['name', {sensor: id, undo: true}]), {class: 'main'}),
+      button('No', () => {
+        remember('declined', [...declined(), before + '>' + id].slice(-MOST_DECLINED).join(' '));
+        show();
+      })));
 }

@@ -5,13 +5,14 @@ import {board} from './alarms.js';
 import {$, isPhone, make, names, refill, say} from './dom.js';
 import {amounts, lines, shownTimes} from './history.js';
 import {HOUSEKEEPING, isCounter, wordsOf} from './kinds.js';
+import {showNotes} from './notes.js';
 import {panel} from './panel.js';
 import {apart} from './plots.js';
 import {past} from './rules.js';
-import {nameOf, newest, sensorOf} from './sensors.js';
-import {ask, attempt, now} from './server.js';
+import {canonical, nameOf, newest, sensorOf} from './sensors.js';
+import {ask, attempt, changesSent, now} from './server.js';
 import {change, MOST_CHARTED, state, takeWishForCharts, toggled, zoom} from './state.js';
-import {converted, described, moment, rawValuesOf} from './units.js';
+import {converted, described, isDerived, moment, rawValuesOf} from './units.js';
 
 const USUAL_PANELS = 4, MOST_PANELS = 12;
 const SOON_MS = 2000, LATE_MS = 20_000, DAILY_FROM_MS = 2 * 86_400_000;
@@ -40,7 +41,8 @@ export function colorOf(id) {
 /** The quantities of the charted sensors. One that a sensor has stopped sending keeps its chart. */
 function describe(sensors) {
   has = Object.fromEntries(sensors.map(id => [id, [...new Set([...has[id] ?? [], ...sensorOf(id) ? rawValuesOf(sensorOf(id)).map(([name]) => name) : []])]]));
-  offered = [...new Set([...Object.values(has).flat(), ...state.quantities ?? []])];
+  const all = [...new Set([...Object.values(has).flat(), ...state.quantities ?? []])], derived = name => sensors.some(id => isDerived(sensorOf(id), name));
+  offered = all.sort((a, b) => derived(a) - derived(b));
 }
 
 function showChoice(chosen) {
@@ -67,13 +69,14 @@ async function update() {
   $('history').hidden = !sensors.length;
   if (!sensors.length) return;
   describe(sensors);
-  const inAlarm = board.alarms.filter(alarm => sensors.includes(alarm.sensor) && offered.includes(alarm.quantity)).map(alarm => alarm.quantity);
-  const wanted = state.quantities ?? [...new Set([...inAlarm, ...offered.filter(name => !HOUSEKEEPING.test(name))])].slice(0, USUAL_PANELS);
+  const inAlarm = board.alarms.filter(alarm => sensors.includes(canonical(alarm.sensor)) && offered.includes(alarm.quantity)).map(alarm => alarm.quantity);
+  const isUsual = name => !HOUSEKEEPING.test(name) && sensors.some(id => has[id].includes(name) && !isDerived(sensorOf(id), name));
+  const wanted = state.quantities ?? [...new Set([...inAlarm, ...offered.filter(isUsual)])].slice(0, USUAL_PANELS);
   const mains = Object.values(has).filter(own => own.length && !own.some(name => wanted.includes(name))).map(own => own[0]);
   const chosen = [...new Set([...wanted, ...mains])].slice(0, MOST_PANELS); // each sensor has a line somewhere
   showChoice(chosen);
-  const view = JSON.stringify([sensors, sensors.map(nameOf), chosen, state.range, state.from, state.to, state.fahrenheit]);
-  const key = view + JSON.stringify([board.rules.map(rule => rule.rule), past.map(alarm => alarm.until)]);
+  const view = JSON.stringify([sensors, sensors.map(id => [nameOf(id), sensorOf(id)?.ids]), chosen, state.range, state.from, state.to, state.fahrenheit]);
+  const key = view + JSON.stringify([changesSent(), board.rules.map(rule => rule.rule), past.map(alarm => alarm.until)]);
   const part = data ? (data.to - data.from) / data.times.length : 0;
   const pause = state.to && state.to < now() ? LATE_MS : Math.min(LATE_MS, Math.max(SOON_MS, part / 2));
   if (chosen.length && (key !== drawnFor || now() - drawnAt >= pause - SOON_MS / 4)) {
@@ -100,7 +103,7 @@ async function load(sensors, quantities) {
   found.limits = (board.rules.length ? (await ask('alarms/limits', {sensor: sensors})).limits : []).flatMap(limit => ['low', 'high']
     .filter(side => limit[side] !== null).map(side => ({...limit, isHigh: side === 'high', value: converted(limit.quantity, limit[side])})));
   found.alarms = [...past.filter(alarm => alarm.until), ...board.alarms]
-    .map(alarm => ({...alarm, from: Date.parse(alarm.since), to: alarm.until ? Date.parse(alarm.until) : found.to}));
+    .map(alarm => ({...alarm, sensor: canonical(alarm.sensor), from: Date.parse(alarm.since), to: alarm.until ? Date.parse(alarm.until) : found.to}));
   return found;
 }
 
@@ -131,6 +134,7 @@ function build(view, quantities, sensors) {
 function draw() {
   Object.assign(shared, {from: data.from, to: data.to, axis: Math.max(30, ...panels.map(p => p.prepare(data)))});
   panels.forEach(p => p.draw(data));
+  showNotes(data.notes);
   $('reset').hidden = !state.to;
   document.querySelectorAll('[data-range]').forEach(b => b.setAttribute('aria-pressed', String(!state.to && b.dataset.range === state.range)));
   say($('times'), `${moment(data.from, now())} to ${state.to ? moment(data.to, data.from) : 'now'}`);

@@ -10,6 +10,8 @@ let doneTimer = 0;
 
 export const field = (label, input, hint) => make('label', {class: 'field'}, make('span', {}, label), input, hint ? make('small', {}, hint) : null);
 
+export const check = (name, label) => make('label', {class: 'check'}, make('input', {name, type: 'checkbox'}), label);
+
 /** @param options pairs of value and label */
 export const select = (name, options, chosen) =>
   make('select', {name}, ...options.map(([value, label]) => make('option', {value, selected: value === chosen}, label)));
@@ -39,18 +41,20 @@ function tokenBox() {
  * Asks for some fields, and for the change token if this browser has none. A refusal is shown in the dialog, which keeps what was typed.
  *
  * @param send gets the values by their names, and makes the change
+ * @param isChange false if it only reads, and so needs no token
  */
-export function form({title, about, fields = [], action, send}) {
+export function form({title, about, fields = [], action, send, isChange = true}) {
+  const isLocked = () => isChange && !mayChange();
   const locked = tokenBox(), problem = make('p', {class: 'problem', role: 'alert'}), submit = make('button', {class: 'main'}, action);
   const author = make('input', {name: 'author', maxlength: 60, autocomplete: 'name', value: recall('author')});
-  const box = make('form', {}, about ? make('p', {class: 'about'}, about) : null, locked, ...fields, field('Your name, for the logbook (optional)', author),
-    problem, make('p', {class: 'buttons'}, button('Cancel', close), submit));
-  locked.hidden = mayChange();
+  const box = make('form', {}, about ? make('p', {class: 'about'}, about) : null, locked, ...fields,
+    isChange ? field('Your name, for the logbook (optional)', author) : null, problem, make('p', {class: 'buttons'}, button('Cancel', close), submit));
+  locked.hidden = !isLocked();
   box.addEventListener('submit', async event => {
     event.preventDefault();
     const values = Object.fromEntries(new FormData(box));
-    if (!mayChange() && !unlock(values.token)) return say(problem, 'Paste the link that peer link --change prints.');
-    remember('author', values.author.trim());
+    if (isLocked() && !unlock(values.token)) return say(problem, 'Paste the link that peer link --change prints.');
+    remember('author', author.value.trim());
     submit.disabled = true;
     say(problem, '');
     try {
@@ -62,12 +66,12 @@ export function form({title, about, fields = [], action, send}) {
       else done(error.message);
     } finally {
       submit.disabled = false;
-      locked.hidden = mayChange();
+      locked.hidden = !isLocked();
       refresh();
     }
   });
   open(title, box);
-  box.querySelector(mayChange() ? '.locked ~ * :is(input, select)' : 'input').focus();
+  box.querySelector(isLocked() ? 'input' : '.locked ~ * :is(input, select)').focus();
 }
 
 /** Sends a change and says what was done. With `undo`, the path and body of the opposite change, it offers that. */

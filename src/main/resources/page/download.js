@@ -1,26 +1,43 @@
-// Saves what the charts show: the values for a spreadsheet, and a picture.
+// Takes readings out: a table from /export, the printable /report, and a picture of the charts.
 
 import {drawn} from './charts.js';
-import {$, color} from './dom.js';
-import {now} from './server.js';
+import {field, form, select} from './dialog.js';
+import {$, color, make, names} from './dom.js';
+import {nameOf} from './sensors.js';
+import {address, now, preflight} from './server.js';
 import {state} from './state.js';
-import {moment, plain, zone} from './units.js';
+import {moment, month, plain, zone, zoneId} from './units.js';
 
 const MARGIN = 20, TITLE = 28, FONT = 'system-ui, sans-serif';
+/** The value of `every`, its words, and the longest time in days for which it is offered first. */
+const INTERVALS = [['', 'reading', 0.25], ['1m', 'minute', 0], ['15m', '15 minutes', 8], ['1h', 'hour', 100], ['1d', 'day', Infinity]];
 
-function save(blob, ending) {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(blob);
-  link.download = `readings ${plain(now()).replaceAll(':', '.')}.${ending}`;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
+const save = (href, ending) => make('a', {href, download: `readings ${plain(now()).replaceAll(':', '.')}.${ending}`}).click();
+const zoneParameter = zoneId ? {'time-zone': zoneId} : {};
+const shownTimes = ({from, to}) => ({from: new Date(from).toISOString(), to: new Date(Math.ceil(to / 1000) * 1000).toISOString()});
+const sensorField = first => field('Sensors', select('sensors', [['charted', names(state.sensors.map(nameOf), 3)], ['all', 'All sensors']], first));
+
+function table({panels, data}) {
+  const days = (data.to - data.from) / 86_400_000;
+  form({title: 'Download a table', about: `From ${moment(data.from, now())} to ${moment(data.to, now())}. Temperatures are in °C.`, action: 'Download', isChange: false,
+    fields: [sensorField('charted'),
+      field('One row for each', select('every', INTERVALS, INTERVALS.find(([, , most]) => days <= most)[0]), 'An interval has its mean, minimum and maximum.'),
+      field('Format', select('format', [['xlsx', 'Excel or LibreOffice (XLSX)'], ['csv', 'CSV']]))],
+    async send({sensors, every, format}) {
+      const url = address('export', {...sensors === 'all' ? {} : {sensor: state.sensors, quantity: [...new Set(panels.map(p => p.quantity))]},
+        ...shownTimes(data), ...every ? {every, stat: 'mean,min,max'} : {}, ...zoneParameter, format});
+      await preflight(url);
+      save(url, format);
+    }});
 }
 
-/** A column for each line. Where a point stands for several readings, it is their mean. */
-export function csv({panels, data}) {
-  const columns = panels.flatMap(p => p.sensors.map(({id}) => [`${id} ${state.fahrenheit ? p.quantity.replace(/_c$/, '_f') : p.quantity}`, data.lines[id]?.[p.quantity]?.mean ?? []]));
-  const rows = data.times.map((at, i) => [plain(at), ...columns.map(([, values]) => values[i] ?? '')]).filter(row => row.slice(1).some(v => v !== ''));
-  return [[`time (${zone})`, ...columns.map(([name]) => name)], ...rows].map(row => row.join()).join('\r\n') + '\r\n';
+function report({data}) {
+  const today = new Date(now());
+  const months = Array.from({length: 13}, (_, back) => new Date(today.getFullYear(), today.getMonth() - back, 15)).map(day => [plain(day).slice(0, 7), month(day)]);
+  form({title: 'Report', about: 'A page to print, with the lowest and highest value of each day, excursions and notes.', action: 'Open', isChange: false,
+    fields: [field('For', select('month', [...months, ['', 'The times in the charts']], months[1][0])), sensorField('all')],
+    send: values => make('a', {target: '_blank', href: address('report', {...values.sensors === 'all' ? {} : {sensor: state.sensors},
+      ...values.month ? {month: values.month} : shownTimes(data), ...zoneParameter})}).click()});
 }
 
 /** The charts below each other, with their legends as text. */
@@ -50,7 +67,16 @@ function picture({panels, data}) {
   return sheet;
 }
 
+function savePicture(shown) {
+  picture(shown).toBlob(blob => {
+    const url = URL.createObjectURL(blob);
+    save(url, 'png');
+    setTimeout(() => URL.revokeObjectURL(url), 10_000);
+  });
+}
+
 export function listen() {
-  $('save-csv').addEventListener('click', () => drawn().data && save(new Blob([csv(drawn())], {type: 'text/csv'}), 'csv'));
-  $('save-png').addEventListener('click', () => drawn().data && picture(drawn()).toBlob(blob => save(blob, 'png')));
+  for (const [id, take] of [['save-table', table], ['save-png', savePicture], ['report', report]]) {
+    $(id).addEventListener('click', () => drawn().panels.length && take(drawn()));
+  }
 }

@@ -16,7 +16,7 @@ export function shownTimes(state) {
 /**
  * Asks for lines, in about so many points.
  *
- * @return {from, to, times, lines, wait}: lines[sensor][quantity] has the lists mean, min and max, which have a value, null or nothing for
+ * @return {from, to, times, lines, notes, wait}: lines[sensor][quantity] has the lists mean, min and max, which have a value, null or nothing for
  *   each of the times; wait says why some lines are missing
  */
 export async function lines(sensors, quantities, {from, to}, points) {
@@ -30,9 +30,10 @@ export async function lines(sensors, quantities, {from, to}, points) {
   }
   const answer = await ask('history', question);
   const part = (answer.to - answer.from) / answer.points;
-  answer.sensors.forEach(({id, lines: own}) => Object.entries(own).forEach(([quantity, line]) => observe(id, quantity, line)));
+  answer.sensors.forEach(({id, lines: own}) => Object.entries(own).forEach(([quantity, line]) => observe(id, quantity, line, part <= HOUR_MS)));
   return {
     from: from ?? answer.from, to, wait: answer.sensors.find(sensor => sensor.wait)?.wait,
+    notes: answer.sensors.flatMap(({id, notes = []}) => notes.map(note => ({...note, id}))),
     times: Array.from({length: answer.points}, (_, i) => Math.min(answer.from + (i + 0.5) * part, Math.max(to, answer.from + i * part))),
     lines: Object.fromEntries(answer.sensors.map(sensor => [sensor.id, Object.fromEntries(Object.entries(sensor.lines)
       .filter(([, line]) => line.at.length).map(([quantity, line]) => [quantity, spread(line, answer.points, quantity)]))])),

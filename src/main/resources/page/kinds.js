@@ -6,7 +6,8 @@ import {described} from './units.js';
 const STATES = [[/^ok$/, ['Not OK', 'OK']], [/^closed$/, ['Open', 'Closed']], [/^(open|opened|door|window)$/, ['Closed', 'Open']],
   [/^contact$/, ['No contact', 'Contact']], [/^(leak|wet|flood)$/, ['Dry', 'Wet']], [/^motion$/, ['No motion', 'Motion']],
   [/^(occupancy|occupied|presence)$/, ['Empty', 'Occupied']], [/^(on|running|active|relay|switch|pump|heater|alarm|tamper)$/, ['Off', 'On']]];
-const COUNTER = /(^|_)(rain|rainfall|precipitation|total|counter|energy)(_|$)|_k?wh$|_m3$|counter$/, RATE = /rate|_(h|min|s)$|(ug|mg|g)_m3$/;
+const COUNTER = /(^|_)(rain_|rainfall|precipitation|total|energy)|counter|_k?wh$|_m3$/, NO_COUNTER = /rate|power|current|voltage|remaining/;
+const COUNTED_UNITS = ['', 'mm', 'cm', 'Wh', 'kWh', 'J', 'l', 'm³'];
 /** These say how the device is, and not what it measures. */
 export const HOUSEKEEPING = /^(battery|rssi|snr|noise$|linkquality|txpower)/;
 /** A counter that falls by less than a tenth has jittered, and has not begun again. */
@@ -14,14 +15,19 @@ const RESET = 0.9;
 const shapes = new Map(); // "sensor quantity" -> what its lines have shown: 'switch' or 'scale'
 const MOST_SHAPES = 2000;
 
-/** Learns from a line of /history, which sees more than a name does. */
-export function observe(id, quantity, {mean, min = mean, max = mean}) {
-  const key = id + ' ' + quantity, steps = max.slice(1).map((v, i) => min[i + 1] < RESET * max[i] ? -1 : Math.sign(v - max[i]));
+/**
+ * Learns from a line of /history, which says more than a name does.
+ *
+ * @param isFine whether its parts are short enough to tell a counter's resets from a value that goes up and down
+ */
+export function observe(id, quantity, {mean, min = mean, max = mean}, isFine) {
+  const key = id + ' ' + quantity;
   if (shapes.size > MOST_SHAPES) shapes.clear();
   if (isCounterName(quantity)) {
-    // Some gauges send the rain of each interval under the same name. That falls as often as it rises.
+    // The rain of each interval, or the water in a tank, may have a counter's name. It falls as often as it rises.
+    const steps = max.slice(1).map((v, i) => min[i + 1] < max[i] ? -1 : Math.sign(v - max[i]));
     const [falls, rises] = [-1, 1].map(sign => steps.filter(step => step === sign).length);
-    if (falls > 2 && falls > rises && mean.length >= 40) shapes.set(key, 'scale');
+    if (isFine && falls > 2 && falls >= 0.8 * rises) shapes.set(key, 'scale');
   } else if (![...min, ...max].every(v => v === 0 || v === 1)) {
     shapes.set(key, 'scale');
   } else if (min.includes(0) && max.includes(1) && !shapes.has(key)) {
@@ -29,7 +35,7 @@ export function observe(id, quantity, {mean, min = mean, max = mean}) {
   }
 }
 
-const isCounterName = quantity => COUNTER.test(quantity) && !RATE.test(quantity);
+const isCounterName = quantity => COUNTER.test(quantity) && !NO_COUNTER.test(quantity) && COUNTED_UNITS.includes(described(quantity).unit);
 export const isCounter = (id, quantity) => isCounterName(quantity) && shapes.get(id + ' ' + quantity) !== 'scale';
 
 /** The words for 0 and 1 if this is an on/off quantity, else null. @param present its newest value */

@@ -1,6 +1,8 @@
-// What is drawn on a chart besides its lines: limits, excursions, stretches of time, and bars.
+// What is drawn on a chart besides its lines: limits, alarms, notes, and bars.
 
 import {color} from './dom.js';
+
+const MOST_LABEL = 36;
 
 /** Runs `work` with a pen that cannot leave the plot, and with functions from times and values to pixels. */
 function within(plot, work) {
@@ -31,6 +33,37 @@ export function drawAlarms(plot, alarms) {
   within(plot, (pen, box, x) => {
     pen.fillStyle = color('--bad') + '24';
     alarms.forEach(({from, to}) => pen.fillRect(x(from), box.top, Math.max(2 * devicePixelRatio, x(to) - x(from)), box.height));
+  });
+}
+
+/** @param notes each a {from, to, label, isLeftOut, ink}: a line at each end, and hatching between them if the readings are left out */
+export function drawNotes(plot, notes) {
+  within(plot, (pen, box, x) => {
+    const unit = devicePixelRatio, bottom = box.top + box.height, end = box.left + box.width, taken = [[], []];
+    for (const {from, to, label, isLeftOut, ink} of notes) {
+      const [left, right] = [Math.max(box.left - unit, x(from)), Math.min(end + unit, x(to))];
+      pen.save();
+      pen.beginPath();
+      pen.rect(left, box.top, right - left, box.height);
+      pen.clip();
+      Object.assign(pen, {fillStyle: color(ink) + '14', strokeStyle: color(ink) + '66'});
+      pen.fill();
+      pen.beginPath();
+      for (let at = left - box.height; isLeftOut && at < right; at += 7 * unit) {
+        pen.moveTo(at, bottom);
+        pen.lineTo(at + box.height, box.top);
+      }
+      pen.stroke();
+      pen.restore();
+      pen.fillStyle = color(ink);
+      [left, right].forEach(at => pen.fillRect(Math.min(at, end - unit / 2), box.top, unit, box.height));
+
+      const letters = [...label], text = letters.length > MOST_LABEL ? letters.slice(0, MOST_LABEL - 1).join('') + '…' : label;
+      const width = pen.measureText(text).width + 4 * unit, start = left + 4 * unit + width <= end ? left + 4 * unit : Math.max(box.left, left - width);
+      const row = taken.findIndex(spans => spans.every(([a, b]) => b < start || a > start + width)); // without room, it is in the list below only
+      taken[row]?.push([start, start + width]);
+      if (row >= 0) write(pen, text, start, box.top + (11 + 13 * row) * unit, color('--text'));
+    }
   });
 }
 

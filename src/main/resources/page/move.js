@@ -21,9 +21,10 @@ export function keepTargets(s, hosts) {
   const hasTls = s.peer.http.startsWith('https://');
   own = s.peer.id;
   hasKey = hasTls && location.protocol === 'http:';
-  targets = hosts.filter(host => host.http && !Object.hasOwn(s.missing_since, host.id) && (!hasTls || !host.error && host.http.startsWith('https://')))
-    .map(host => ({id: host.id, origin: origin(host.http), hasTls, isSameRelease: host.version === s.peer.version}))
-    .filter(target => LOOPBACK.test(location.hostname) || !LOOPBACK.test(target.origin.replace(/^.*\/\/|:\d+$/g, '')))
+  const isProved = host => host.http && (!hasTls || !host.error && host.http.startsWith('https://'));
+  const target = host => ({id: host.id, origin: origin(host.http), isSameRelease: host.version === s.peer.version});
+  targets = hosts.map(host => isProved(host) ? target(host) : targets.find(({id}) => id === host.id)) // a busy member stays where it was
+    .filter(one => one && (LOOPBACK.test(location.hostname) || !LOOPBACK.test(one.origin.replace(/^.*\/\/|:\d+$/g, ''))))
     .sort((a, b) => b.isSameRelease - a.isSameRelease);
 }
 

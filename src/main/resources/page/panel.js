@@ -1,7 +1,7 @@
 // One chart with its legend. What is drawn in it comes from plots.js.
 
 import {color, make, say} from './dom.js';
-import {PLOTS} from './plots.js';
+import {drawBehind, PLOTS} from './plots.js';
 import {described, ticks} from './units.js';
 
 /* global uPlot */
@@ -49,7 +49,7 @@ export function panel({kind, quantity, sensors, per}, shared, onCursor, onZoom) 
   const place = make('div', {class: 'plot'});
   const box = make('figure', {'data-quantity': quantity, 'data-kind': kind}, make('figcaption', {}, make('h3', {}, title), when), place,
     make('ul', {class: 'legend'}, ...legend.map(entry => entry.item)));
-  let plot = null, content = null;
+  let plot = null, content = null, latest = null;
 
   const line = {width: 0, stroke: 'transparent', points: {show: false}};
   const axis = {stroke: color('--quiet'), font: '11px system-ui, sans-serif', ticks: {show: false}};
@@ -66,8 +66,8 @@ export function panel({kind, quantity, sensors, per}, shared, onCursor, onZoom) 
     ],
     cursor: {sync: {key: 'time'}, points: {show: false}, y: false, drag: {x: true, y: false, setScale: false}},
     hooks: {
-      drawAxes: [u => content.under(u)],
-      draw: [u => content.over(u)],
+      drawAxes: [u => drawBehind(u, quantity, sensors, latest)],
+      draw: [u => content.draw(u)],
       setCursor: [u => onCursor(u.cursor.left >= 0 ? u.cursor.idx : null)],
       setSelect: [u => {
         if (u.select.width > 4) onZoom(u.posToVal(u.select.left, 'x'), u.posToVal(u.select.left + u.select.width, 'x'));
@@ -83,6 +83,7 @@ export function panel({kind, quantity, sensors, per}, shared, onCursor, onZoom) 
 
     /** Takes new data, and returns the room that the labels of its values need, in pixels. */
     prepare(data) {
+      latest = data;
       content = PLOTS[kind](quantity, sensors, data);
       const [least, greatest] = room(content.span);
       const step = 10 ** Math.floor(Math.log10((greatest - least) / 5 || 1)); // about that of the axis

@@ -1,9 +1,9 @@
 // The three kinds of chart. Each turns its data into what a panel draws:
-// {columns, span, range(i), at(i, place), under(plot), over(plot)}, where span is what the axis must show, and i is a sensor's place.
+// {columns, span, range(i), at(i, place), draw(plot)}, where span is what the axis must show, and i is a sensor's place.
 
 import {valueAt} from './history.js';
 import {states} from './kinds.js';
-import {drawAlarms, drawBars, drawLimits, drawStates} from './marks.js';
+import {drawAlarms, drawBars, drawLimits, drawNotes, drawStates} from './marks.js';
 import {amount, described, value} from './units.js';
 
 /** Lines closer than this share a chart, however level they are. For other units it is half their size. */
@@ -36,8 +36,13 @@ export function apart(sensors, quantity, data) {
   return [...new Set(sensors.map(groupOf))].map(group => sensors.filter(sensor => groupOf(sensor) === group));
 }
 
-const alarmsIn = (data, sensors, quantity) =>
-  data.alarms.filter(alarm => sensors.some(({id}) => id === alarm.sensor) && [null, quantity].includes(alarm.quantity));
+/** What lies behind every kind of chart: the times of its sensors' alarms, and their notes. */
+export function drawBehind(plot, quantity, sensors, data) {
+  const own = id => sensors.find(sensor => sensor.id === id);
+  drawAlarms(plot, data.alarms.filter(alarm => own(alarm.sensor) && [null, quantity].includes(alarm.quantity)));
+  drawNotes(plot, data.notes.filter(note => own(note.id)).map(note => ({from: Date.parse(note.from), to: Date.parse(note.to), isLeftOut: note.exclude,
+    label: (note.exclude ? 'left out: ' : '') + note.text, ink: sensors.length > 1 ? own(note.id).color : '--quiet'})));
+}
 
 function lines(quantity, sensors, data) {
   const none = new Array(data.times.length).fill(null), {unit} = described(quantity);
@@ -65,8 +70,7 @@ function lines(quantity, sensors, data) {
       const v = all[i] ? valueAt(all[i].mean, place) : null;
       return v === null ? null : value(v, unit);
     },
-    under: plot => drawAlarms(plot, alarmsIn(data, sensors, quantity)),
-    over: plot => drawLimits(plot, marked),
+    draw: plot => drawLimits(plot, marked),
   };
 }
 
@@ -76,8 +80,7 @@ function onOff(quantity, sensors, data) {
     columns: [], span: [0, 1],
     range: i => 'bar: ' + sensors[i].words[1].toLowerCase(),
     at: (i, place) => lanes[i].states[place] ? sensors[i].words[Number(lanes[i].states[place].on)] : null,
-    under: plot => drawAlarms(plot, alarmsIn(data, sensors, quantity)),
-    over: plot => drawStates(plot, lanes),
+    draw: plot => drawStates(plot, lanes),
   };
 }
 
@@ -90,8 +93,7 @@ function counter(quantity, sensors, data) {
       const bar = series[i].bars.find(({from, to}) => from <= data.times[place] && data.times[place] < to);
       return bar ? value(bar.amount, unit) : null;
     },
-    under: plot => drawAlarms(plot, alarmsIn(data, sensors, quantity)),
-    over: plot => drawBars(plot, series),
+    draw: plot => drawBars(plot, series),
   };
 }
 

@@ -6,19 +6,29 @@ import {ask, attempt, now} from './server.js';
 import {described, value, valuesOf} from './units.js';
 
 const TODAY_EVERY_MS = 15_000;
-const known = new Map(); // id -> its entry in /sensors
+const known = new Map(); // each id of a sensor -> its entry in /sensors
 const todays = new Map(); // "sensor quantity" -> {amount, total, day, at} of a counter
 
 export const sensorOf = id => known.get(id);
 export const nameOf = id => known.get(id)?.name || id;
-export const allSensors = () => [...known.values()];
+export const allSensors = () => [...new Set(known.values())].filter(sensor => !sensor.hidden);
+
+/** The id by which the page knows a sensor. */
+export const canonical = id => known.get(id)?.id ?? id;
+
+/** The peer lists a sensor with several ids under the one that spoke last. The page needs one that stays. */
+export async function askSensors(parameters) {
+  const answer = await ask('sensors', parameters);
+  answer.sensors.forEach(sensor => { sensor.id = sensor.ids[0] ?? sensor.id; });
+  return answer;
+}
 
 /** Begins a round with the sensors of the tiles, and asks for those of `others` that are not among them. */
 export async function learn(sensors, others) {
-  const absent = [...new Set(others)].filter(id => !sensors.some(sensor => sensor.id === id));
-  const more = absent.length ? (await ask('sensors', {limit: absent.length, first: absent})).sensors.filter(({id}) => absent.includes(id)) : [];
+  const absent = [...new Set(others)].filter(id => !sensors.some(sensor => sensor.ids.includes(id)));
+  const more = absent.length ? (await askSensors({limit: absent.length, first: absent, hidden: ''})).sensors : [];
   known.clear();
-  [...sensors, ...more].forEach(sensor => known.set(sensor.id, sensor));
+  [...sensors, ...more.filter(({ids}) => ids.some(id => absent.includes(id)))].forEach(sensor => sensor.ids.forEach(id => known.set(id, sensor)));
 }
 
 /** Works out today's amounts for the counters of these sensors, if they have moved. */

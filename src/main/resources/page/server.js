@@ -4,6 +4,10 @@ import {recall, remember} from './access.js';
 
 const PATIENCE_MS = 8000, CHANGE_PATIENCE_MS = 45_000, CLOCKS_MAY_DIFFER_MS = 3000, MOST_REASON = 400;
 let ahead = 0; // of the peer's clock, compared with that of this device
+let sent = 0;
+
+/** Grows with each change from this page: what was asked before it is old. */
+export const changesSent = () => sent;
 
 /** The peer answers, but not this question: perhaps it is busy. */
 export class Refusal extends Error {
@@ -50,11 +54,21 @@ export async function tell(path, body) {
   if (recall('author')) headers['Sensornet-Author'] = encodeURIComponent(recall('author'));
   const answer = await fetch(path, {method: 'POST', headers, body: JSON.stringify(body), signal: AbortSignal.timeout(CHANGE_PATIENCE_MS)})
     .catch(() => { throw new Refusal('This host did not answer. The change may have been made: look before you try again.', 0); });
+  sent++;
   if (answer.status === 401) {
     remember('change', '');
     throw new Refusal('This host does not accept the token. In a group without a key, each host has its own.', 401);
   }
   return read(answer);
+}
+
+/** Throws the Refusal that a download would get, which a browser would not show. */
+export async function preflight(url) {
+  const send = method => fetch(url, {method, signal: AbortSignal.timeout(CHANGE_PATIENCE_MS)}).catch(() => { throw new Refusal('This host did not answer.', 0); });
+  if ((await send('HEAD')).ok) return;
+  const answer = await send('GET'); // only this has the reason
+  if (answer.ok) await answer.body.cancel();
+  else await read(answer);
 }
 
 async function read(answer) {

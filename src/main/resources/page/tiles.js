@@ -1,15 +1,15 @@
 // The newest values: a tile for each sensor, with its last day as a small line.
 
 import {alarmed, alarmsOf} from './alarms.js';
-import {showMenu} from './care.js';
+import {isHidden, showMenu} from './care.js';
 import {colorOf} from './charts.js';
 import {$, button, isPhone, make, refill, say} from './dom.js';
 import {beginning, lines} from './history.js';
 import {growth, HOUSEKEEPING, states} from './kinds.js';
-import {countToday, learn, nameOf, newest} from './sensors.js';
-import {ask, attempt, now} from './server.js';
+import {askSensors, canonical, countToday, learn, nameOf, newest, sensorOf} from './sensors.js';
+import {attempt, changesSent, now} from './server.js';
 import {change, focusOn, MOST_CHARTED, RANGES, settle, state, toggled} from './state.js';
-import {amount, count, described, length, valuesOf} from './units.js';
+import {amount, count, described, isDerived, length, valuesOf} from './units.js';
 
 const MOST = 24, PAGE = 15, FIRST_CHARTED = 3;
 const DAY_MS = 86_400_000, SPARK_POINTS = 48, SPARK_HEIGHT = 20, SPARKS_AT_ONCE = 12;
@@ -20,19 +20,23 @@ const CALM = {'°C': 6, '°F': 11};
 const tiles = new Map(); // sensor -> its tile, for those that are shown
 let sparksFor = '', sparksAt = 0, begin = 0;
 
-/** @param hosts the /status of this peer and the others, which know their sensors that make values up or have none */
-export async function refresh(hosts) {
+/**
+ * @param hosts the /status of this peer and the others, which know their sensors that make values up or have none
+ * @param shared the sensors that several hosts can receive
+ */
+export async function refresh(hosts, shared = []) {
   const first = [...new Set([...alarmed(), ...state.favourites])];
-  const answer = await ask('sensors', {match: state.match, sort: state.sort, from: state.page * PAGE, limit: MOST, first});
+  const answer = await askSensors({match: state.match, sort: state.sort, from: state.page * PAGE, limit: MOST, first});
   if (answer.matching > MOST) answer.sensors.length = Math.min(PAGE, answer.sensors.length);
   if (!answer.sensors.length && state.page && answer.matching) return change({page: 0});
-  answer.sensors.sort((a, b) => alarmsOf(b.id).length - alarmsOf(a.id).length);
   await learn(answer.sensors, [...alarmed(), ...state.sensors ?? []]);
+  answer.sensors.sort((a, b) => alarmsOf(b.id).length - alarmsOf(a.id).length);
+  follow();
   if (!begin && answer.sensors.length) await attempt(() => choose(answer.sensors));
   await countToday([...new Set([...answer.sensors.map(s => s.id), ...state.sensors ?? []])]);
 
   const never = state.page ? [] : hosts.flatMap(host => (host.silent_sensors ?? []).map(sensor => ({...sensor, host: host.id})))
-    .filter(sensor => sensor.id.toLowerCase().includes(state.match.toLowerCase()));
+    .filter(sensor => !isHidden(sensor.id) && sensor.id.toLowerCase().includes(state.match.toLowerCase()));
   const mock = new Set(hosts.flatMap(host => host.mock_sensors ?? []));
   showPages(answer.matching);
   refill($('tiles'), JSON.stringify([answer.sensors.map(s => s.id), never]), () => {
@@ -41,10 +45,22 @@ export async function refresh(hosts) {
     answer.sensors.forEach(s => tiles.set(s.id, before.get(s.id) ?? tile(s.id)));
     return [...[...tiles.values()].map(t => t.box), ...never.map(neverSeen)];
   });
-  answer.sensors.forEach(sensor => update(tiles.get(sensor.id), sensor, mock.has(sensor.id)));
+  answer.sensors.forEach(sensor => update(tiles.get(sensor.id), sensor, sensor.ids.some(id => mock.has(id))));
+  answer.sensors.forEach(sensor => showReceivers(tiles.get(sensor.id), shared.findLast(one => sensor.ids.includes(one.id) && one.hosts.length)
+    ?? shared.find(one => sensor.ids.includes(one.id))));
   $('empty').hidden = answer.matching + never.length > 0;
   say($('empty'), state.match ? 'No sensor has this in its name.' : 'No readings yet. The tile of a sensor appears here with its first reading.');
   if (await attempt(() => refreshSparks(answer.sensors))) sparksFor = ''; // the next round tries again
+}
+
+/** Keeps the choice of sensors right when they are joined or hidden. */
+function follow() {
+  const current = ids => [...new Set(ids.map(canonical))].filter(id => !sensorOf(id)?.hidden || alarmsOf(id).length);
+  const [sensors, favourites] = [current(state.sensors ?? []), current(state.favourites)];
+  if (String(favourites) !== String(state.favourites)) settle({favourites});
+  if (String(sensors) === String(state.sensors ?? [])) return;
+  settle({sensors: sensors.length ? sensors : null});
+  if (!sensors.length) begin = 0; // choose again
 }
 
 /** What is charted at first: the sensors in alarm, or else some that are alive; and a day, or less if the record is younger, or more if all is older. */
@@ -73,7 +89,7 @@ function tile(id) {
     name: make('button', {type: 'button', class: 'name', title: 'Show or hide in the charts'}, make('i', {class: 'swatch'}), make('span')),
     menu: button('⋯', () => showMenu(id), {class: 'menu-button'}),
     star: make('button', {type: 'button', class: 'star', 'aria-label': 'Favourite: ' + id}, '★'),
-    age: make('span', {class: 'age'}), big: make('b'), unit: make('span'), more: make('p', {class: 'more'}),
+    age: make('span', {class: 'age'}), big: make('b'), unit: make('span'), more: make('p', {class: 'more'}), via: make('p', {class: 'via'}),
     path: document.createElementNS(SVG, 'path'), sequence: 0, grewAt: 0,
   };
   const svg = document.createElementNS(SVG, 'svg');
@@ -81,7 +97,7 @@ function tile(id) {
   svg.setAttribute('preserveAspectRatio', 'none');
   svg.setAttribute('aria-hidden', 'true');
   svg.append(t.path);
-  t.box = make('li', {class: 'tile', 'data-sensor': id}, make('h3', {}, t.name, t.star, t.menu), t.age, make('p', {class: 'big'}, t.big, ' ', t.unit), t.more, svg);
+  t.box = make('li', {class: 'tile', 'data-sensor': id}, make('h3', {}, t.name, t.star, t.menu), t.age, make('p', {class: 'big'}, t.big, ' ', t.unit), t.more, t.via, svg);
   t.name.addEventListener('click', () => isPhone() ? focusOn(id) : change({sensors: toggled(state.sensors ?? [], id).slice(-MOST_CHARTED)}));
   t.star.addEventListener('click', () => change({favourites: toggled(state.favourites, id)}));
   return t;
@@ -106,7 +122,8 @@ function small(id, name, v) {
 }
 
 function update(t, sensor, isMock) {
-  const alarms = alarmsOf(sensor.id), values = valuesOf(sensor);
+  const alarms = alarmsOf(sensor.id), asked = [...state.quantities ?? [], alarms[0]?.quantity];
+  const values = valuesOf(sensor).filter(([name]) => !isDerived(sensor, name) || asked.includes(name));
   const main = values.find(([name]) => name === alarms[0]?.quantity) ?? values.find(([name]) => !HOUSEKEEPING.test(name)) ?? values[0];
   const shown = main && newest(sensor.id, main[0]), about = main && described(main[0]);
   [t.main, t.kind] = [main?.[0], shown?.kind];
@@ -127,6 +144,13 @@ function update(t, sensor, isMock) {
   t.star.setAttribute('aria-pressed', String(state.favourites.includes(sensor.id)));
 }
 
+function showReceivers({via}, shared) {
+  const {kind, hosts = [], lost = [], only_one_left: isLast = false} = shared ?? {};
+  say(via, !hosts.length ? '' : `${kind} by ${isLast ? 'only ' : kind === 'polled' && hosts.length > 1 ? 'one of ' : ''}${hosts.join(', ')}`);
+  via.title = lost.length ? 'No longer by ' + lost.join(', ') : '';
+  via.classList.toggle('last', isLast);
+}
+
 /** How old the newest reading is, and whether something is wrong with the sensor. */
 function age(t, {sequence, age_seconds: old, quiet_since: quiet}) {
   if (t.sequence && sequence > t.sequence) t.grewAt = now();
@@ -138,7 +162,7 @@ function age(t, {sequence, age_seconds: old, quiet_since: quiet}) {
 }
 
 async function refreshSparks(sensors) {
-  const key = sensors.map(s => s.id + ' ' + tiles.get(s.id).main).join(), span = {from: Math.max(begin, now() - DAY_MS), to: now()};
+  const key = sensors.map(s => s.id + ' ' + tiles.get(s.id).main).join() + changesSent(), span = {from: Math.max(begin, now() - DAY_MS), to: now()};
   if (!sensors.length || key === sparksFor && now() - sparksAt < Math.max(10_000, (span.to - span.from) / SPARK_POINTS)) return;
   [sparksFor, sparksAt] = [key, now()];
   for (let i = 0; i < sensors.length; i += SPARKS_AT_ONCE) {

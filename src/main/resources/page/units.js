@@ -30,9 +30,12 @@ function label(words) {
   return Object.hasOwn(WORDS, words[0]) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The quantities of a sensor that have a value, as pairs of name and recorded value. */
-export const rawValuesOf = ({temperature_c, humidity_pct, pressure_hpa, further}) =>
-  Object.entries({temperature_c, humidity_pct, pressure_hpa, ...further}).filter(([, v]) => v !== null);
+/** The quantities of a sensor that have a value, as pairs of name and recorded value. Those that the peer works out come last. */
+export const rawValuesOf = ({temperature_c, humidity_pct, pressure_hpa, further, derived = {}}) =>
+  [...Object.entries({temperature_c, humidity_pct, pressure_hpa, ...further}), ...Object.entries(derived).filter(([name]) => !Object.hasOwn(further, name))]
+    .filter(([, v]) => v !== null);
+
+export const isDerived = (sensor, name) => Object.hasOwn(sensor?.derived ?? {}, name) && !Object.hasOwn(sensor.further, name);
 
 /** The same in the viewer's units. */
 export const valuesOf = sensor => rawValuesOf(sensor).map(([name, v]) => [name, converted(name, v)]);
@@ -69,7 +72,9 @@ const HM = times({hour: '2-digit', minute: '2-digit'}), HMS = times({hour: '2-di
 const DATE = times({weekday: 'short', day: 'numeric', month: 'short'}), SHORT = times({day: 'numeric', month: 'short'});
 const MONTH = times({month: 'short', year: 'numeric'}), FULL = times({day: 'numeric', month: 'short', year: 'numeric'});
 
-export const zone = Intl.DateTimeFormat().resolvedOptions().timeZone || 'the zone of this device';
+export const zoneId = Intl.DateTimeFormat().resolvedOptions().timeZone;
+export const zone = zoneId || 'the zone of this device';
+export const month = at => MONTH.format(at);
 export const clock = at => HMS.format(at);
 
 const sameDay = (a, b) => new Date(a).toDateString() === new Date(b).toDateString();

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,10 +67,8 @@ class PageIT {
 
             browser.evaluate("window.saved = {}; const url = URL.createObjectURL; URL.createObjectURL = blob => { const r = new FileReader();"
                     + "r.onload = () => { saved[blob.type] = r.result.split(',')[1]; }; r.readAsDataURL(blob); return url(blob); };"
-                    + "['save-csv', 'save-png'].forEach(id => document.getElementById(id).click())");
-            browser.await("both files", "Object.keys(saved).sort().join() === 'image/png,text/csv'");
-            String table = new String(Base64.getDecoder().decode((String) browser.evaluate("saved['text/csv']")), StandardCharsets.UTF_8);
-            assertTrue(table.matches("(?s)time \\(UTC\\),attic temperature_c,cellar temperature_c,.*\r\n\\d{4}-.*"), table);
+                    + "document.getElementById('save-png').click()");
+            browser.await("the picture", "'image/png' in saved");
             Files.write(PICTURES.resolve("page-saved.png"), Base64.getDecoder().decode((String) browser.evaluate("saved['image/png']")));
 
             // What was zoomed stays, and each answer is drawn once.
@@ -134,6 +131,8 @@ class PageIT {
             aRuleIsAddedWithTheToken(browser, key);
             chartsFitTheirSensors(browser);
             theAlarmIsSeenToOnAPhone(browser);
+            sensorsAreNamedJoinedAndHidden(browser, first);
+            notesDerivedValuesAndFiles(browser);
             assertEquals(List.of(), browser.errors().stream().filter(error -> !error.matches(".*status of 40[01].*")).toList());
 
             Object view = browser.evaluate("location.hash");
@@ -155,15 +154,22 @@ class PageIT {
     private static void aRuleIsAddedWithTheToken(Browser browser, GroupKey key) throws IOException {
         browser.press("main", "Add a rule");
         browser.await("how to get a token", "document.querySelector('dialog').innerText.includes('peer link --change')");
-        browser.fill("sensor", "freezer-1");
-        browser.fill("high", "-70");
+        browser.fill("rule", "frezer-1 above -70");
         browser.fill("token", key.viewToken());
         browser.press("dialog", "Add");
         browser.awaitText("dialog .problem", "does not accept the token");
         browser.fill("token", "http://lab.local/?token=" + key.viewToken() + "#change=" + key.changeToken());
-        browser.fill("rule", "frezer-1 above -70");
         browser.press("dialog", "Add");
         browser.awaitText("dialog .problem", "freezer-1");
+        browser.fill("rule", "cellar above 30");
+        browser.press("dialog", "Add");
+        browser.awaitText("#health:not(.good) #head", "^(Alarm: )?cellar has been (quiet|silent) since ");
+        browser.press("#rules", "Remove");
+        browser.press("dialog", "Remove");
+        browser.awaitText("#health.good #head", "^Both hosts hold");
+
+        browser.press("main", "Add a rule");
+        browser.fill("sensor", "freezer-1");
         browser.fill("high", "-70");
         browser.press("dialog", "Add");
         browser.awaitText("#head", "^Alarm: freezer-1 is at -58.6 °C, above -70.0 °C since ");
@@ -217,6 +223,72 @@ class PageIT {
         browser.press("[data-sensor=fridge]", "fridge");
         browser.await("its chart is on the screen", "location.hash.endsWith('sensors=fridge')"
                 + " && Math.abs(document.getElementById('history').getBoundingClientRect().top) < 20");
+    }
+
+    private static void sensorsAreNamedJoinedAndHidden(Browser browser, PeerProcess peer) throws IOException {
+        Instant now = Instant.now();
+        List<String> radio = new ArrayList<>(List.of("DATA|Toyota-d9f1|" + now + "|9||"));
+        for (int minutes = 60; minutes >= 0; minutes--) {
+            radio.add("DATA|Nexus-TH-1-" + (minutes > 30 ? "181|" : "42|") + now.minusSeconds(60L * minutes) + "|" + (minutes > 30 ? 14 : 15) + "||");
+        }
+        peer.feed(radio);
+        browser.press("[data-sensor=Nexus-TH-1-181]", "⋯");
+        browser.press("dialog", "Rename");
+        browser.fill("name", "<i>Seeds</i> 種");
+        browser.press("dialog", "Rename");
+        browser.awaitText("#suggestions", "^Is Nexus-TH-1-42 the same sensor as <i>Seeds<.i> 種");
+        browser.press("#suggestions", "Yes");
+        browser.await("one tile", "document.querySelectorAll('[data-sensor^=Nexus]').length === 1");
+        browser.press("[data-sensor^=Nexus]", "<i>Seeds");
+        browser.awaitText("figure .legend", "^<i>Seeds<.i> 種14.0 to 15.015.0$");
+        browser.press("[data-sensor^=Nexus]", "⋯");
+        browser.press("dialog", "Separate Nexus-TH-1-42");
+        browser.await("two again", "document.querySelectorAll('[data-sensor^=Nexus]').length === 2");
+
+        browser.press("[data-sensor^=Toyota]", "Toyota");
+        browser.press("[data-sensor^=Toyota]", "⋯");
+        browser.press("dialog", "Hide");
+        browser.fill("pattern", "Toyota-*");
+        browser.press("dialog", "Hide");
+        browser.await("no tile and no chart", "!document.querySelector('[data-sensor^=Toyota]') && !location.hash.includes('Toyota')");
+        browser.press("#hidden", "Show again");
+        browser.awaitText("[data-sensor^=Toyota] .big", "9.0");
+    }
+
+    private static void notesDerivedValuesAndFiles(Browser browser) {
+        browser.evaluate("import('/state.js').then(m => m.change({range: '6h', sensors: ['freezer-1', 'greenhouse']}))");
+        browser.press("#quantities", "Dew point");
+        browser.awaitText("[data-quantity=dew_point_c]", "^Dew point, °C.*greenhouse1\\d.\\d to ");
+        browser.awaitText("[data-sensor=greenhouse] .more", "Dew point 1\\d.\\d °C");
+
+        browser.evaluate("HTMLAnchorElement.prototype.click = function () { fetch(this.href).then(a => a.text()).then(text => window.file = text); }");
+        browser.press("#history", "Download");
+        browser.fill("every", "1d");
+        browser.fill("format", "csv");
+        browser.press("dialog", "Download");
+        browser.await("the peak is in the table", "/time.*freezer-1.*max.*greenhouse[^]*,-58.6,/i.test(window.file)");
+        browser.press("#history", "Report");
+        browser.fill("month", "");
+        browser.press("dialog", "Open");
+        browser.await("the report of all sensors", "/<html[^]*incubator/.test(window.file)");
+
+        browser.press("#history", "Note");
+        browser.fill("text", "<u>on the bench</u>");
+        browser.fill("from", local(browser, -120));
+        browser.fill("to", local(browser, 2));
+        browser.evaluate("document.querySelector('dialog [name=exclude]').click()");
+        browser.press("dialog", "Add");
+        browser.awaitText("#chart-notes", "^<u>on the bench<.u>freezer-1, .* left out of charts and means. By Zoë");
+        browser.awaitText("figure .legend", "^freezer-1-80.1 to -78.9");
+        browser.press("#chart-notes", "Remove");
+        browser.awaitText("figure .legend", "^freezer-1-80.1 to -58.6");
+        browser.press("#done", "Undo");
+        browser.awaitText("#chart-notes", "left out");
+    }
+
+    /** So many minutes from now, as a field for a time takes it. */
+    private static String local(Browser browser, int minutes) {
+        return (String) browser.evaluate("new Date(Date.now() + 60000 * " + minutes + ").toLocaleString('sv').slice(0, 16).replace(' ', 'T')");
     }
 
     @Test
@@ -277,6 +349,8 @@ class PageIT {
             browser.screenshot(PICTURES.resolve("page-troubles.png"));
             browser.evaluate("import('/panel.js').then(m => window.axis = m.panel({kind: 'lines', quantity: 'pressure_hpa', sensors: [{id: 'late',"
                     + " color: '--line0'}]}, {}).prepare({times: [], limits: [], lines: {late: {pressure_hpa: {least: 1013.25, greatest: 1013.25}}}}))");
+            assertEquals("rain_mm,energy_kwh,gas_m3", browser.evaluate("import('/kinds.js').then(m => ['rain_mm', 'rain_mm_h', 'energy_kwh', 'rain',"
+                    + " 'total_power_w', 'gas_m3', 'pm25_ug_m3'].filter(name => m.isCounter('x', name)).join())"));
             assertEquals("1,2,3", growth(browser, "[5, 7, 10], max: [6, 8, 11]"));
             assertEquals("1,3,2", growth(browser, "[50, 1, 2], max: [51, 53, 3]"), "a reset inside a part");
             assertEquals("1,2,1", growth(browser, "[50, 0, 2], max: [51, 2, 3]"), "a reset between two parts");

@@ -1,0 +1,40 @@
+// Notes on the charts, and stretches that are left out of them.
+
+import {act, check, commit, field, form, select} from './dialog.js';
+import {$, button, make, refill} from './dom.js';
+import {allSensors, nameOf} from './sensors.js';
+import {now, Refusal} from './server.js';
+import {state} from './state.js';
+import {moment, plain} from './units.js';
+
+const MOST_LISTED = 50;
+
+/** @param notes those of the charted sensors in the times shown */
+export function showNotes(notes) {
+  const distinct = [...new Map(notes.map(note => [JSON.stringify([note.sensor, note.from, note.to, note.text]), note])).values()] // one with a * comes for each sensor
+    .sort((a, b) => Date.parse(b.from) - Date.parse(a.from)).slice(0, MOST_LISTED);
+  refill($('chart-notes'), JSON.stringify([distinct, distinct.map(note => nameOf(note.sensor))]), () => distinct.map(({sensor, from, to, text, exclude, by}) => {
+    const [start, end] = [from, to].map(Date.parse), note = {sensor, text, from, to};
+    return make('li', {}, make('p', {}, text, make('small', {}, `${nameOf(sensor)}, ${moment(start, now())}${end > start ? ' to ' + moment(end, start) : ''}`
+      + `${exclude ? ', left out of charts and means' : ''}. By ${by}.`)),
+    button('Remove', () => act('Remove the note', 'note', {...note, undo: true}, ['note', {...note, exclude}]), {'aria-label': 'Remove the note ' + text}));
+  }));
+}
+
+/** A zoomed chart gives the times, so a stretch can be chosen by dragging over it. */
+export function addNote(id = state.sensors?.[0]) {
+  const time = (name, at) => make('input', {name, type: 'datetime-local', required: name === 'from', value: at ? plain(at).slice(0, 16).replace(' ', 'T') : null});
+  const iso = local => new Date(local).toISOString();
+  form({title: 'Add a note', action: 'Add',
+    fields: [field('Note', make('input', {name: 'text', required: true, maxlength: 1000, autocomplete: 'off', placeholder: 'Door open for defrost'})),
+      field('Sensor', select('sensor', allSensors().map(one => [one.id, nameOf(one.id)]), id)),
+      field('From', time('from', state.from || now())), field('To (optional)', time('to', state.to)),
+      check('exclude', 'Leave these readings out of charts and means. They stay in the record.')],
+    send({sensor, text, from, to, exclude}) {
+      if (to ? to < from || exclude && to === from : exclude) throw new Refusal('A stretch needs an end that is after its beginning.');
+      const note = {sensor, text, from: iso(from), to: iso(to || from)};
+      return commit('note', {...note, exclude: Boolean(exclude)}, ['note', {...note, undo: true}]);
+    }});
+}
+
+export const listen = () => $('add-note').addEventListener('click', () => addNote());
