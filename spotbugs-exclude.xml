@@ -7,7 +7,7 @@
 
   <!-- One number names one start of the peer; there is no second one. -->
   <Match>
-    <Class name="sensornet.Peer"/><Method name="start"/>
+    <Or><Class name="sensornet.Peer"/><Class name="sensornet.PeerLogbook"/></Or><Method name="start"/>
     <Bug pattern="DMI_RANDOM_USED_ONLY_ONCE"/>
   </Match>
   <!-- It is kept in a field, and every reading uses it. -->
@@ -31,7 +31,6 @@
       <And><Class name="sensornet.sensor.device.HwmonDevices"/><Method name="in"/></And>
       <And><Class name="sensornet.sensor.device.IioDevices"/><Method name="channel"/></And>
       <And><Class name="sensornet.sensor.device.Sysfs"/><Method name="~lambda\$list\$\d+"/></And>
-      <And><Class name="sensornet.query.SensorTable"/><Method name="look"/></And>
       <And><Class name="sensornet.store.RealDisk"/><Method name="~lambda\$list\$\d+"/></And>
       <And><Class name="sensornet.verify.DirectoryRecord"/><Method name="~lambda\$csvFiles\$\d+"/></And>
       <Class name="sensornet.verify.Cursor"/>
@@ -40,7 +39,10 @@
   </Match>
   <!-- The caller has changed what the waiting threads look at. -->
   <Match>
-    <Class name="sensornet.net.Backlog"/><Method name="wake"/>
+    <Or>
+      <And><Class name="sensornet.net.Backlog"/><Method name="wake"/></And>
+      <And><Class name="sensornet.feed.Signal"/><Method name="raise"/></And>
+    </Or>
     <Bug pattern="NN_NAKED_NOTIFY"/>
   </Match>
   <!-- Whether it was in time makes no difference: close() comes next. -->
@@ -73,10 +75,30 @@
     <Class name="sensornet.sensor.device.Sysfs"/>
     <Bug pattern="DMI_HARDCODED_ABSOLUTE_FILENAME"/>
   </Match>
-  <!-- In a handler of two kinds of exception it sees only the first. -->
+  <!-- Where the Debian package keeps its data. -->
   <Match>
-    <Class name="sensornet.query.SensorTable"/><Method name="sensors"/>
-    <Bug pattern="BC_VACUOUS_INSTANCEOF"/>
+    <Class name="sensornet.cli.ChangeOptions"/>
+    <Bug pattern="DMI_HARDCODED_ABSOLUTE_FILENAME"/>
+  </Match>
+  <!-- Of the store's thread; only the line of warning is for others, and volatile. -->
+  <Match>
+    <Or><Class name="sensornet.store.retention.AgeSearch"/><Class name="sensornet.store.retention.TrustedClock"/></Or>
+    <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
+  </Match>
+  <!-- Buffers and cursors that are parsed in place. Their fields are public for the other parts of the store. -->
+  <Match>
+    <Or>
+      <Class name="sensornet.csvfile.CsvBlocks"/><Class name="sensornet.store.file.Bytes"/>
+      <Class name="sensornet.store.file.LineScanner"/><Class name="sensornet.store.log.JournalLine"/>
+    </Or>
+    <Bug pattern="PA_PUBLIC_PRIMITIVE_ATTRIBUTE"/>
+  </Match>
+  <!-- No other code takes these locks, but that of JournalViews, which is the GroupView on purpose. -->
+  <Match>
+    <Or>
+      <Class name="sensornet.cli.log.Logging"/><Class name="sensornet.query.SensorTable"/><Class name="sensornet.feed.JournalViews$1"/>
+    </Or>
+    <Bug code="USO"/>
   </Match>
   <!-- No class outside the program extends it, and none has a finalizer. -->
   <Match>

@@ -21,6 +21,7 @@ import java.util.List;
 public record ChangeAccess(String token, String page, String group, int broadcastPort, String viewToken) {
     public static final String FILE = "change-token";
     private static final int TOKEN_BYTES = 16;
+    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int MAX_BYTES = 1_024;
 
     /** The token of an earlier start, which a phone may remember, or a new one. */
@@ -35,7 +36,7 @@ public record ChangeAccess(String token, String page, String group, int broadcas
 
     private static String randomToken() {
         byte[] random = new byte[TOKEN_BYTES];
-        new SecureRandom().nextBytes(random);
+        RANDOM.nextBytes(random);
         return HexFormat.of().formatHex(random);
     }
 

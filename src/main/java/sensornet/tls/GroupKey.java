@@ -29,6 +29,7 @@ public final class GroupKey {
     private static final int SECRET_BYTES = 32;
     private static final int TOKEN_BYTES = 16;
     private static final int FINGERPRINT_BYTES = 4;
+    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int MAX_KEYS = 4;
 
     private final byte[] secret;
@@ -39,7 +40,7 @@ public final class GroupKey {
 
     public static GroupKey random() {
         byte[] secret = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(secret);
+        RANDOM.nextBytes(secret);
         return new GroupKey(secret);
     }
 
