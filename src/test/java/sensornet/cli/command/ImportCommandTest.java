@@ -1,0 +1,219 @@
+package sensornet.cli.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.cli.Subcommands;
+import sensornet.cli.UsageException;
+import sensornet.feed.CommittedReading;
+import sensornet.imports.send.ImportDesk;
+import sensornet.imports.send.ImportedSpans;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.logbook.MemoryLogbooks;
+import sensornet.logbook.Roster;
+import sensornet.sensor.limit.SensorLimit;
+import sensornet.submit.KnownReadings;
+import sensornet.submit.MemoryRecord;
+import sensornet.submit.Submitter;
+
+/** The command against a peer's desk, without a process or a socket. */
+class ImportCommandTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+    private static final long KEEP_FOR = Duration.ofDays(400).toMillis();
+
+    @TempDir
+    Path directory;
+    private final MemoryRecord record = new MemoryRecord();
+    private final List<String> requests = new ArrayList<>();
+    private ImportedSpans spans;
+    private SensorLimit limit;
+    private ImportDesk desk;
+    private String answers = "";
+    /** The peer dies at this request. */
+    private int dies = -1;
+
+    /** Confirms at once. */
+    private record Confirming(Logbook inner) implements Logbook {
+        @Override
+        public List<LogbookEvent> append(String author, List<Edit> edits, Consumer<Outcome> done) {
+            done.accept(Outcome.CONFIRMED);
+            return inner.append(author, edits, outcome -> { });
+        }
+
+        @Override
+        public Optional<LogbookEvent> get(String kind, String key) {
+            return inner.get(kind, key);
+        }
+
+        @Override
+        public List<LogbookEvent> all(String kind) {
+            return inner.all(kind);
+        }
+
+        @Override
+        public Roster roster() {
+            return inner.roster();
+        }
+
+        @Override
+        public void addListener(Listener listener) {
+            inner.addListener(listener);
+        }
+
+        @Override
+        public void history(Predicate<LogbookEvent> reader) {
+            inner.history(reader);
+        }
+    }
+
+    @BeforeEach
+    void startPeer() throws IOException {
+        spans = ImportedSpans.following(new Confirming(new MemoryLogbooks(() -> 0).host("a")));
+        limit = new SensorLimit(Files.createDirectory(directory.resolve("data")), 100, () -> true);
+        KnownReadings known = new KnownReadings(record);
+        desk = new ImportDesk(new Submitter(record, limit, known), known, spans, KEEP_FOR, Duration.ofMillis(20));
+    }
+
+    private String file(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name), text).toString();
+    }
+
+    /** A row a minute, the newest first. */
+    private String minutes(String name, int from, int to) throws IOException {
+        return file(name, IntStream.range(from, to).mapToObj(i -> NOW.minusSeconds(60L * i) + "," + i % 20 + "\n")
+                .collect(Collectors.joining("", "time,temp\n", "")));
+    }
+
+    private String run(String... args) throws UsageException, IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        ImportCommand command = new ImportCommand(line -> {
+            if (desk == null) {
+                throw new IOException("no running peer");
+            }
+            return (path, body) -> {
+                requests.add(path);
+                if (requests.size() == dies) {
+                    throw new IOException("connection reset");
+                }
+                return desk.answer(path, "me", body);
+            };
+        }, Optional.of(new BufferedReader(new StringReader(answers))), Clock.fixed(NOW, ZoneOffset.UTC));
+        assertEquals(0, Subcommands.execute(command, List.of(args), out, out));
+        return bytes.toString(StandardCharsets.UTF_8).replaceAll(" +", " ");
+    }
+
+    private static void assertHas(String text, String part) {
+        assertTrue(text.contains(part), text);
+    }
+
+    @Test
+    void overlappingFilesAndARepeatRecordEachRowOnce() throws Exception {
+        assertHas(run(minutes("a.csv", 1, 11), minutes("b.csv", 6, 16), "--sensor", "s"),
+                "s 2026-01-01T11:45:00Z 2026-01-01T11:59:00Z 15 0 5\nRecorded 15 rows on every member");
+        assertHas(run(minutes("s.csv", 11, 21)), "Recorded 5 rows on every member; skipped 5");
+        requests.clear();
+        assertHas(run(minutes("s.csv", 1, 21)), "Recorded 0 rows; skipped 20");
+        assertEquals(List.of(ImportDesk.CHECK), requests);
+        assertEquals(20, record.rows().size());
+        assertTrue(record.rows().stream().allMatch(row -> spans.contains("s", row.millis())));
+        assertFalse(spans.contains("s", NOW.toEpochMilli()));
+    }
+
+    @Test
+    void anInterruptedImportIsCompletedByTheSameCommand() throws Exception {
+        String file = minutes("a-sensor-with-a-name-so-long-that-its-rows-need-two-requests.csv", 0, 8_000);
+        dies = 5;
+        assertHas(assertThrows(IOException.class, () -> run(file)).getMessage(), " of 8000 rows: connection reset; the same command");
+        int first = record.rows().size();
+        assertTrue(first > 0);
+        assertHas(run(file), "Recorded " + (8_000 - first) + " rows on every member; skipped " + first);
+        assertEquals(8_000, record.rows().stream().map(CommittedReading::timestamp).distinct().count());
+    }
+
+    @Test
+    void aGroupThatDoesNotConfirmIsAnError() throws Exception {
+        record.stall(true);
+        assertHas(assertThrows(IOException.class, () -> run(minutes("s.csv", 1, 4))).getMessage(), "does not confirm");
+        record.stall(false);
+        assertEquals(3, record.rows().size());
+    }
+
+    @Test
+    void aDryRunRecordsNothingAndNeedsNoPeer() throws Exception {
+        String file = file("s.csv", "time,temp (F)\n2020-01-01T00:00Z,50\n2020-01-01T00:00Z,59\n2025-12-01T00:00Z,-9999\n");
+        String plan = run(file, "--dry-run");
+        assertHas(plan, "2 temp (F) temperature_c, from \u00b0F 10.00 15.00 1 (-9999)");
+        assertHas(plan, "--keep-for will expire 2 rows");
+        assertHas(plan, "for 1 row the sensor has other values at the same time");
+        assertEquals(List.of(ImportDesk.CHECK), requests);
+        desk = null;
+        assertHas(run(file, "--dry-run"), "Known rows could not be checked");
+        assertThrows(IOException.class, () -> run(file));
+    }
+
+    @Test
+    void anOpenQuestionInOneFileRecordsNothingUntilItIsAnswered() throws Exception {
+        String good = minutes("good.csv", 1, 3);
+        String open = file("open.csv", "time,temp\n03/04/2025 10:00,5\n");
+        assertHas(assertThrows(UsageException.class, () -> run(good, open)).getMessage(), "--day-first or --month-first");
+        assertEquals(List.of(), requests);
+        answers = "7\n2\nMars\n+01:00\n";
+        assertHas(run(good, open), "Next time, give --month-first");
+        assertEquals("2025-03-04T09:00:00Z", record.rows().get(2).timestamp());
+    }
+
+    @Test
+    void wrongOptionsAreNamed() throws Exception {
+        String file = minutes("s.csv", 1, 3);
+        for (String option : List.of("--map=nothing:temperature", "--map=temp", "--time-zone=Mars", "--sensor=a b", "--every=often",
+                "--no-value=x", "--start=soon", "--temperature-unit=R")) {
+            assertHas(assertThrows(UsageException.class, () -> run(file, option)).getMessage(), option.substring(0, option.indexOf('=')));
+        }
+        assertThrows(UsageException.class, () -> run(file, "--day-first", "--month-first"));
+        assertHas(assertThrows(UsageException.class, () -> run(file("local.csv", "time,temp\n2026-01-01 13:00,5\n"), "--time-zone=UTC"))
+                .getMessage(), "lies in the future");
+        assertEquals(List.of(), requests);
+    }
+
+    @Test
+    void rowsThatThePeerRefusesAreAnError() throws Exception {
+        limit.stopRecording("s"::equals);
+        assertHas(assertThrows(IOException.class, () -> run(minutes("s.csv", 1, 3), minutes("t.csv", 1, 2))).getMessage(),
+                "refused 2 rows");
+        assertEquals(1, record.rows().size());
+    }
+
+    @Test
+    void rowsThatWereNotDeclaredAreRefused() {
+        assertThrows(IllegalArgumentException.class,
+                () -> desk.answer(ImportDesk.ROWS, "me", "DATA|s|2025-01-01T00:00Z|1||".getBytes(StandardCharsets.US_ASCII)));
+        assertEquals(List.of(), record.rows());
+    }
+}

@@ -1,0 +1,115 @@
+package sensornet.imports;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.imports.file.FileLimits;
+import sensornet.imports.file.UnreadableFile;
+
+/** Workbooks, archives and the limits of a file. */
+class FileFormatsTest {
+    private static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa";
+
+    @TempDir
+    Path directory;
+
+    private Path gzip(String... members) throws IOException {
+        Path file = directory.resolve("attic.csv.gz");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            for (String member : members) {
+                GZIPOutputStream packed = new GZIPOutputStream(out);
+                packed.write(member.getBytes(StandardCharsets.UTF_8));
+                packed.finish();
+            }
+        }
+        return file;
+    }
+
+    private static void assertRefused(Path file, String part) {
+        String message = assertThrows(UnreadableFile.class, () -> Imported.of(file, List.of())).getMessage();
+        assertTrue(message.contains(part), message);
+    }
+
+    @Test
+    void anArchiveMayHaveSeveralMembersAndGainAColumn() throws Exception {
+        Path file = gzip(HEADER + "\n1,2025-01-01T00:00:00Z,a,1.5,,\n", HEADER + ",co2_ppm\n2,2025-01-01T00:01:00Z,a,2.5,,,612\n");
+        assertEquals(List.of("a|2025-01-01T00:00:00Z|1.5||", "a|2025-01-01T00:01:00Z|2.5|||co2_ppm=612"),
+                Imported.of(file, List.of()).lines());
+        byte[] whole = Files.readAllBytes(file);
+        assertRefused(Files.write(file, Arrays.copyOf(whole, whole.length - 12)), "cut off");
+    }
+
+    @Test
+    void aWorkbookHasRealDatesAndASensorForEachSheetOfReadings() throws Exception {
+        Path file = directory.resolve("lab.xlsx");
+        try (OutputStream out = Files.newOutputStream(file); Workbook book = new Workbook(out, "test", "1.0")) {
+            Worksheet details = book.newWorksheet("Details");
+            details.value(0, 0, "Serial");
+            details.value(0, 1, 1_750_068_000);
+            details.value(0, 2, 5);
+            Worksheet one = book.newWorksheet("Fridge 1");
+            List<String> titles = List.of("Date", "Time", "Temp", "Humidity");
+            for (int i = 0; i < titles.size(); i++) {
+                one.value(2, i, titles.get(i));
+            }
+            one.value(3, 0, LocalDateTime.parse("2025-03-04T00:00"));
+            one.style(3, 0).format("dd/mm/yyyy").set();
+            one.value(3, 1, 0.3541666666666667);
+            one.style(3, 1).format("h:mm").set();
+            one.value(3, 2, 41);
+            one.style(3, 2).format("0.0\"\u00b0F\"").set();
+            one.value(3, 3, 0.455);
+            one.style(3, 3).format("0.0%").set();
+            Worksheet two = book.newWorksheet("Shed");
+            two.value(0, 0, "Timestamp");
+            two.value(0, 1, "Temperature (\u00b0C)");
+            two.value(1, 0, LocalDateTime.parse("2025-03-04T10:20:30"));
+            two.style(1, 0).format("yyyy-mm-dd hh:mm:ss").set();
+            two.value(1, 1, 0.1 + 0.2);
+        }
+        assertEquals(List.of("lab-Fridge-1|2025-03-04T08:30:00Z|5.00|45.5|", "lab-Shed|2025-03-04T10:20:30Z|0.3||"),
+                Imported.of(file, List.of("--time-zone=UTC")).lines());
+        assertEquals(List.of("lab|2025-03-04T10:20:30Z|0.3||"), Imported.of(file, List.of("--time-zone=UTC", "--sheet=shed")).lines());
+    }
+
+    @Test
+    void filesPastALimitAreRefused() throws IOException {
+        Path file = directory.resolve("file");
+        assertRefused(Files.writeString(file, "time,temp\n" + "1".repeat(FileLimits.LINE + 1)), "line 2 is longer");
+        assertRefused(Files.writeString(file, "time" + ",x".repeat(FileLimits.COLUMNS)), "columns");
+        assertRefused(Files.writeString(file, "[{\"a\":\"" + "x".repeat(FileLimits.LINE) + "\"}]"), "JSON object in line 1");
+        assertRefused(gzip("\n".repeat(17 << 20)), "times its size");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.putNextEntry(new ZipEntry("[Content_Types].xml"));
+            zip.putNextEntry(new ZipEntry("xl/worksheets/sheet1.xml"));
+            zip.write(new byte[17 << 20]);
+        }
+        assertRefused(file, "times its size");
+    }
+
+    @Test
+    void otherFormatsAreNamed() throws IOException {
+        Path file = directory.resolve("file");
+        assertRefused(Files.writeString(file, "%PDF-1.4"), "PDF");
+        assertRefused(Files.write(file, new byte[] {1, 2, 3, 4, 5, 6, 7, 8}), "no text");
+        assertRefused(Files.writeString(file, "PK\3\4 and no more"), "damaged");
+        assertRefused(Files.writeString(file, ""), "no table");
+        assertRefused(directory, "directory");
+    }
+}
