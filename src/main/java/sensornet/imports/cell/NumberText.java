@@ -1,6 +1,7 @@
 package sensornet.imports.cell;
 
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -35,6 +36,9 @@ public record NumberText(String digits, Mark mark, String unit) {
             return null;
         }
         char first = cell.charAt(0);
+        if (first >= '\uff0b' && first <= '\uff19') { // digits and signs of full width
+            return  parse(Normalizer.normalize(cell, Normalizer.Form.NFKC));
+        }
         boolean negative = first == '-' || first == '\u2212' || first == '\u2013';
         int from = negative || first == '+' ? 1 : 0;
         int end = from;

@@ -9,7 +9,7 @@ public final class UnitText {
     /** The degree sign, what people type for it, and what wrong encodings make of it. */
     private static final String DEGREE = "(?:\u00c2?[\u00b0\u00ba\u02da*?\u00f8\u00a1\ufffd]|\u00ef\u00bf\u00bd|&deg;"
             + "|(?<!\\p{L})(?i:deg(?:rees?)?|grad)[._]?)";
-    private static final Pattern SCALE = Pattern.compile(DEGREE + " ?(?<a>[CFKcfk])(?![a-z])|(?<b>[\u2103\u2109])"
+    private static final Pattern SCALE = Pattern.compile(DEGREE + " ?(?<a>[CFKcfk])(?![A-Za-z])|(?<b>[\u2103\u2109])"
             + "|(?i:(?:deg(?:rees?)?[ _]?)?(?<c>cel[sc]ius|centigrade|fah?renheit|kelvin))|[(\\[] ?o?(?<d>[CFKcf]) ?[)\\]]"
             + "|(?<![\\p{L}\\d])(?<e>[CF])[\u00b0\u00ba]|(?<=[a-z])Deg(?<f>[CF])");
     private static final Pattern PRESSURE = Pattern.compile(

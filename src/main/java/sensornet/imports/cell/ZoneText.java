@@ -26,6 +26,12 @@ public final class ZoneText {
             Map.entry("WEST", "Europe/Lisbon"), Map.entry("CEST", "Europe/Berlin"), Map.entry("MESZ", "Europe/Berlin"),
             Map.entry("EEST", "Europe/Helsinki"), Map.entry("AEDT", "Australia/Sydney"), Map.entry("ACDT", "Australia/Adelaide"),
             Map.entry("NZDT", "Pacific/Auckland"));
+    private static final Pattern LONG_NAME = Pattern.compile("((?:[A-Z][a-z]+ ){1,2})(Standard|Daylight|Summer) Time");
+    private static final Map<String, Integer> STANDARD_HOURS = Map.ofEntries(Map.entry("Eastern", -5), Map.entry("Central", -6),
+            Map.entry("Mountain", -7), Map.entry("Pacific", -8), Map.entry("Alaska", -9), Map.entry("Atlantic", -4),
+                    Map.entry("British", 0),
+            Map.entry("Western European", 0), Map.entry("Central European", 1), Map.entry("Eastern European", 2), Map.entry("China", 8),
+            Map.entry("Japan", 9), Map.entry("Australian Eastern", 10), Map.entry("New Zealand", 12));
     private static final String SIGNED = "([-+\u2212]) ?(\\d\\d?)(?::?([0-5]\\d)|\\.(0+|50*))?(?![\\d.])";
     private static final Pattern OFFSET = Pattern.compile("(?i)(?:(?:UTC|GMT) ?|^|\\()" + SIGNED);
     private static final Pattern REGION = Pattern.compile("[A-Z][a-zA-Z]+(?:/[A-Z][\\w+-]+){1,2}");
@@ -55,6 +61,11 @@ public final class ZoneText {
         ZoneId offset = offset(text);
         if (offset != null) {
             return List.of(offset);
+        }
+        Matcher longName = LONG_NAME.matcher(text);
+        Integer hours = longName.find() ? STANDARD_HOURS.get(longName.group(1).strip()) : null;
+        if (hours != null) {
+            return List.of(ZoneOffset.ofHours(hours + (longName.group(2).equals("Standard") ? 0 : 1)));
         }
         List<ZoneId> named = new ArrayList<>(OFFSETS.getOrDefault(text, List.of()));
         for (Matcher word = WORD.matcher(text); named.isEmpty() && word.find();) {

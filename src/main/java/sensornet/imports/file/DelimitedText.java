@@ -81,7 +81,7 @@ final class DelimitedText {
             return isWrapped ? quoted(cells.get(0)) : cells;
         }
         if (separator == BLANKS) {
-            return Arrays.asList(GAP.split(line.strip().replaceFirst("^#\\s+", "#")));
+            return Arrays.asList(GAP.split(line.startsWith("# ") ? '#' + line.substring(1).strip() : line.strip()));
         }
         List<String> cells = new ArrayList<>();
         int from = 0;

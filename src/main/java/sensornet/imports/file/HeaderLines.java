@@ -44,7 +44,8 @@ record HeaderLines(List<String> titles, int from, long line) {
     private static boolean fits(TextRecord line, TextRecord row) {
         int filled = CellKinds.filled(line);
         int values = CellKinds.values(line);
-        if (line.cells().stream().allMatch(cell -> RULE.matcher(cell).matches()) || line.width() < Math.min(2, row.width())
+        if (values == filled || line.cells().stream().allMatch(cell -> RULE.matcher(cell).matches())
+                || line.width() < Math.min(2, row.width())
                 || line.cell(0).endsWith(":") || line.cells().stream().anyMatch(CellKinds::isDate)) {
             return false;
         }

@@ -12,7 +12,8 @@ import sensornet.json.JsonReader;
 
 /** Makes a table of JSON: of one object after another, of a list of objects, or of such a list inside an object. */
 final class JsonRows {
-    private static final Pattern START = Pattern.compile("\\s*+(?:\\[\\s*+){0,2}\\{\\s*+[\"}]");
+    private static final String COMMENT = "(?:\\s*+(?:#|//|```).*+)";
+    private static final Pattern START = Pattern.compile(COMMENT + "*+\\s*+(?:\\[\\s*+){0,2}\\{\\s*+[\"}]");
     private static final Pattern MEMBER = Pattern.compile("\"([^\"]{1,80})\"\\s*:\\s*\"([^\"]{1,80})\"");
     private static final int HEAD = 512;
 
@@ -43,7 +44,7 @@ final class JsonRows {
     }
 
     Sheet read() throws IOException {
-        String head = head(text, FileLimits.LINE);
+        String head = head(text, FileLimits.LINE).replaceFirst('^' + COMMENT + "{0,50}+\\s*+", "");
         List<String> lines = head.lines().filter(each -> !each.isBlank()).limit(2).map(String::strip).toList();
         boolean isLines = lines.size() == 2 && lines.stream().allMatch(each -> each.startsWith("{"));
         boolean isList = !isLines && (head.startsWith("[") || wrapsList());
@@ -52,7 +53,8 @@ final class JsonRows {
             line = 1;
             if (isLines) {
                 for (String each = all.next(); each != null; each = all.next(), line++) {
-                    add(line, each.strip().replaceFirst(",$", ""));
+                    String object = each.strip();
+                    add(line, object.endsWith(",") ? object.substring(0, object.length() - 1) : object);
                 }
             } else {
                 objects(isList);

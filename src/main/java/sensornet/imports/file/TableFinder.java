@@ -16,9 +16,12 @@ final class TableFinder {
     private static final int MOST_TABLES = 100;
     /** Lines above a table that are remembered. */
     private static final int MOST_LINES = 200;
+    /** A file whose first table has not begun by then has none. */
+    private static final int LATEST_START = 10_000;
     private static final int LONGEST_REMARK = 300;
     private static final Pattern SUMMARY = Pattern.compile(
-            "(?i).*:|(?:min(?:imum)?|max(?:imum)?|avg|average|mean|total|sum(?:me)?|mittel(?:wert)?|highest|lowest|mkt)\\b.*");
+            "(?i).*:|(?:min(?:imum)?|max(?:imum)?|avg|average|mean|total|sum(?:me)?|mittel(?:wert)?|highest|lowest|mkt"
+            + "|start(?:ed)?|stop(?:ped)?|end|first|last|export(?:ed)?|created|printed)\\b.*");
 
     private final boolean timed;
     private final Sheet.Visitor visitor;
@@ -30,6 +33,8 @@ final class TableFinder {
     private TableHead current;
     private List<String> currentSettings = List.of();
     private boolean beginsWithValue;
+    /** Whether the table has a title of time. Anything less may be a block of remarks that looks like a table. */
+    private boolean isSure;
 
     TableFinder(boolean timed, Sheet.Visitor visitor) {
         this.timed = timed;
@@ -56,7 +61,7 @@ final class TableFinder {
             }
             pending.add(record);
         }
-        if (preamble.size() < MOST_LINES && (current == null || !isSure(current))) {
+        if (preamble.size() < MOST_LINES && !isSure) {
             preamble.add(record);
         }
     }
@@ -66,14 +71,9 @@ final class TableFinder {
                 && SUMMARY.matcher(record.cell(0)).matches();
     }
 
-    /** Whether it has a header with a title of time. Anything less may be a block of remarks that looks like a table. */
-    private static boolean isSure(TableHead table) {
-        return Title.of(table.title(table.anchor())).namesTime();
-    }
-
     /** Begins a table at this record, if it is the first row of one. */
     private boolean begin(TextRecord row, boolean continues) throws UnreadableFile {
-        if (row.cell(0).endsWith(":") || row.cell(0).startsWith("#")) {
+        if (row.cell(0).endsWith(":") || row.cell(0).startsWith("#") || current == null && row.line() > LATEST_START) {
             return false;
         }
         HeaderLines header = HeaderLines.above(pending, row);
@@ -90,7 +90,7 @@ final class TableFinder {
         }
         long line = header == null ? 0 : header.line();
         List<TextRecord> above = header == null ? List.copyOf(pending) : List.copyOf(pending.subList(0, header.from()));
-        boolean isFirst = current == null || !isSure(current) && preamble.size() < MOST_LINES;
+        boolean isFirst = current == null || !isSure && preamble.size() < MOST_LINES;
         List<String> remarks = remarks(isFirst && header != null ? preamble.stream().filter(each -> each.line() < line).toList() : above);
         List<String> settings = remarks.stream().filter(TableFinder::isSetting).toList();
         currentSettings = settings.isEmpty() && !isFirst ? currentSettings : settings;
@@ -99,6 +99,7 @@ final class TableFinder {
         if (tables.size() > MOST_TABLES) {
             throw new UnreadableFile("it has more than " + MOST_TABLES + " different headers: split it");
         }
+        isSure = isNamed;
         beginsWithValue = CellKinds.isValue(row.cell(0));
         pending.retainAll(above);
         return true;

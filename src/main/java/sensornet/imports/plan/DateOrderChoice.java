@@ -18,8 +18,8 @@ import sensornet.sensor.source.Texts;
  * @param reason for the plan; empty if no date depends on the order
  */
 record DateOrderChoice(DateOrder order, String reason) {
-    private static final Pattern SAID = Pattern.compile("(?<![a-z])(?:(dd?|tt|jj)[-/. ]mm?[-/. ][yja]{2}|(mm?)[-/. ]dd?[-/. ]yy"
-            + "|yy[-/. ]mm[-/. ]dd|(day)[-/]month|(month)[-/]day)");
+    private static final Pattern SAID = Pattern.compile("(?<![a-z])(?:(dd?|tt|jj)[-/. ]mm?(?![a-z])|(mm?)[-/. ]dd?(?![a-z])"
+            + "|(?:yy){1,2}[-/. ]mm[-/. ]dd|(day)[-/]month|(month)[-/]day)");
     /** In the wrong place, a day that goes on looks like a year that does. */
     private static final int ROUGHER = 20;
 

@@ -95,7 +95,7 @@ final class MainQuantities {
         int rank = isLettered ? 1 : measure.says(Vocabulary.MEASURED) ? 6 : measure.qualifiers().isEmpty() ? 5
                 : measure.saysOnly(Vocabulary.AVERAGE) ? 4 : isWeather && measure.saysOnly(Vocabulary.OUTDOOR) ? 3
                 : measure.quantity() == Quantity.PRESSURE && measure.says(Vocabulary.AT_STATION) ? 2 : 1;
-        boolean isAside = isWeather && measure.says(Vocabulary.ASIDE)
+        boolean isAside = measure.says(Vocabulary.OF_LOGGER) || isWeather && measure.says(Vocabulary.ASIDE)
                 || !measure.isNamed() && all.stream().anyMatch(other -> other.measure().isNamed());
         return rank == 1 && isAside ? 0 : rank;
     }

@@ -57,7 +57,8 @@ final class SensorNaming {
 
     /** A column "Room" may as well hold the temperature of the room. */
     private boolean isMeasured(ColumnSurvey column) {
-        return rank(column) < 3 && column.isNumbers() && (!column.isWholeNumbers() || column.distinct() > 1 && !breaksTime(column)
+        return rank(column) < 3 && !column.title().has(Vocabulary.NEVER_MEASURED) && column.isNumbers()
+                && (!column.isWholeNumbers() || column.distinct() > 1 && !breaksTime(column)
                 || table.columns().stream().noneMatch(other -> other != column && other.isNumbers() && !other.title().namesTime()));
     }
 
@@ -159,7 +160,8 @@ final class SensorNaming {
     }
 
     /** As live sources make it, so that an import continues their sensors: a name that had to be changed ends in its checksum. */
-    private static String id(String name) {
+    private static String id(String written) {
+        String name = Normalizer.normalize(written, Normalizer.Form.NFC);
         String safe = SensorIds.safe(name);
         return SensorIds.isValid(name) ? name
                 : safe.substring(0, Math.min(safe.length(), Ids.MAX_LENGTH - CHECKSUM)) + '-' + Checksum.of(name);

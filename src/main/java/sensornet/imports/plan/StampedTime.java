@@ -83,7 +83,7 @@ final class StampedTime implements RowTime {
             }
         } else if (given.isPresent()) {
             zone = among(said, given.get());
-            zoneReason = "by --time-zone";
+            zoneReason = said.isEmpty() ? "by --time-zone" : "as " + where + " says";
         } else if (titles.contains(Vocabulary.TIME_IN_UTC)) {
             zone = ZoneOffset.UTC;
             zoneReason = "as usual for such files";
@@ -98,15 +98,15 @@ final class StampedTime implements RowTime {
             return List.of();
         }
         String text = (found.group(1) != null ? found.group(1) : found.group(2)).strip();
-        // "(UTC+01:00) Amsterdam, Berlin" is how Windows names a zone with summer time, so it is no fixed offset.
-        return text.matches("\\((?:UTC|GMT)[^)]*\\) *[A-Z][^/]*") ? List.of()
+        // "(UTC+01:00) Amsterdam, Berlin" and "Eastern Standard Time" are how Windows names zones that have summer time.
+        return text.matches("\\((?:UTC|GMT)[^)]*\\) *[A-Z][^/]*|.*Standard Time.*") ? List.of()
                 : ZoneText.find(HOURS.matcher(text).matches() && Character.isDigit(text.charAt(0)) ? '+' + text : text);
     }
 
-    /** The meaning of an abbreviation that fits the user's zone, or else that zone itself. */
+    /** The meaning of an abbreviation that fits the user's zone, or else its usual one. Without any, that zone. */
     private static ZoneId among(List<ZoneId> meanings, ZoneId user) {
         return meanings.stream().filter(user.getRules().getStandardOffset(Instant.parse("2020-01-01T00:00:00Z"))::equals).findFirst()
-                .orElse(user);
+                .orElse(meanings.isEmpty() ? user : meanings.get(0));
     }
 
     /** Whether the table begins inside the hour that comes twice, and runs out of it. */

@@ -64,6 +64,9 @@ final class ValueColumns {
                 && !Measure.isKnown(title))) {
             return "numbers the rows";
         }
+        if (column.isWholeNumbers() && column.title().has(Vocabulary.NEVER_MEASURED) && !Measure.isKnown(title)) {
+            return "an id, not recorded";
+        }
         if (title.isEmpty() && !hasUnits) {
             return "no title, not recorded";
         }

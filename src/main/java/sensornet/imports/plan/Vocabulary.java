@@ -14,13 +14,15 @@ final class Vocabulary {
             + "|\u0432\u043b\u0430\u0436\u043d\u043e\u0441\u0442\u044c");
     static final Pattern PRESSURE = Pattern.compile("pressure|pressione?|presion|pressao|^press?$|barom(?:et(?:er|ric))?|^baro?$|^bp$"
             + "|druck|druk|tryck|cisnienie|\u6c17\u5727|\u6c14\u538b|\u0434\u0430\u0432\u043b\u0435\u043d\u0438\u0435");
-    /** A column with such a word is computed, set, or about the logger itself. */
+    /** A column with such a word is  computed or set. */
     static final Pattern NOT_MEASURED = Pattern.compile("dew.*|dp|dpt|dwp.*|td|tau(?:p.*)?|rosee|rocio|dauw.*|frost.*|.*chill|heat"
             + "|heatindex"
             + "|index|hi|high(?:est)?|lo|low(?:est)?|max.*|min(?:imum|imal.?|ima)?|tm(?:ax|in)|feels?.*|gefuhlt.?|apparent|app|humidex"
-            + "|thw|thsw|wbgt|wet|wetbulb|set|setpoint|sp|soll.*|target|desired|alarm.*|limit|threshold|upper|lower|cpu|gpu|chip|core|soc"
-            + "|board|panel|batt?(?:ery)?|std.*|sd|dev|deviation|delta|diff.*|offset|range|trend|tendency|change|flag|qc|quality|error"
+            + "|thw|thsw|wbgt|wet|wetbulb|set|setpoint|sp|soll.*|target|desired|alarm.*|limit|threshold|upper|lower"
+            + "|std.*|sd|dev|deviation|delta|diff.*|offset|range|trend|tendency|change|flag|qc|quality|error"
             + "|colou?r|days|dd|mkt|vpd|vapou?r|deficit|sat(?:uration)?|forecast|raw|adc|status|count|accuracy|cal|calibration");
+    /** The temperature of the logger itself counts only if there is no other. */
+    static final Pattern OF_LOGGER = Pattern.compile("cpu|gpu|chip|soc|board|panel|batt?(?:ery)?|rtc");
     /** Such a humidity is not the relative one of the air. */
     static final Pattern OTHER_HUMIDITY = Pattern.compile("abs.*|specific|soil|boden|sol|suelo|leaf|blatt|ratio|g|kg");
     static final Pattern MEASURED = Pattern.compile("current|actual|measured|ist|aktuell.?|pv");
@@ -36,8 +38,8 @@ final class Vocabulary {
     static final Pattern WEATHER = Pattern.compile("wind.*|gust|rain.*|regen.*");
     /** The column of values in a table that says in another column what they are. */
     static final Pattern ANY_VALUE = Pattern.compile("value|val|state|reading|mean|wert|messwert|valeur|valor|data|result|measurement");
-    static final Pattern QUANTITY_LABEL = Pattern.compile("field|(?:parameter|variable|metric|quantity|property)(?:name)?|param|measurand"
-            + "|key|(?:sensor|measurement|value|reading|data)?type|deviceclass|measurement|messgro(?:ss|\u00df)e");
+    static final Pattern QUANTITY_LABEL = Pattern.compile("field|(?:parameter|variable|quantity|property)(?:name)?|param|measurand"
+            + "|(?:sensor|measurement|value|reading|data)type|deviceclass|messgro(?:ss|\u00df)e");
     static final Pattern UNIT = Pattern.compile("units?|uom|einheit|unite|scale");
     static final Pattern ROW_NUMBER = Pattern.compile("|no|nr|n|num|number|index|idx|id|(?:row|record|rec|entry|sample|reading|line"
             + "|scan|log)"
@@ -48,6 +50,7 @@ final class Vocabulary {
     static final Pattern ID = Pattern.compile("sensor|device|logger|station|node|entity|name|friendlyname|metric|feed(?:id|key|name)?|topic"
             + "|serial(?:number|no)?|seriennummer|eui|imei|address|rom|host(?:name)?|room|location|site|place|zone|gerat|raum|standort|ort"
             + "|messstelle|fuhler|capteur|wbanno|source|tag");
+    static final Pattern NEVER_MEASURED = Pattern.compile("id|serial|seriennummer|imei|eui");
     /** These tell sensors apart only beside others, or if they vary. */
     static final Pattern PART_OF_ID = Pattern.compile("model|id|channel|ch|kanal|probe");
     static final Pattern STATUS = Pattern.compile(".*(?:status|state|mode|action|alarm|alert|event|flag|comment|remark|note|quality"
