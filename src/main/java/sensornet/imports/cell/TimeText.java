@@ -64,7 +64,7 @@ public final class TimeText {
 
     /** Null if the cell is no date and no time of day. Whether the day exists is left to {@link Stamp#date}. */
     public static Stamp parse(String cell) {
-        if (cell.length() < "0:00".length() || cell.length() > LONGEST || cell.endsWith(",")) {
+        if (cell.length() < "0:00".length() || cell.length() > LONGEST || cell.endsWith(",") || !hasThreeDigits(cell)) {
             return null;
         }
         char last = cell.charAt(cell.length() - 1);
@@ -72,6 +72,14 @@ public final class TimeText {
         TimeText time = named != null && named.find()
                 ? new TimeText(cell.substring(0, named.start()), named.group(1) == null ? "" : named.group(1)) : new TimeText(cell, "");
         return time.scan() ? time.stamp() : null;
+    }
+
+    private static boolean hasThreeDigits(String cell) {
+        int digits = 0;
+        for (int i = 0; i < cell.length() && digits < 3; i++) {
+            digits += cell.charAt(i) >= '0' && cell.charAt(i) <= '9' ? 1 : 0;
+        }
+        return digits == 3;
     }
 
     private boolean scan() {
@@ -104,6 +112,9 @@ public final class TimeText {
     }
 
     private boolean word(String written) {
+        if (written.equals("T")) {
+            return true;
+        }
         String word = written.toLowerCase(Locale.ROOT);
         if (word.equals("z") || word.equals("utc") || word.equals("gmt")) {
             zone = "Z";

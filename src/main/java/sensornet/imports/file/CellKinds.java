@@ -27,6 +27,13 @@ final class CellKinds {
         return isNumber(cell) || TimeText.parse(cell) != null;
     }
 
+    /** Quicker for the usual cell, and true for a few more. */
+    static boolean mayBeValue(String cell) {
+        int last = cell.length() - 1;
+        return last > 0 && Character.isDigit(cell.charAt(0)) && (Character.isDigit(cell.charAt(last)) || cell.charAt(last) == 'Z')
+                || isValue(cell);
+    }
+
     static int values(TextRecord record) {
         return (int) record.cells().stream().filter(CellKinds::isValue).count();
     }

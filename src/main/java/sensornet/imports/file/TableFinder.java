@@ -50,7 +50,7 @@ final class TableFinder {
         if (record.width() == 0) {
             return;
         }
-        boolean continues = current != null && CellKinds.isValue(record.cell(current.anchor())) && !isSummary(record);
+        boolean continues = current != null && CellKinds.mayBeValue(record.cell(current.anchor())) && !isSummary(record);
         if (!(continues && pending.isEmpty()) && CellKinds.values(record) > 0 && begin(record, continues) || continues) {
             pending.forEach(visitor::other);
             pending.clear();

@@ -35,6 +35,8 @@ final class ColumnSurvey {
     private final DateEvidence evidence = new DateEvidence();
     private final Map<String, ValueSurvey> values = new LinkedHashMap<>();
     private final Set<Integer> distinct = new HashSet<>();
+    /** Texts that need not be parsed again. */
+    private final Set<String> words = new HashSet<>();
     private final List<Step> steps = new ArrayList<>();
     private long filled;
     private long numbers;
@@ -79,18 +81,31 @@ final class ColumnSurvey {
             change(row, cell);
         }
         previous = row;
+        if (!words.isEmpty() && words.contains(cell)) {
+            texts++;
+            return;
+        }
         NumberText number = number(cell);
         Stamp stamp = number == null ? TimeText.parse(cell) : null;
         if (number != null) {
             add(number, cell, naming.label(index, row), naming.unit(index, row, number));
         } else if (stamp == null) {
-            texts += Vocabulary.NOTHING.matcher(cell).matches() ? 0 : 1;
+            addText(cell);
         } else if (stamp.hasDate()) {
             dates++;
             hasTimeOfDay |= stamp.nanoOfDay() > 0;
             evidence.add(stamp, cell);
         } else {
             clocks++;
+        }
+    }
+
+    private void addText(String cell) {
+        if (!Vocabulary.NOTHING.matcher(cell).matches()) {
+            texts++;
+            if (words.size() < FEW && cell.length() <= FEW) {
+                words.add(cell);
+            }
         }
     }
 

@@ -3,7 +3,8 @@ package sensornet.imports.send;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
 import sensornet.imports.cell.NumberText;
+import sensornet.imports.cell.Stamp;
 import sensornet.imports.file.ScratchFile;
 
 /**
@@ -41,7 +43,15 @@ public final class RowSpool implements Closeable {
         }
 
         public String payload() {
-            return "DATA|" + sensor + '|' + Instant.ofEpochSecond(0, nanos) + '|' + values;
+            return appendTo(new StringBuilder()).toString();
+        }
+
+        /** The time is written as {@code Instant} writes it, without its slow formatter. */
+        StringBuilder appendTo(StringBuilder text) {
+            LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(nanos, Stamp.SECOND), (int) Math.floorMod(nanos, Stamp.SECOND),
+                    ZoneOffset.UTC);
+            return text.append("DATA|").append(sensor).append('|').append(time)
+                    .append(time.getSecond() == 0 && time.getNano() == 0 ? ":00Z|" : "Z|").append(values);
         }
 
         /** Equal for values that are equal as numbers. */

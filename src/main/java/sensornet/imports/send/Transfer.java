@@ -171,7 +171,7 @@ public final class Transfer {
             if (!rows.isEmpty()) {
                 payloads.append((char) Payload.SEPARATOR);
             }
-            payloads.append(row.payload());
+            row.appendTo(payloads);
             rows.add(row);
             if (payloads.length() + Payload.MAX_LENGTH >= ImportDesk.MOST_BYTES) {
                 flush();
