@@ -1,13 +1,15 @@
 package sensornet.submit;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
 import sensornet.feed.PastReadings;
@@ -29,13 +31,6 @@ public final class KnownReadings {
     /** The length of a time up to its milliseconds. */
     private static final int MILLIS_END = "0000-00-00T00:00:00.000".length();
 
-    /** The readings of one sensor in a batch. */
-    private static final class Series {
-        private final Map<Long, List<Integer>> byTime = new HashMap<>();
-        private long from = Long.MAX_VALUE;
-        private long to = Long.MIN_VALUE;
-    }
-
     private final PastReadings past;
 
     public KnownReadings(PastReadings past) {
@@ -46,53 +41,54 @@ public final class KnownReadings {
     public List<Match> match(ReadingBatch batch) throws IOException {
         Match[] matches = new Match[batch.size()];
         Arrays.fill(matches, Match.NEW);
-        Map<String, Series> bySensor = new HashMap<>();
-        for (int i = 0; i < batch.size(); i++) {
-            Series series = bySensor.computeIfAbsent(batch.sensor(i), sensor -> new Series());
-            series.byTime.computeIfAbsent(batch.millis(i), time -> new ArrayList<>(1)).add(i);
-            series.from = Math.min(series.from, batch.millis(i));
-            series.to = Math.max(series.to, batch.millis(i));
-        }
-        for (Map.Entry<String, Series> each : bySensor.entrySet()) {
-            match(batch, each.getKey(), each.getValue(), matches);
+        int[] order = inOrder(batch);
+        for (int from = 0, to = 0; from < order.length; from = to) {
+            while (to < order.length && batch.sensor(order[to]).equals(batch.sensor(order[from]))) {
+                to++;
+            }
+            match(batch, Arrays.copyOfRange(order, from, to), matches);
         }
         return List.of(matches);
     }
 
-    private void match(ReadingBatch batch, String sensor, Series series, Match[] matches) throws IOException {
-        Map<Long, Map<String, Integer>> crowded = new HashMap<>();
-        series.byTime.forEach((time, places) -> {
-            if (places.size() > 1) {
-                crowded.put(time, byContent(batch, places, matches));
-            }
-        });
-        Set<Long> shared = new HashSet<>();
-        past.between(sensor, series.from, series.to + 1, recorded -> {
-            long time = recorded.millis();
-            List<Integer> places = series.byTime.get(time);
-            if (places != null) {
-                shared.add(time);
-                int same = places.size() > 1 ? crowded.get(time).getOrDefault(content(recorded), -1)
-                        : isSame(batch.reading(places.get(0)), recorded) ? places.get(0) : -1;
-                if (same >= 0) {
-                    matches[same] = Match.KNOWN;
-                }
-            }
-        });
-        for (Long time : shared) {
-            series.byTime.get(time).stream().filter(place -> matches[place] == Match.NEW).forEach(at -> matches[at] = Match.SAME_TIME);
+    /** The places of the readings by sensor and time. An import sends them so. */
+    private static int[] inOrder(ReadingBatch batch) {
+        Comparator<Integer> order = Comparator.<Integer, String>comparing(batch::sensor).thenComparingLong(batch::millis);
+        boolean isSorted = true;
+        for (int i = 1; i < batch.size() && isSorted; i++) {
+            int bySensor = batch.sensor(i - 1).compareTo(batch.sensor(i));
+            isSorted = bySensor < 0 || bySensor == 0 && batch.millis(i - 1) <= batch.millis(i);
         }
+        IntStream places = IntStream.range(0, batch.size());
+        return isSorted ? places.toArray() : places.boxed().sorted(order).mapToInt(Integer::intValue).toArray();
     }
 
-    /** Several readings of one time, by their content. Repeats are marked. */
-    private static Map<String, Integer> byContent(ReadingBatch batch, List<Integer> places, Match[] matches) {
-        Map<String, Integer> first = new HashMap<>();
-        for (int place : places) {
-            if (first.putIfAbsent(content(batch.reading(place)), place) != null) {
-                matches[place] = Match.KNOWN;
+    /** @param places of one sensor's readings, by time */
+    private void match(ReadingBatch batch, int[] places, Match[] matches) throws IOException {
+        long[] times = new long[places.length];
+        Arrays.setAll(times, i -> batch.millis(places[i]));
+        // For each time that has several readings, their places by content.
+        Map<Long, Map<String, Integer>> crowded = new HashMap<>();
+        for (int i = 0; i < times.length; i++) {
+            if ((i > 0 && times[i - 1] == times[i] || i + 1 < times.length && times[i + 1] == times[i]) && crowded
+                    .computeIfAbsent(times[i], time -> new HashMap<>()).putIfAbsent(content(batch.reading(places[i])), places[i]) != null) {
+                matches[places[i]] = Match.KNOWN;
             }
         }
-        return first;
+        Set<Long> shared = new HashSet<>();
+        past.between(batch.sensor(places[0]), times[0], times[times.length - 1] + 1, recorded -> {
+            long time = recorded.millis();
+            int at = Arrays.binarySearch(times, time);
+            Map<String, Integer> several = at < 0 || crowded.isEmpty() ? null : crowded.get(time);
+            if (several != null) {
+                shared.add(time);
+                Optional.ofNullable(several.get(content(recorded))).ifPresent(place -> matches[place] = Match.KNOWN);
+            } else if (at >= 0 && matches[places[at]] != Match.KNOWN) {
+                matches[places[at]] = isSame(batch.reading(places[at]), recorded) ? Match.KNOWN : Match.SAME_TIME;
+            }
+        });
+        shared.stream().flatMap(time -> crowded.get(time).values().stream()).filter(place -> matches[place] == Match.NEW)
+                .forEach(place -> matches[place] = Match.SAME_TIME);
     }
 
     private static boolean isSame(CommittedReading one, CommittedReading other) {

@@ -13,7 +13,7 @@ import sensornet.payload.Numbers;
  * @param digits as the record takes them; a mark that may group thousands is taken as the decimal one here
  * @param unit what stands behind the number, or empty
  */
-public record NumberText(String digits, Mark mark, String unit) {
+public record NumberText(String digits, Mark mark, String unit, double value) {
     /** What the cell shows about the decimal mark of its file. */
     public enum Mark {
         NONE, POINT, COMMA,
@@ -25,13 +25,48 @@ public record NumberText(String digits, Mark mark, String unit) {
 
     private static final String GROUPING = " '\u00a0\u202f\u2019";
     private static final Pattern GROUPED = Pattern.compile("[1-9]\\d{0,2}([.," + GROUPING + "])\\d{3}(?:\\1\\d{3})*(?:(?!\\1)[.,]\\d+)?");
+    private static final double[] POWERS = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15};
     private static final int MOST_UNITS = 1_000;
     private static final int LONGEST = 48;
     /** Matching a unit costs more than all the rest, and a file has few. */
     private static final Map<String, Boolean> UNITS = new ConcurrentHashMap<>();
 
+    private NumberText(String digits, Mark mark, String unit) {
+        this(digits, mark, unit, valueOf(digits));
+    }
+
     /** Null if the cell holds no number. */
     public static NumberText parse(String cell) {
+        NumberText usual = usual(cell);
+        return usual != null ? usual : any(cell);
+    }
+
+    /** The short way for a cell such as -21.5, which nearly all are; null for any other. */
+    private static NumberText usual(String cell) {
+        int length = cell.length();
+        if (length == 0 || length >= POWERS.length) {
+            return null;
+        }
+        int from = cell.charAt(0) == '-' ? 1 : 0;
+        int point = -1;
+        long whole = 0;
+        for (int i = from; i < length; i++) {
+            char c = cell.charAt(i);
+            if (c >= '0' && c <= '9') {
+                whole = whole * 10 + c - '0';
+            } else if (c == '.' && point < 0 && i > from && i < length - 1) {
+                point = i;
+            } else {
+                return null;
+            }
+        }
+        double value = point < 0 ? whole : whole / POWERS[length - point - 1]; // both are exact, so this rounds as parsing does
+        Mark mark = point < 0 ? Mark.NONE
+                : length - point == 4 && point - from <= 3 && cell.charAt(from) != '0' ? Mark.POINT_OR_THOUSANDS : Mark.POINT;
+        return length == from ? null : new NumberText(cell, mark, "", from == 1 ? -value : value);
+    }
+
+    private static NumberText any(String cell) {
         if (cell.isEmpty() || cell.length() > LONGEST) {
             return null;
         }
@@ -69,7 +104,7 @@ public record NumberText(String digits, Mark mark, String unit) {
         }
         String all = (negative ? "-" : "") + digits + exponent;
         Mark sure = mark == Mark.POINT_OR_THOUSANDS ? Mark.POINT : mark == Mark.COMMA_OR_THOUSANDS ? Mark.COMMA : mark;
-        return Numbers.isNumber(all) && Double.isFinite(Double.parseDouble(all)) ? new NumberText(all, sure, unit) : null;
+        return Numbers.isNumber(all) && Double.isFinite(valueOf(all)) ? new NumberText(all, sure, unit) : null;
     }
 
     private static NumberText withMarks(String text, int marks, int last, String unit) {
@@ -123,10 +158,6 @@ public record NumberText(String digits, Mark mark, String unit) {
     /** The same cell, if that mark groups thousands. */
     public NumberText asThousands() {
         return new NumberText(digits.replace(".", ""), Mark.NONE, unit);
-    }
-
-    public double value() {
-        return valueOf(digits);
     }
 
     /** @param digits a number as the record takes it */

@@ -83,13 +83,14 @@ public final class TimeText {
     }
 
     private boolean scan() {
-        for (int at = 0; at < text.length();) {
+        char[] chars = text.toCharArray();
+        for (int at = 0; at < chars.length;) {
             int from = at;
-            char c = text.charAt(at);
+            char c = chars[at];
             if (c >= '0' && c <= '9') {
                 long value = 0;
-                for (; at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9'; at++) {
-                    value = value * 10 + text.charAt(at) - '0';
+                for (; at < chars.length && chars[at] >= '0' && chars[at] <= '9'; at++) {
+                    value = value * 10 + chars[at] - '0';
                 }
                 if (count == MOST_NUMBERS || at - from > MOST_DIGITS) {
                     return false;
@@ -112,7 +113,8 @@ public final class TimeText {
     }
 
     private boolean word(String written) {
-        if (written.equals("T")) {
+        if (written.equals("T") || written.equals("Z")) {
+            zone = written.equals("Z") ? written : zone;
             return true;
         }
         String word = written.toLowerCase(Locale.ROOT);

@@ -96,7 +96,7 @@ final class TextFile {
     String decode(String raw) {
         boolean isPlain = true;
         for (int i = 0; i < raw.length() && isPlain; i++) {
-            isPlain = raw.charAt(i) < 0x80 && raw.charAt(i) != 0 && raw.charAt(i) != 0x1a;
+            isPlain = isPlain(raw.charAt(i));
         }
         if (isPlain) {
             return raw;
@@ -112,6 +112,10 @@ final class TextFile {
             }
         }
         return text.replace("\ufeff", "").replace("\0", "").replace("\u001a", "");
+    }
+
+    private static boolean isPlain(char c) {
+        return c < 0x80 && c != 0 && c != 0x1a;
     }
 
     /** One pass over the text. */
@@ -147,11 +151,14 @@ final class TextFile {
             }
             number++;
             line.setLength(0);
+            boolean isPlain = true;
             do {
                 int from = at;
-                while (at < end && buffer[at] != '\n' && buffer[at] != '\r') {
-                    at++;
+                int to = from;
+                for (; to < end && buffer[to] != '\n' && buffer[to] != '\r'; to++) {
+                    isPlain &= isPlain(buffer[to]);
                 }
+                at = to;
                 if (line.append(buffer, from, at - from).length() > FileLimits.LINE) {
                     throw FileLimits.longLine(number);
                 }
@@ -159,7 +166,7 @@ final class TextFile {
             if (read() == '\r' && fill() && buffer[at] == '\n') {
                 at++;
             }
-            return decode(line.toString());
+            return isPlain ? line.toString() : decode(line.toString());
         }
 
         @Override

@@ -22,6 +22,9 @@ public record TextRecord(long line, List<String> cells) {
 
     /** Also without what keeps a spreadsheet from converting a cell: {@code ="007"} and {@code '007}. */
     private static String clean(String cell) {
+        if (cell.isEmpty() || cell.charAt(0) >= '0' && cell.charAt(0) <= '9' && Character.isLetterOrDigit(cell.charAt(cell.length() - 1))) {
+            return cell;
+        }
         String text = (cell.indexOf('\u00a0') < 0 ? cell : cell.replace('\u00a0', ' ')).strip();
         if (text.length() < 2 || text.charAt(0) != '=' && text.charAt(0) != '\'') {
             return text;

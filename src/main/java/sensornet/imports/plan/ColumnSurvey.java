@@ -51,6 +51,7 @@ final class ColumnSurvey {
     private double greatest = Double.NEGATIVE_INFINITY;
     private String first = "";
     private TextRecord previous;
+    private ValueSurvey latest;
 
     ColumnSurvey(int index, String title) {
         this.index = index;
@@ -85,8 +86,9 @@ final class ColumnSurvey {
             texts++;
             return;
         }
-        NumberText number = number(cell);
-        Stamp stamp = number == null ? TimeText.parse(cell) : null;
+        Stamp date = dates > numbers ? TimeText.parse(cell) : null; // what the column mostly holds is tried first
+        NumberText number = date == null ? number(cell) : null;
+        Stamp stamp = date == null && number == null ? TimeText.parse(cell) : date;
         if (number != null) {
             add(number, cell, naming.label(index, row), naming.unit(index, row, number));
         } else if (stamp == null) {
@@ -127,7 +129,8 @@ final class ColumnSurvey {
         previousNumber = value;
         greatest = Math.max(greatest, value);
         hasFractions |= number.mark() != NumberText.Mark.NONE;
-        ValueSurvey survey = values.get(key(label, unit));
+        ValueSurvey survey = latest != null && latest.label().equals(label) && latest.unit().equals(unit) ? latest
+                : values.get(key(label, unit));
         if (survey == null) {
             if (values.size() == QuantityNames.MOST_COLUMNS) {
                 throw new UnreadableFile("column " + shown() + " holds more than " + QuantityNames.MOST_COLUMNS
@@ -136,6 +139,7 @@ final class ColumnSurvey {
             survey = new ValueSurvey(label, unit);
             values.put(key(label, unit), survey);
         }
+        latest = survey;
         survey.add(number, cell);
     }
 

@@ -1,11 +1,11 @@
 package sensornet.imports.plan;
 
-import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import sensornet.imports.cell.Stamp;
 
 /**
  * Follows one logger's clock through the hour that comes twice in autumn: the second pass begins when the clock steps back. In a file
@@ -18,7 +18,8 @@ final class LocalClock {
     /** Whether the clock had stepped at each row of the latest such hour. A second export of those rows may begin among them. */
     private final Map<Integer, Boolean> seen = new HashMap<>();
     private ZoneOffsetTransition seenIn;
-    private LocalDateTime previous;
+    /** Times are nanoseconds since 1970 as if the clock showed UTC. */
+    private long previous = RowTime.NONE;
     private String previousCells = "";
     /** The last step that went on in time, in seconds; 0 if there was none. */
     private long interval;
@@ -35,14 +36,14 @@ final class LocalClock {
     }
 
     /** For a time that comes once. */
-    void pass(LocalDateTime time) {
+    void pass(long time) {
         missedStep |= change != null && !hasStepped;
         change = null;
         advance(time);
     }
 
     /** For a time inside the hour of that change. */
-    ZoneOffset offset(LocalDateTime time, ZoneOffsetTransition overlap, String cells) {
+    ZoneOffset offset(long time, ZoneOffsetTransition overlap, String cells) {
         boolean isTwin = false;
         if (!overlap.equals(change)) {
             change = overlap;
@@ -51,12 +52,12 @@ final class LocalClock {
                 seenIn = overlap;
             }
             hasStepped = seen.getOrDefault(Objects.hash(time, cells), beginsAfterStep);
-        } else if (time.equals(previous)) {
+        } else if (time == previous) {
             // An hourly logger shows the step as the same time again. For a faster one that is a repeat, or a file sorted by local time.
             boolean isSlow = interval == 0 ? !cells.equals(previousCells) : interval >= -overlap.getDuration().getSeconds();
             isTwin = !isSlow && !cells.equals(previousCells);
             hasStepped |= isSlow;
-        } else if (time.isBefore(previous) != descending) {
+        } else if ((time < previous) != descending) {
             hasStepped = true;
         }
         if (seen.size() < MOST_SEEN) {
@@ -67,8 +68,8 @@ final class LocalClock {
         return (hasStepped || isTwin) != descending ? overlap.getOffsetAfter() : overlap.getOffsetBefore();
     }
 
-    private void advance(LocalDateTime time) {
-        long step = previous == null ? 0 : time.toEpochSecond(ZoneOffset.UTC) - previous.toEpochSecond(ZoneOffset.UTC);
+    private void advance(long time) {
+        long step = previous == RowTime.NONE ? 0 : time / Stamp.SECOND - previous / Stamp.SECOND;
         interval = (descending ? -step : step) > 0 ? Math.abs(step) : interval;
         previous = time;
         beginsAfterStep = false;

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,16 @@ final class StampedTime implements RowTime {
     private static final int MOST_ZONES = 1_000;
     private static final long DAY = 86_400 * Stamp.SECOND;
 
+    /** Saves asking the rules of the zone for each row. The offset is null for a day near a change of the clock. */
+    private record SteadyDay(ZoneId zone, long day, ZoneOffset offset) {
+        static SteadyDay of(ZoneId zone, long day) {
+            Instant before = Instant.EPOCH.plus(day - 1, ChronoUnit.DAYS);
+            ZoneOffsetTransition next = zone.getRules().nextTransition(before);
+            boolean isSteady = next == null || next.getInstant().isAfter(before.plus(3, ChronoUnit.DAYS));
+            return new SteadyDay(zone, day, isSteady ? zone.getRules().getOffset(before) : null);
+        }
+    }
+
     private final TimeColumns columns;
     private final DateOrderChoice order;
     private final Optional<ZoneId> given;
@@ -43,6 +54,7 @@ final class StampedTime implements RowTime {
     private ZoneId zone;
     private String zoneReason = "";
     private boolean usesGiven;
+    private SteadyDay steady = SteadyDay.of(ZoneOffset.UTC, 0);
 
     StampedTime(TimeColumns columns, TableSurvey table, ImportOptions options, Instant now, Findings findings) {
         this.columns = columns;
@@ -148,8 +160,8 @@ final class StampedTime implements RowTime {
         if (own == null) {
             throw new OpenQuestions(List.of(OpenQuestion.zone("the time in line " + row.line() + " has no zone that is certain")));
         }
-        usesGiven |= stamp.zone().isEmpty() && zoneReason.contains(ImportOptions.ZONE);
-        ZoneOffset offset = own instanceof ZoneOffset fixed ? fixed : offset(own, local(onClock), stamp.hasClock(), row, series, content);
+        usesGiven = usesGiven || stamp.zone().isEmpty() && zoneReason.endsWith(ImportOptions.ZONE);
+        ZoneOffset offset = own instanceof ZoneOffset fixed ? fixed : offset(own, onClock, stamp.hasClock(), row, series, content);
         return onClock - offset.getTotalSeconds() * Stamp.SECOND;
     }
 
@@ -163,24 +175,29 @@ final class StampedTime implements RowTime {
         }).orElse(null);
     }
 
-    private ZoneOffset offset(ZoneId own, LocalDateTime time, boolean hasClock, TextRecord row, String series, Supplier<String> content)
+    private ZoneOffset offset(ZoneId own, long onClock, boolean hasClock, TextRecord row, String series, Supplier<String> content)
             throws OpenQuestions {
         if (clocks.size() > MOST_CLOCKS) {
             clocks.clear();
         }
         LocalClock clock = clocks.computeIfAbsent(series, name -> new LocalClock(descending, beginsAfterStep));
-        ZoneOffsetTransition change = own.getRules().getTransition(time);
+        long day = Math.floorDiv(onClock, DAY);
+        if (steady.day() != day || !steady.zone().equals(own)) {
+            steady = SteadyDay.of(own, day);
+        }
+        LocalDateTime time = steady.offset() == null ? local(onClock) : null;
+        ZoneOffsetTransition change = time == null ? null : own.getRules().getTransition(time);
         if (change == null || !hasClock) {
             boolean missed = clock.missedStep();
-            clock.pass(time);
+            clock.pass(onClock);
             if (!missed && clock.missedStep()) {
                 findings.note("the clock does not step back when summer time ends before line " + row.line()
                         + ": if the logger keeps one time all year, give that offset as --time-zone");
             }
-            return own.getRules().getOffset(time);
+            return time == null ? steady.offset() : own.getRules().getOffset(time);
         }
         if (change.isOverlap()) {
-            return clock.offset(time, change, content.get());
+            return clock.offset(onClock, change, content.get());
         }
         if (!own.equals(given.orElse(null))) {
             return change.getOffsetBefore();

@@ -1,5 +1,7 @@
 package sensornet.imports.plan;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,6 +19,7 @@ final class ValueColumn {
     private static final double[] LEAST = {-273.15, 0, 10};
     private static final double[] MOST = {2000, 105, 2000};
     private static final int MOST_SHOWN = 3;
+    private static final int MOST_CONVERTED = 2_000;
 
     private final ColumnSurvey column;
     private final ValueSurvey values;
@@ -24,6 +27,7 @@ final class ValueColumn {
     private final Measure measure;
     private final Optional<ColumnRule> rule;
     private final Set<String> leftOutCells = new TreeSet<>();
+    private final Map<String, NumberText> converted = new HashMap<>();
     private boolean thousands;
     /** Null for a further quantity. */
     private Quantity main;
@@ -130,8 +134,9 @@ final class ValueColumn {
         NumberText number = thousands && cell.isOpen() ? cell.asThousands() : cell;
         double value = number.value();
         boolean isCode = !codes.isEmpty() && codes.contains(value) || isChecked && number != cell && NoValueCodes.is(number.digits(), name);
-        String digits = isCode ? null : converter == null ? number.digits() : converter.apply(number.digits());
-        value = converter == null || digits == null ? value : NumberText.valueOf(digits);
+        NumberText result = isCode ? null : converter == null ? number : converted(number.digits());
+        String digits = result == null ? null : result.digits();
+        value = result == null ? value : result.value();
         if (digits == null || isChecked && main != null && (value < LEAST[main.ordinal()] || value > MOST[main.ordinal()])) {
             skip(text);
             return null;
@@ -145,6 +150,15 @@ final class ValueColumn {
             highest = digits;
         }
         return digits;
+    }
+
+    /** Remembers the results, since a sensor has few different values and decimal arithmetic is slow. */
+    private NumberText converted(String digits) {
+        if (converted.size() > MOST_CONVERTED) {
+            converted.clear();
+        }
+        return converted.computeIfAbsent(digits,
+                number -> Optional.ofNullable(converter.apply(number)).map(NumberText::parse).orElse(null));
     }
 
     /** Counts a cell that is not recorded. */
