@@ -114,7 +114,7 @@ final class ImportRun implements Closeable {
         ProgressBar bar = new ProgressBar(err);
         Transfer.Sent sent;
         try {
-            sent = transfer.send(desk, summary, done -> bar.show(done, all));
+            sent = transfer.send(desk, summary, done -> bar.show(done, fresh));
         } catch (IOException e) {
             throw new IOException("stopped after " + transfer.recorded() + " of " + ImportReport.rows(fresh) + ": " + e.getMessage()
                     + "; the same command again adds the rest", e);

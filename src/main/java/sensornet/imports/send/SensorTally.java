@@ -27,8 +27,8 @@ public final class SensorTally {
         lastNanos = row.nanos();
     }
 
-    void addRepeat() {
-        repeated++;
+    void addRepeats(long count) {
+        repeated += count;
     }
 
     /** Only if there are new rows. */

@@ -2,9 +2,9 @@ package sensornet.imports.send;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import sensornet.json.JsonReader;
-import sensornet.payload.Payload;
 import sensornet.submit.KnownReadings.Match;
 
 /** The command's side of an import: first {@link #compare}, then {@link #send}. Not thread-safe. */
@@ -34,10 +33,6 @@ public final class Transfer {
      * @param reason why the first of the refused rows was refused
      */
     public record Sent(long recorded, long refused, String reason) {
-    }
-
-    private interface BatchSink {
-        void accept(List<RowSpool.Entry> rows, CharSequence payloads) throws IOException;
     }
 
     private final RowSpool spool;
@@ -62,30 +57,36 @@ public final class Transfer {
      * @param progress gets the number of rows that are done
      */
     public void compare(Desk desk, long now, LongConsumer progress) throws IOException {
-        Batcher batcher = new Batcher((rows, payloads) -> {
-            Map<?, ?> answer = desk == null ? Map.of() : ask(desk, ImportDesk.CHECK, payloads);
-            String matches = answer.get("matches") instanceof String digits ? digits : "0".repeat(rows.size());
-            keepForMs = number(answer, "keep_for_ms");
-            for (int i = 0; i < rows.size(); i++) {
-                Match match = MATCHES[matches.charAt(i) - '0'];
-                tally(rows.get(i)).add(rows.get(i), match == Match.KNOWN, match == Match.SAME_TIME);
-                known.set(place++, match == Match.KNOWN);
-                expiring += match != Match.KNOWN && keepForMs > 0 && rows.get(i).millis() < now - keepForMs ? 1 : 0;
-            }
+        Map<String, Long> repeats = new HashMap<>();
+        try (RowBatcher batcher = new RowBatcher((rows, payloads) -> {
+            count(rows, desk == null ? Map.of() : ask(desk, ImportDesk.CHECK, payloads), now);
             progress.accept(place);
-        });
-        spool.read(new RowSpool.Reader() {
-            @Override
-            public void row(RowSpool.Entry row) throws IOException {
-                batcher.add(row);
-            }
+        })) {
+            spool.read(new RowSpool.Reader() {
+                @Override
+                public void row(RowSpool.Entry row) throws IOException {
+                    batcher.add(row);
+                }
 
-            @Override
-            public void repeat(RowSpool.Entry row) {
-                tally(row).addRepeat();
-            }
-        });
-        batcher.flush();
+                @Override
+                public void repeat(RowSpool.Entry row) {
+                    repeats.merge(row.sensor(), 1L, Long::sum);
+                }
+            });
+            batcher.finish();
+        }
+        repeats.forEach((sensor, count) -> sensors.get(sensor).addRepeats(count));
+    }
+
+    private void count(List<RowSpool.Entry> rows, Map<?, ?> answer, long now) {
+        String matches = answer.get("matches") instanceof String digits ? digits : "0".repeat(rows.size());
+        keepForMs = number(answer, "keep_for_ms");
+        for (int i = 0; i < rows.size(); i++) {
+            Match match = MATCHES[matches.charAt(i) - '0'];
+            tally(rows.get(i)).add(rows.get(i), match == Match.KNOWN, match == Match.SAME_TIME);
+            known.set(place++, match == Match.KNOWN);
+            expiring += match != Match.KNOWN && keepForMs > 0 && rows.get(i).millis() < now - keepForMs ? 1 : 0;
+        }
     }
 
     private SensorTally tally(RowSpool.Entry row) {
@@ -124,26 +125,27 @@ public final class Transfer {
                     .map(ImportSpan::text).collect(Collectors.joining(" ")));
         }
         place = 0;
-        Batcher batcher = new Batcher((rows, payloads) -> {
+        try (RowBatcher batcher = new RowBatcher((rows, payloads) -> {
             Map<?, ?> answer = ask(desk, ImportDesk.ROWS, payloads);
             refused += number(answer, "refused");
             reason = reason.isEmpty() ? String.valueOf(answer.get("reason")) : reason;
-            progress.accept(place);
-        });
-        if (!spans.isEmpty()) {
-            spool.read(row -> {
-                if (!known.get(place++)) {
-                    batcher.add(row);
-                }
-            });
+            progress.accept(recorded + refused);
+        })) {
+            if (!spans.isEmpty()) {
+                spool.read(row -> {
+                    if (!known.get(place++)) {
+                        batcher.add(row);
+                    }
+                });
+            }
+            batcher.finish();
         }
-        batcher.flush();
         return new Sent(recorded, refused, reason);
     }
 
-    private Map<?, ?> ask(Desk desk, String path, CharSequence body) throws IOException {
+    private Map<?, ?> ask(Desk desk, String path, String body) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            if (JsonReader.read(desk.post(path, body.toString().getBytes(StandardCharsets.UTF_8))) instanceof Map<?, ?> answer) {
+            if (JsonReader.read(desk.post(path, body.getBytes(StandardCharsets.UTF_8))) instanceof Map<?, ?> answer) {
                 recorded += number(answer, "taken");
                 if (Boolean.TRUE.equals(answer.get("done"))) {
                     return answer;
@@ -155,35 +157,5 @@ public final class Transfer {
 
     private static long number(Map<?, ?> answer, String name) {
         return answer.get(name) instanceof Number number ? number.longValue() : 0;
-    }
-
-    /** Joins rows into requests. */
-    private static final class Batcher {
-        private final BatchSink sink;
-        private final List<RowSpool.Entry> rows = new ArrayList<>();
-        private final StringBuilder payloads = new StringBuilder();
-
-        Batcher(BatchSink sink) {
-            this.sink = sink;
-        }
-
-        void add(RowSpool.Entry row) throws IOException {
-            if (!rows.isEmpty()) {
-                payloads.append((char) Payload.SEPARATOR);
-            }
-            row.appendTo(payloads);
-            rows.add(row);
-            if (payloads.length() + Payload.MAX_LENGTH >= ImportDesk.MOST_BYTES) {
-                flush();
-            }
-        }
-
-        void flush() throws IOException {
-            if (!rows.isEmpty()) {
-                sink.accept(rows, payloads);
-                rows.clear();
-                payloads.setLength(0);
-            }
-        }
     }
 }
