@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import sensornet.alarm.RuleFuzz;
 import sensornet.listen.RequestFuzz;
 import sensornet.mdns.DnsFuzz;
+import sensornet.imports.ImportFuzz;
 import sensornet.net.DatagramFuzz;
 import sensornet.notify.ChannelUrlFuzz;
 import sensornet.sensor.text.JsonFuzz;
@@ -22,6 +23,7 @@ enum FuzzTarget {
     DATAGRAM(DatagramFuzz.class, DatagramFuzz::fuzzerTestOneInput, DatagramFuzz::seeds, 1_000),
     STDIN(StdinFuzz.class, StdinFuzz::fuzzerTestOneInput, StdinFuzz::seeds, 5_000),
     JSON(JsonFuzz.class, JsonFuzz::fuzzerTestOneInput, JsonFuzz::seeds, 3_000),
+    IMPORT(ImportFuzz.class, ImportFuzz::fuzzerTestOneInput, ImportFuzz::seeds, 2_000),
     JOURNAL(JournalFuzz.class, JournalFuzz::fuzzerTestOneInput, JournalFuzz::seeds, 2_000),
     RULE(RuleFuzz.class, RuleFuzz::fuzzerTestOneInput, RuleFuzz::seeds, 500),
     MDNS(DnsFuzz.class, DnsFuzz::fuzzerTestOneInput, DnsFuzz::seeds, 1_000),
