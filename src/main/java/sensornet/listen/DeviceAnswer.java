@@ -11,7 +11,8 @@ record DeviceAnswer(int status, String type, String body) {
             Map.entry(400, "Bad Request"), Map.entry(401, "Unauthorized"), Map.entry(403, "Forbidden"), Map.entry(404, "Not Found"),
             Map.entry(405, "Method Not Allowed"), Map.entry(408, "Request Timeout"), Map.entry(411, "Length Required"),
             Map.entry(413, "Content Too Large"), Map.entry(415, "Unsupported Media Type"),
-            Map.entry(431, "Request Header Fields Too Large"), Map.entry(503, "Service Unavailable"));
+            Map.entry(431, "Request Header Fields Too Large"), Map.entry(500, "Internal Server Error"),
+            Map.entry(503, "Service Unavailable"));
 
     static DeviceAnswer text(int status, String line) {
         return new DeviceAnswer(status, "text/plain; charset=utf-8", line + "\n");

@@ -80,6 +80,10 @@ final class DeviceConnection {
         } catch (SocketTimeoutException e) {
             answer = routes.rejected(head, new Rejection(408, "the request did not end within " + requestTime.toSeconds()
                     + " s: is its Content-Length right, and does an empty line follow the headers?"), client());
+        } catch (OutOfMemoryError e) {
+            answer = routes.rejected(head, new Rejection(503, "this host is short of memory: send smaller batches"), client());
+        } catch (RuntimeException | StackOverflowError e) { // no request may end the peer
+            answer = routes.rejected(head, new Rejection(500, "this peer has failed on the request: " + e), client());
         } finally {
             memory.release(reserved);
             reserved = 0;

@@ -42,7 +42,7 @@ final class DeviceRoutes {
     private final Counters counters;
     private final RateLimitedLog log = new RateLimitedLog(LOG, 3, Duration.ofMinutes(10));
 
-    /** @param patience from the end of a request to its answer */
+    /** @param patience how long the group may take */
     DeviceRoutes(ListenSettings settings, UploadParser parser, UploadQueue queue, Duration patience, Counters counters) {
         this.settings = settings;
         this.parser = parser;
@@ -156,12 +156,11 @@ final class DeviceRoutes {
     }
 
     private Upload record(Supplier<Upload> parse) {
-        long deadline = System.nanoTime() + patience.toNanos();
         try {
             Upload upload = parse.get();
-            queue.record(upload, deadline);
+            queue.record(upload, System.nanoTime() + patience.toNanos()); // from now: a slow host must get through a large batch too
             return upload;
-        } catch (Rejection e) {
+        } catch (RuntimeException e) {
             parser.forgetRepeats();
             throw e;
         }

@@ -129,11 +129,12 @@ final class DeviceServer implements AutoCloseable {
 
     private void admit(Socket client, DeviceRoutes routes) {
         DeviceConnection connection = new DeviceConnection(client, routes, memory, bounds.requestTime());
-        if (connections.size() >= bounds.connections() && !evictOne() || !serve(connection)) {
+        if (!makeRoom() || !serve(connection)) {
             Rejection full = new Rejection(503, "this port has " + bounds.connections() + " busy connections: send it again");
             try (client) {
                 client.getOutputStream().write(routes.rejected(null, full, client.getInetAddress().getHostAddress()).bytes(true, false));
                 client.shutdownOutput();
+                client.getInputStream().skipNBytes(client.getInputStream().available()); // or the close sends a reset
             } catch (IOException e) {
                 LOG.trace("refusing a device: {}", e.toString());
             }
@@ -157,23 +158,30 @@ final class DeviceServer implements AutoCloseable {
         }
     }
 
-    /** Closes the connection that has kept this peer waiting longest, so that idle and slow clients cannot lock a device out. */
-    private boolean evictOne() {
-        long now = System.nanoTime();
-        DeviceConnection slowest = null;
-        long longest = EVICT_AFTER_NANOS;
-        for (DeviceConnection each : connections) {
-            long stalled = each.stalledNanos(now);
-            if (stalled > longest) {
-                slowest = each;
-                longest = stalled;
+    /**
+     * If the port is full, closes the connection that has kept this peer waiting longest, so that idle and slow clients cannot lock a
+     * device out. False if all are busy.
+     */
+    private boolean makeRoom() {
+        for (boolean hasWaited = false; connections.size() >= bounds.connections(); hasWaited = true) {
+            long now = System.nanoTime();
+            DeviceConnection slowest = null;
+            long longest = -1;
+            for (DeviceConnection each : connections) {
+                long stalled = each.stalledNanos(now);
+                if (stalled > longest) {
+                    slowest = each;
+                    longest = stalled;
+                }
+            }
+            if (slowest != null && longest >= EVICT_AFTER_NANOS) {
+                connections.remove(slowest);
+                slowest.close();
+            } else if (slowest == null || hasWaited || !Threads.sleep(1 + TimeUnit.NANOSECONDS.toMillis(EVICT_AFTER_NANOS - longest))) {
+                return false;
             }
         }
-        if (slowest != null) {
-            connections.remove(slowest);
-            slowest.close();
-        }
-        return slowest != null;
+        return true;
     }
 
     private void unbind() {

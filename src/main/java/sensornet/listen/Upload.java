@@ -48,8 +48,12 @@ final class Upload {
         return size;
     }
 
-    int byteCount() {
-        return starts[size];
+    /** Frees the spare room, and returns how many bytes of memory the readings take. Nothing can be added afterwards. */
+    int compact() {
+        bytes = Arrays.copyOf(bytes, starts[size]);
+        starts = Arrays.copyOf(starts, size + 1);
+        times = Arrays.copyOf(times, size);
+        return bytes.length + size * (Integer.BYTES + Long.BYTES);
     }
 
     byte[] payload(int index) {

@@ -26,7 +26,7 @@ import sensornet.sensor.text.TextReadings.BadLine;
 
 /**
  * Hands the content of requests to the parsers that {@code follow} uses. A request with a bad line is rejected as a whole, so its sender
- * knows what was recorded. Each method may throw a {@link Rejection}. Thread-safe.
+ * knows what was recorded. Each method may throw a {@link Rejection}. Requests take turns, which also bounds the memory.
  */
 final class UploadParser {
     private static final Logger LOG = LoggerFactory.getLogger(UploadParser.class);
@@ -71,7 +71,7 @@ final class UploadParser {
      *
      * @param sensor a valid id for all readings; null to let the text decide
      */
-    Upload text(String sensor, byte[] body) {
+    synchronized Upload text(String sensor, byte[] body) {
         Upload plain = settings.options().all().isEmpty() ? PlainLines.read(sensor, body) : null;
         return plain != null ? plain : fullText(sensor, body);
     }

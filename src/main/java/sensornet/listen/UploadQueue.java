@@ -40,16 +40,14 @@ final class UploadQueue implements AutoCloseable {
 
     private static final class Ticket {
         private final Upload upload;
+        private final int weight;
         private final CountDownLatch done = new CountDownLatch(1);
         private volatile boolean isAbandoned;
         private volatile Rejection failure;
 
         Ticket(Upload upload) {
             this.upload = upload;
-        }
-
-        int weight() {
-            return OVERHEAD + upload.byteCount();
+            weight = Math.min(MAX_BYTES, OVERHEAD + upload.compact());
         }
     }
 
@@ -93,6 +91,8 @@ final class UploadQueue implements AutoCloseable {
     private final LatestTimes times;
     private final BlockingQueue<Ticket> waiting = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(MAX_BYTES);
+    /** An upload that waits for room takes memory as well, so only one may. */
+    private final Semaphore doorstep = new Semaphore(1);
     private final RateLimitedLog trouble = new RateLimitedLog(LOG);
     private final Thread thread;
 
@@ -111,7 +111,7 @@ final class UploadQueue implements AutoCloseable {
     void record(Upload upload, long deadline) {
         Ticket ticket = new Ticket(upload);
         try {
-            if (!room.tryAcquire(ticket.weight(), deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            if (!awaitRoom(ticket, deadline)) {
                 throw new Rejection(503, "too many readings wait for the group, and these were not taken: send them again");
             }
             waiting.add(ticket);
@@ -126,10 +126,24 @@ final class UploadQueue implements AutoCloseable {
         }
         ticket.isAbandoned = upload.canBeRepeated();
         if (ticket.isAbandoned && waiting.remove(ticket)) {
-            room.release(ticket.weight());
+            room.release(ticket.weight);
         }
         throw new Rejection(503, "the group has not confirmed the readings in time: send them again; those with their own time are"
                 + " recorded once");
+    }
+
+    private boolean awaitRoom(Ticket ticket, long deadline) throws InterruptedException {
+        if (room.tryAcquire(ticket.weight)) {
+            return true;
+        }
+        if (!doorstep.tryAcquire()) {
+            return false;
+        }
+        try {
+            return room.tryAcquire(ticket.weight, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } finally {
+            doorstep.release();
+        }
     }
 
     private void run() {
@@ -158,7 +172,7 @@ final class UploadQueue implements AutoCloseable {
             round.forEach(ticket -> ticket.failure = new Rejection(503, "this host cannot record the readings now: send them again"));
         }
         for (Ticket ticket : round) {
-            room.release(ticket.weight());
+            room.release(ticket.weight);
             ticket.done.countDown();
         }
     }

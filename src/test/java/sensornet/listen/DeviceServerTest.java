@@ -113,7 +113,7 @@ class DeviceServerTest {
         try (Socket first = rig.connect(); Socket second = rig.connect()) {
             send(first, "GET /in/a?te");
             send(second, "GET /in/a?te");
-            awaitRecorded(() -> rig.get("/in/a?temp=1"));
+            assertStatus(200, rig.get("/in/a?temp=1"));
             assertEquals(-1, first.getInputStream().read());
         }
     }

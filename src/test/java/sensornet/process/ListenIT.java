@@ -1,0 +1,122 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Devices and real clients in front of real peers. */
+class ListenIT {
+    private static final String TOKEN = "0123456789abcdef-token";
+
+    @RegisterExtension
+    final Peers peers = new Peers();
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    /** A paused member stays in the view for a minute. */
+    private PeerProcess listener(String id, int port) throws IOException {
+        Path token = Files.writeString(peers.dir().resolve(id + ".token"), TOKEN + "\n");
+        PeerProcess peer = peers.startPlain(id, List.of("--sensor", "listen:" + port, "--sensor-option", "token-file=" + token,
+                "--heartbeat-timeout", "60s", "--join-timeout", "500ms", "--http-port", "off"));
+        peer.awaitLogged("devices can send readings to http://127.0.0.1:" + port + "/in/SENSOR");
+        return peer;
+    }
+
+    private int post(int port, String body) throws IOException, InterruptedException {
+        return http.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/in/freezer")).timeout(Duration.ofSeconds(30))
+                .header("Authorization", "Bearer " + TOKEN).POST(HttpRequest.BodyPublishers.ofString(body)).build(),
+                HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+
+    private static String reading(int second) {
+        return "{\"time\":\"2026-01-01T00:00:0" + second + "Z\",\"temp\":-18.5}";
+    }
+
+    @Test
+    void successMeansThatEveryMemberHasItAndARepeatAtAnotherHostIsRecordedOnce() throws Exception {
+        int[] ports = {Peers.freeTcpPort(), Peers.freeTcpPort()};
+        List<PeerProcess> both = List.of(listener("p1", ports[0]), listener("p2", ports[1]));
+        Peers.awaitOneGroup(both);
+        for (int second = 0; second < 6; second++) {
+            assertEquals(200, post(ports[second % 2], reading(second)));
+            assertEquals(200, post(ports[1 - second % 2], reading(second)));
+        }
+        Peers.awaitSameRows(6, both);
+
+        both.get(0).pause();
+        assertEquals(503, post(ports[1], reading(6)));
+        both.get(0).resume();
+        assertEquals(200, post(ports[1], reading(6)));
+        assertEquals(200, post(ports[0], reading(6)));
+        assertEquals(7, Peers.awaitSameRows(7, both).rowCount());
+
+        assertEquals(400, post(ports[0], "{\"key\":\"" + TOKEN + "\","));
+        both.get(0).awaitLogged("got 400");
+        assertFalse(String.join("\n", both.get(0).log()).contains(TOKEN.substring(0, 8)));
+    }
+
+    @Test
+    void influxAndCurlWriteReadings() throws Exception {
+        assumeTrue(isInstalled("influx") && isInstalled("curl"), "skipped: needs influx (package influxdb-client) and curl");
+        int port = Peers.freeTcpPort();
+        PeerProcess peer = listener("p1", port);
+        Peers.awaitOneGroup(List.of(peer));
+        Path lines = Files.writeString(peers.dir().resolve("lines"), "# DDL\nCREATE DATABASE lab\n# DML\n# CONTEXT-DATABASE: lab\n"
+                + "air,room=lab temp=21.5 1767225600\nair,room=lab temp=22 1767225660\n");
+        List<String> influx = List.of("influx", "-host", "127.0.0.1", "-port", "" + port, "-username", "me", "-password", TOKEN,
+                "-precision", "s");
+        run(influx, "-database", "lab", "-execute", "INSERT air,room=lab temp=21.5 1767225600");
+        run(influx, "-import", "-path", lines.toString());
+        run(List.of("curl", "-sS", "--fail", "--noproxy", "*"), "-d", "temp=4", "http://127.0.0.1:" + port + "/in/fridge?token=" + TOKEN);
+        WrittenRows rows = peer.csv();
+        assertEquals(List.of(2, 1), List.of(rows.readings("air-lab").size(), rows.readings("fridge").size()));
+        assertTrue(rows.readings("air-lab").get(1).contains("2026-01-01T00:01:00Z"), rows.readings("air-lab").toString());
+    }
+
+    @Test
+    void aPortInUseEndsTheStartWithOneLine() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            PeerProcess peer = peers.startQuick("p1", List.of("--sensor", "listen:" + taken.getLocalPort()));
+            assertEquals(1, peer.exitCode());
+            assertEquals(1, peer.stderr().stream().filter(line -> line.contains("choose another port")).count(), peer.describe());
+        }
+    }
+
+    private static boolean isInstalled(String program) {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator)).anyMatch(dir -> Files.isExecutable(Path.of(dir, program)));
+    }
+
+    private void run(List<String> program, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(program);
+        command.addAll(List.of(arguments));
+        Path output = peers.dir().resolve("client.out");
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.environment().put("HOME", peers.dir().toString()); // influx keeps a history there
+        Process client = builder.start();
+        try {
+            assertTrue(client.waitFor(30, TimeUnit.SECONDS));
+            assertEquals(0, client.exitValue(), Files.readString(output));
+            assertFalse(Files.readString(output).contains("ERR"), Files.readString(output));
+        } finally {
+            client.destroyForcibly();
+        }
+    }
+}
