@@ -49,7 +49,7 @@ export function showRules() {
 function channel({name, kind, after_seconds: after, problem, broken, hosts}) {
   const [level, word] = broken || !hosts.length ? ['bad', 'broken'] : problem ? ['warn', 'failing'] : hosts.length < 2 ? ['warn', 'one host only'] : ['good', 'ready'];
   return line(name === kind ? name : `${name} (${kind})`, (hosts.length ? 'From ' + names(hosts) : 'No host has it')
-    + (after ? `, if nobody acknowledges in ${length(after)}` : '') + (problem ? ': ' + problem : '.'), make('span', {class: 'tag ' + level}, word));
+    + (after ? `, if nobody acknowledges in ${length(after)}` : '') + (problem ? '. Last try: ' + problem : '.'), make('span', {class: 'tag ' + level}, word));
 }
 
 function removeRule({rule, text}) {

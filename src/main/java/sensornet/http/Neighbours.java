@@ -22,7 +22,8 @@ import sensornet.status.StatusSource;
 final class Neighbours {
     private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long FIND_MS = 150;
-    private static final int ASK_MS = 400;
+    /** Includes a TLS handshake with a busy host. In a group with a key, a tab moves only to a member that has answered. */
+    private static final int ASK_MS = 800;
     private static final long ALL_MS = 1_000;
     private static final int MOST_BYTES = 64 * 1024;
     private static final int MOST = 64;
