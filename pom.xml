@@ -549,8 +549,7 @@
                 <data>
                   <type>file</type>
                   <src>${project.basedir}/src/deb/peer.env</src>
-                  <conffile>true</conffile>
-                  <mapper><type>perm</type><prefix>/etc/sensornet</prefix></mapper>
+                  <mapper><type>perm</type><prefix>/usr/share/sensornet</prefix></mapper>
                 </data>
                 <data>
                   <type>file</type>
@@ -569,8 +568,15 @@
                     <path>${project.build.directory}/deb/changelog.gz</path>
                     <path>${project.basedir}/THIRD-PARTY.md</path>
                     <path>${project.basedir}/CHANGELOG.md</path>
+                    <path>${project.basedir}/README.md</path>
                   </paths>
                   <dst>/usr/share/doc/sensornet</dst>
+                </data>
+                <data>
+                  <type>directory</type>
+                  <src>${project.basedir}/docs</src>
+                  <excludes>bench,bench/**</excludes>
+                  <mapper><type>perm</type><prefix>/usr/share/doc/sensornet/docs</prefix></mapper>
                 </data>
               </dataSet>
             </configuration>

@@ -24,7 +24,7 @@ cp "$1" "$root/new/first.deb"
 # Those of a unit with the name attic.
 peer() {
     chroot --userspec=sensornet:sensornet "$root" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin CACHE_DIRECTORY=/var/cache/sensornet \
-        PEER_SENSOR=mock PEER_SENSOR_INTERVAL=100ms PEER_BROADCAST_PORT="$port" \
+        PEER_SENSOR=mock PEER_SENSOR_INTERVAL=100ms PEER_BROADCAST_PORT="$port" PEER_KEY_FILE=/etc/sensornet/group.key \
         peer --peer-id attic --keep-data --data-dir /var/lib/sensornet --log-dir /var/log/sensornet
 }
 port=$((20000 + RANDOM % 10000))
@@ -44,6 +44,10 @@ chroot "$root" dpkg --force-depends -i /new/first.deb >"$work/dpkg" 2>&1 || { ca
 check "the next step is not named: $(cat "$work/dpkg")" grep -q 'systemctl enable --now sensornet-peer@' "$work/dpkg"
 check "no user" chroot "$root" id sensornet >/dev/null
 check "no manual" test -s "$root/usr/share/man/man1/peer.1.gz"
+check "no docs" test -s "$root/usr/share/doc/sensornet/docs/install.md"
+check "others can read the options" test "$(chroot "$root" stat -c %a:%G /etc/sensornet/peer.env)" = 640:sensornet
+check "a command does not use the service's key" grep -q '/etc/sensornet/group.key does not exist' <(chroot "$root" peer status 2>&1)
+check "no key" chroot "$root" sh -c 'cd /new && peer key --output group.key && install -m 640 -g sensornet group.key /etc/sensornet' >/dev/null
 check "no version" chroot "$root" peer --version
 check "the other jar is not found" chroot "$root" peer bridge --help >/dev/null
 check "help does not know all commands" chroot "$root" peer help bridge >/dev/null
@@ -64,7 +68,7 @@ before=$(sha256sum <"$root/var/lib/sensornet/attic/attic.csv")
     cd "$root/new"
     dpkg-deb -R first.deb next
     sed -i 's/^Version: .*/Version: 999/' next/DEBIAN/control
-    echo '# new' >>next/etc/sensornet/peer.env
+    echo '# new' >>next/usr/share/sensornet/peer.env
     dpkg-deb -b -Znone next next.deb
 ) >/dev/null
 chroot "$root" dpkg --force-depends --force-confold -i /new/next.deb >"$work/dpkg" 2>&1 || { cat "$work/dpkg"; exit 1; }
