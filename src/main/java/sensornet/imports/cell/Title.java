@@ -18,7 +18,7 @@ public record Title(String text, List<String> words) {
             "[^\\p{L}\\d]+|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll}{2})|(?<=\\p{L})(?=\\d)|(?<=\\d)(?=\\p{L})");
     private static final Pattern TIME = Pattern.compile("(?:utc|local|unix|obs|log|sample)?(?:time|date|datetime|timestamp)(?:utc|stamp)?"
             + "|datum|(?:uhr|orts|mess)?zeit(?:stempel|punkt)?|fecha|hora|heure|horodatage|ora|tijd(?:stip)?|tid|dato|czas|aika"
-            + "|epoch|unix|year|jahr|yy|yyyy|created|changed|updated|observed|recorded|measured"
+            + "|epoch|unix|year|jahr|yy|yyyy(?:mmdd\\w*)?|created|changed|updated|observed|recorded|measured"
             + "|\u65f6\u95f4|\u65e5\u671f|\u65e5\u6642|\u65e5\u4ed8|\u6642\u523b|\u0432\u0440\u0435\u043c\u044f|\u0434\u0430\u0442\u0430");
     private static final Pattern ABOUT_TIME = Pattern.compile("zone|format|offset");
     /** Longer ones are sentences. */

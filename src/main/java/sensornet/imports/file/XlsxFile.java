@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -134,15 +135,15 @@ final class XlsxFile {
         if (!(cell.getValue() instanceof BigDecimal number)) {
             return cell.getValue().toString().replace('\n', ' ');
         }
-        Style style = styles.computeIfAbsent(cell.getDataFormatId() == null ? 0 : cell.getDataFormatId(),
-                id -> Style.of(id, cell.getDataFormatString() == null ? "" : cell.getDataFormatString()));
+        Style style = styles.computeIfAbsent(Objects.requireNonNullElse(cell.getDataFormatId(), 0),
+                id -> Style.of(id, Objects.requireNonNullElse(cell.getDataFormatString(), "")));
         double days = number.doubleValue();
         if ((style.date() || style.clock()) && days >= 0 && days <= LAST_DAY) {
             LocalDateTime time = NumericTime.ofSerial(days + (from1904 ? DAYS_1904 : 0), 1);
             LocalDateTime second = NumericTime.ofSerial(days + (from1904 ? DAYS_1904 : 0), 1000);
             time = time.getNano() <= 5_000_000 || time.getNano() >= 995_000_000 ? second : time; // added up by a formula
             return days < 1 ? time.toLocalTime().toString() : days == 1 ? "24:00"
-                    : !style.clock() && days == Math.rint(days) ? time.toLocalDate().toString() : time.toString();
+                    : !style.clock() && days % 1 == 0 ? time.toLocalDate().toString() : time.toString();
         }
         BigDecimal shown = number.scale() <= 0 ? number : number.round(SHOWN).stripTrailingZeros();
         shown = style.percent() ? shown.scaleByPowerOfTen(2) : shown;

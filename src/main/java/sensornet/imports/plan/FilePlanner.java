@@ -22,8 +22,11 @@ public final class FilePlanner {
     private static final class Asked extends IOException {
         private static final long serialVersionUID = 1;
 
+        private final OpenQuestions questions;
+
         Asked(OpenQuestions questions) {
             super(questions);
+            this.questions = questions;
         }
     }
 
@@ -128,7 +131,7 @@ public final class FilePlanner {
                 }
             });
         } catch (Asked e) {
-            throw (OpenQuestions) e.getCause();
+            throw e.questions;
         }
         return others;
     }

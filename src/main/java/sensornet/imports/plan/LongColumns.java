@@ -54,10 +54,11 @@ final class LongColumns {
     }
 
     private boolean isLabel(int column) {
-        if (valueColumn < 0 || hasNumbers(column) || sample.stream().anyMatch(row -> row.cell(column).isEmpty())) {
+        if (valueColumn < 0 || titles.get(column).has(Vocabulary.UNIT) || titles.get(column).is(Vocabulary.SURE_ID) || hasNumbers(column)
+                || sample.stream().anyMatch(row -> row.cell(column).isEmpty())) {
             return false;
         }
-        // Whatever its title, a column that holds the bare words "temperature" and "humidity" names quantities.
+        // Under any other title too, a column that holds the bare words "temperature" and "humidity" names quantities.
         return titles.get(column).is(Vocabulary.QUANTITY_LABEL) || cells(column).stream().map(Title::of)
                 .anyMatch(cell -> cell.is(Vocabulary.TEMPERATURE) || cell.is(Vocabulary.HUMIDITY));
     }

@@ -96,6 +96,9 @@ final class StampedTime implements RowTime {
         } else if (given.isPresent()) {
             zone = among(said, given.get());
             zoneReason = said.isEmpty() ? "by --time-zone" : "as " + where + " says";
+            if (titles.contains(Vocabulary.TIME_IN_UTC) && !zone.normalized().equals(ZoneOffset.UTC)) {
+                into.note("such files usually have their times in UTC, which is taken without --time-zone");
+            }
         } else if (titles.contains(Vocabulary.TIME_IN_UTC)) {
             zone = ZoneOffset.UTC;
             zoneReason = "as usual for such files";

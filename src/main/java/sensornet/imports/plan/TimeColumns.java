@@ -125,7 +125,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         }
         NumberText number = NumberText.parse(row.cell(column.index()));
         double value = number == null ? -1 : number.value();
-        return value >= 0 && value < 1e6 && value == Math.rint(value) ? (int) value : -1;
+        return value >= 0 && value < 1e6 && value % 1 == 0 ? (int) value : -1;
     }
 
     /** Adds the columns that have the time of day, if the date lacks it, and those that refine it. */

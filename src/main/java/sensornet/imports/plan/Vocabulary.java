@@ -49,7 +49,7 @@ final class Vocabulary {
             + "|mac(?:address)?");
     static final Pattern ID = Pattern.compile("sensor|device|logger|station|node|entity|name|friendlyname|metric|feed(?:id|key|name)?|topic"
             + "|serial(?:number|no)?|seriennummer|eui|imei|address|rom|host(?:name)?|room|location|site|place|zone|gerat|raum|standort|ort"
-            + "|messstelle|fuhler|capteur|wbanno|source|tag");
+            + "|messstelle|fuhler|capteur|wbanno|stn|site(?:no|id)|source|tag");
     static final Pattern NEVER_MEASURED = Pattern.compile("id|serial|seriennummer|imei|eui");
     /** These tell sensors apart only beside others, or if they vary. */
     static final Pattern PART_OF_ID = Pattern.compile("model|id|channel|ch|kanal|probe");
