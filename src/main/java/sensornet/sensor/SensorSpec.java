@@ -68,6 +68,13 @@ public record SensorSpec(String id, String source, String argument, SensorOption
         return source.equals("none");
     }
 
+    /** Whether it is shared, or an id that its lines may report is. */
+    boolean mayBeShared(List<SensorSpec> all) {
+        return Sources.named(source).keys().contains(OptionKey.SHARED) && (options.isShared(id, id) || options.all().stream()
+                .filter(option -> option.key() == OptionKey.SHARED && !option.sensor().isEmpty())
+                .anyMatch(option -> options.isShared(option.sensor(), id) && all.stream().noneMatch(s -> s.id.equals(option.sensor()))));
+    }
+
     /** The source and its argument, as in the option. */
     String shown() {
         return argument.isEmpty() ? source : source + ":" + argument;

@@ -27,6 +27,7 @@ import sensornet.sensor.source.SensorOptions;
 import sensornet.sensor.source.SettledIds;
 import sensornet.sensor.source.SourceFeed;
 import sensornet.sensor.source.SourceSetup;
+import sensornet.sensor.source.SourceSharing;
 import sensornet.sensor.source.Texts;
 
 /** The running sensors of one peer, each on a daemon thread of its own. */
@@ -114,7 +115,13 @@ public final class Sensors implements AutoCloseable {
 
     /** The same for a peer whose sensors continue the files that an earlier release gave them. */
     public static Sensors start(List<SensorSpec> specs, Duration interval, ReadingSink sink, Path ids, String peerId, Path directory) {
-        return start(specs, interval, sink, World.real(new SettledIds(ids)), peerId, new RecordedIds(directory)::has);
+        return start(specs, interval, sink, ids, peerId, directory, SourceSharing.NONE);
+    }
+
+    /** The same for a peer that shares sources with other hosts. */
+    public static Sensors start(List<SensorSpec> specs, Duration interval, ReadingSink sink, Path ids, String peerId, Path directory,
+                                SourceSharing sharing) {
+        return start(specs, interval, sink, World.real(new SettledIds(ids)), peerId, new RecordedIds(directory)::has, sharing);
     }
 
     /** The ids under which made-up readings are recorded in that directory. */
@@ -141,6 +148,11 @@ public final class Sensors implements AutoCloseable {
 
     static Sensors start(List<SensorSpec> specs, Duration interval, ReadingSink sink, World world, String peerId,
                          Predicate<String> recorded) {
+        return start(specs, interval, sink, world, peerId, recorded, SourceSharing.NONE);
+    }
+
+    private static Sensors start(List<SensorSpec> specs, Duration interval, ReadingSink sink, World world, String peerId,
+                                 Predicate<String> recorded, SourceSharing sharing) {
         ReadingSink checked = new ClockCheck(sink, world.clock, world.built, LOG::warn, LOG::info);
         List<Running> running = new ArrayList<>();
         Set<String> ids = new HashSet<>();
@@ -153,7 +165,8 @@ public final class Sensors implements AutoCloseable {
                 if (!ids.add(feed.id().toLowerCase(Locale.ROOT))) {
                     LOG.warn("Two sensors are called {}, and their readings share one file: give one of them another id", feed.id());
                 }
-                Running sensor = new Running(feed, spec, checked);
+                SourceFeed used = spec.mayBeShared(specs) ? new SourceFeed(feed.id(), sharing.share(setup, feed.source())) : feed;
+                Running sensor = new Running(used, spec, checked);
                 // A read of standard input or of a stuck device cannot be interrupted; it must not keep the process alive.
                 sensor.thread.setDaemon(true);
                 sensor.thread.start();
@@ -166,7 +179,7 @@ public final class Sensors implements AutoCloseable {
     /** The sensors that have never given a value: at once if something is wrong, otherwise after three intervals. Any thread. */
     public List<SilentSensor> silent() {
         long now = System.nanoTime();
-        return running.stream().filter(s -> !s.hasSpoken && !s.spec.isNone()
+        return running.stream().filter(s -> !s.hasSpoken && !s.feed.source().hasMeasured() && !s.spec.isNone()
                 && (s.trouble() != null || now - s.began > patienceNanos))
                 .map(Sensors::describe).toList();
     }

@@ -64,12 +64,12 @@ final class Sources {
                     s -> one(s, new PolledSource(new MockSource(s.former().own(s.sensor())), s.interval(), s.clock()))),
             new Source("iio", "[:NAME|PATH]", DEVICE_KEYS, false, true, DeviceSources::iio),
             new Source("hwmon", "[:CHIP[/LABEL]|PATH]", DEVICE_KEYS, false, true, DeviceSources::hwmon),
-            new Source("exec", ":COMMAND", PROGRAM_KEYS, false, true, s -> one(s, ExecPoll.source(s))),
-            new Source("follow", ":COMMAND", PROGRAM_KEYS, false, true, s -> one(s, FollowSource.of(s))),
-            new Source(SERIAL, ":DEVICE[@BAUD]", PROGRAM_KEYS, false, true, s -> one(s, new SerialSource(s))),
+            new Source("exec", ":COMMAND", sharable(PROGRAM_KEYS), false, true, s -> one(s, ExecPoll.source(s))),
+            new Source("follow", ":COMMAND", sharable(PROGRAM_KEYS), false, true, s -> one(s, FollowSource.of(s))),
+            new Source(SERIAL, ":DEVICE[@BAUD]", sharable(PROGRAM_KEYS), false, true, s -> one(s, new SerialSource(s))),
             // The package listen serves it, since its senders wait for the group.
             new Source("listen", ":PORT", listenKeys(), false, true, s -> List.of()),
-            new Source("stdin", "", OptionKey.FIELDS, true, true,
+            new Source("stdin", "", sharable(OptionKey.FIELDS), true, true,
                     s -> one(s, new StdinSource(s))),
             new Source("none", "", Set.of(), false, false, s -> one(s, sink -> { })));
 
@@ -87,6 +87,12 @@ final class Sources {
 
     private static List<SourceFeed> one(SourceSetup setup, SensorSource source) {
         return List.of(new SourceFeed(setup.sensor(), source));
+    }
+
+    private static Set<OptionKey> sharable(Set<OptionKey> others) {
+        Set<OptionKey> keys = EnumSet.copyOf(others);
+        keys.add(OptionKey.SHARED);
+        return keys;
     }
 
     private static Set<OptionKey> programKeys() {

@@ -18,7 +18,7 @@ public enum OptionKey {
     TEMPERATURE_RANGE, HUMIDITY_RANGE, PRESSURE_RANGE,
     TEMPERATURE_UNIT, HUMIDITY_UNIT, TIME_LIMIT,
     MAP, ONLY, DROP, DEDUP, TIME_ZONE,
-    TOKEN_FILE;
+    TOKEN_FILE, SHARED;
 
     private static final String NAME = "such as co2_ppm: a to z, then also 0 to 9 and _, at most " + QuantityNames.MAX_LENGTH
             + " characters";
@@ -79,6 +79,12 @@ public enum OptionKey {
             case TOKEN_FILE -> {
                 if (value.isBlank()) {
                     throw new IllegalArgumentException("must be the name of a file, or none");
+                }
+                return value;
+            }
+            case SHARED -> {
+                if (!value.equals("true") && !value.equals("false")) {
+                    throw new IllegalArgumentException("must be true or false");
                 }
                 return value;
             }

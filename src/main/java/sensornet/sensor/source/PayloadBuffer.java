@@ -1,6 +1,7 @@
 package sensornet.sensor.source;
 
 import java.util.Arrays;
+import java.util.List;
 import sensornet.model.Run;
 import sensornet.payload.Payload;
 
@@ -44,6 +45,17 @@ public final class PayloadBuffer {
     public PayloadBuffer add(char c) {
         bytes[length++] = (byte) c;
         return this;
+    }
+
+    /** Hands those payloads over, in as few puts as they need. */
+    public void putAll(List<byte[]> payloads, ReadingSink sink) throws InterruptedException {
+        for (byte[] payload : payloads) {
+            if (!hasRoom()) {
+                drainTo(sink);
+            }
+            next().add(payload);
+        }
+        drainTo(sink);
     }
 
     /**

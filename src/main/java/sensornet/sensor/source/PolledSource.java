@@ -70,6 +70,11 @@ public final class PolledSource implements SensorSource {
         this.sleep = sleep;
     }
 
+    /** For a caller that polls at times of its own, instead of running this. */
+    public Poll poll() {
+        return poll;
+    }
+
     @Override
     public void run(ReadingSink sink) throws InterruptedException, IOException {
         long due = nanos.getAsLong();

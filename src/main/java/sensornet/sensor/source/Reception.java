@@ -1,5 +1,6 @@
 package sensornet.sensor.source;
 
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -24,12 +25,18 @@ public final class Reception {
      */
     public static SortedMap<String, String> measured(Reading reading) {
         SortedMap<String, String> values = new TreeMap<>(reading.further());
-        values.keySet().removeIf(Reception::describes);
         for (Quantity quantity : Quantity.values()) {
             if (!quantity.of(reading).isEmpty()) {
                 values.put(quantity.column, quantity.of(reading));
             }
         }
-        return values.isEmpty() ? reading.further() : values;
+        return measured(values);
+    }
+
+    /** The same for all values of a reading, by the names of their columns. */
+    public static SortedMap<String, String> measured(Map<String, String> all) {
+        SortedMap<String, String> values = new TreeMap<>(all);
+        values.keySet().removeIf(Reception::describes);
+        return values.isEmpty() ? new TreeMap<>(all) : values;
     }
 }

@@ -9,6 +9,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import sensornet.base.Checksum;
 
 /**
  * Every {@code --sensor-option} of a peer. An option for one sensor replaces one for all sensors. Of several equal ones
@@ -81,6 +84,23 @@ public record SensorOptions(List<SensorOption> all) {
         String dedup = value(reported, own, OptionKey.DEDUP);
         String zone = value(reported, own, OptionKey.TIME_ZONE);
         return new FieldRules(names, only, dropped, dedup == null ? null : Duration.parse(dedup), zone == null ? null : ZoneId.of(zone));
+    }
+
+    /** Whether other hosts have that sensor too. */
+    public boolean isShared(String reported, String own) {
+        return Boolean.parseBoolean(value(reported, own, OptionKey.SHARED));
+    }
+
+    /** Equal on two hosts if their options make the same readings of that sensor's lines. */
+    public String checksum(String reported, String own) {
+        FieldRules rules = fieldRules(reported, own);
+        StringBuilder text = new StringBuilder().append(new TreeMap<>(rules.names())).append(new TreeSet<>(rules.only()))
+                .append(new TreeSet<>(rules.dropped())).append(rules.dedup());
+        for (Quantity quantity : Quantity.values()) {
+            BigDecimal offset = offset(reported, own, quantity);
+            text.append('|').append(offset == null ? BigDecimal.ZERO : offset.stripTrailingZeros());
+        }
+        return Checksum.of(text.toString());
     }
 
     /** Whether there are any {@link #fieldRules}. */

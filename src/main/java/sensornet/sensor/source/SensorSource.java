@@ -21,6 +21,11 @@ public interface SensorSource {
     default void stop() {
     }
 
+    /** Whether it has had a reading, even if it left that to another host. Only a shared source needs to say so. Any thread. */
+    default boolean hasMeasured() {
+        return false;
+    }
+
     /** What is wrong with it now, in one line; null if nothing is. Called by any thread. */
     default String trouble() {
         return null;

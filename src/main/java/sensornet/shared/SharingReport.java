@@ -1,0 +1,68 @@
+package sensornet.shared;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import sensornet.shared.Declaration.Claim;
+import sensornet.shared.Declaration.State;
+
+/**
+ * The declarations of all hosts, by sensor. A warning makes {@code status} fail, so there is one only for what somebody can repair: a
+ * sensor at the edge of the range, which only one host hears, gets none.
+ *
+ * @param sensors those that at least one member gets, by id
+ * @param warnings one line each
+ */
+public record SharingReport(List<SharedSensor> sensors, List<String> warnings) {
+    public SharingReport {
+        sensors = List.copyOf(sensors);
+        warnings = List.copyOf(warnings);
+    }
+
+    public SharingReport withWarning(String warning) {
+        List<String> more = new ArrayList<>(warnings);
+        more.add(warning);
+        return new SharingReport(sensors, more);
+    }
+
+    /**
+     * @param declared by host, without retired ones
+     * @param members of the view
+     * @param hidden sensors about which nobody wants to be warned
+     */
+    public static SharingReport of(Map<String, Declaration> declared, Collection<String> members, Predicate<String> hidden) {
+        SortedMap<String, SortedMap<String, Claim>> claims = new TreeMap<>();
+        declared.forEach((host, declaration) -> declaration.claims()
+                .forEach(claim -> claims.computeIfAbsent(claim.sensor(), id -> new TreeMap<>()).put(host, claim)));
+        List<SharedSensor> sensors = new ArrayList<>();
+        SortedMap<String, List<String>> troubles = new TreeMap<>();
+        claims.forEach((id, byHost) -> {
+            List<String> hosts = byHost.keySet().stream().filter(h -> members.contains(h) && byHost.get(h).state() == State.OK).toList();
+            List<String> lost = byHost.keySet().stream().filter(host -> !hosts.contains(host)).toList();
+            List<String> failed = lost.stream().filter(host -> byHost.get(host).state() != State.FAINT).toList();
+            if (hosts.isEmpty() || hidden.test(id)) {
+                return;
+            }
+            boolean onlyOneLeft = hosts.size() == 1 && !failed.isEmpty();
+            sensors.add(new SharedSensor(id, byHost.get(hosts.get(0)).polled(), hosts, lost, onlyOneLeft));
+            if (onlyOneLeft) {
+                List<String> why = failed.stream().map(host -> host + (members.contains(host) ? " gets nothing" : " is missing")).toList();
+                troubles.computeIfAbsent("only one host is left, " + hosts.get(0) + " (" + Declaration.some(why)
+                        + "). Repair the source or the host, or retire a host that is gone for good", t -> new ArrayList<>()).add(id);
+            }
+            if (hosts.stream().map(host -> byHost.get(host).options()).distinct().count() > 1) {
+                troubles.computeIfAbsent("the offsets, map, only, drop or dedup differ between " + Declaration.some(hosts)
+                        + ", so rows may be doubled or disagree. Give these hosts the same --sensor-option", t -> new ArrayList<>())
+                        .add(id);
+            }
+        });
+        List<String> warnings = new ArrayList<>();
+        troubles.forEach((text, ids) -> warnings.add((ids.size() > 1 ? "shared sensors " : "shared sensor ") + Declaration.some(ids)
+                + ": " + text));
+        return new SharingReport(sensors, warnings);
+    }
+}
