@@ -197,7 +197,8 @@ public final class Peer {
             LOG.warn("Made-up readings are recorded for {}: --sensor mock measures nothing", String.join(", ", mockIds()));
         }
         sensors = Sensors.start(config.sensors(), config.sensorInterval(), services.limit().before(protocol::put),
-                directory.path().resolve(DataDirectory.SENSOR_IDS), config.peerId(), config.peerDir());
+                directory.path().resolve(DataDirectory.SENSOR_IDS), config.peerId(), config.peerDir(), services.sharing());
+        services.sharing().start();
         services.listen(listeners, counters);
         whereabouts.watch();
     }
@@ -207,9 +208,11 @@ public final class Peer {
         Timeline timeline = new Timeline(protocol.group());
         timeline.leaveOut(services.alarms()::isRetired);
         protocol.group().addListener(timeline);
-        return new StatusSource(protocol, timeline, new StatusSource.Gauges(storeThread::deliveredUpTo,
+        StatusSource status = new StatusSource(protocol, timeline, new StatusSource.Gauges(storeThread::deliveredUpTo,
                 storeThread::queued, to -> whereabouts.network().queuedBytes(to), () -> counted(store),
                 whereabouts::trouble, this::silent, space::room, () -> warnings(store)), rates, mockIds());
+        status.sharedFrom(() -> services.sharingReport().sensors());
+        return status;
     }
 
     /** All counters, with those of the clock and the store. */
@@ -237,8 +240,8 @@ public final class Peer {
 
     private List<String> warnings(Store store) {
         DiskSpace.Room room = space.room();
-        return Stream.of(room == null ? null : room.warning(), store.trimTrouble(), services.limit().warning(), logbookFile.trouble())
-                .filter(Objects::nonNull).toList();
+        return Stream.concat(Stream.of(room == null ? null : room.warning(), store.trimTrouble(), services.limit().warning(),
+                logbookFile.trouble()).filter(Objects::nonNull), services.sharingReport().warnings().stream()).toList();
     }
 
     private List<SilentSensor> silent() {
@@ -261,6 +264,7 @@ public final class Peer {
             LOG.info("Asked to stop: leaving the group (a second signal ends the process at once)");
         }
         services.alarms().close(); // while the group can still learn which messages were sent
+        services.sharing().flush();
         protocol.leave();
         Exit why = exit.join();
         close();
@@ -334,6 +338,7 @@ public final class Peer {
         @Override
         public void giveUp(String reason) {
             givenUp = reason;
+            services.sharing().flush();
             protocol.leave();
         }
     }

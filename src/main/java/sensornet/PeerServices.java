@@ -24,6 +24,7 @@ import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 import sensornet.sensor.limit.CaughtUp;
 import sensornet.sensor.limit.SensorLimit;
+import sensornet.shared.SharingReport;
 import sensornet.status.DiskSpace;
 import sensornet.status.StatusSource;
 import sensornet.store.StoreThread;
@@ -40,6 +41,7 @@ final class PeerServices implements AutoCloseable {
     private final LiveCatalog catalog;
     private final PeerImports imports;
     private final PeerAlarms alarms;
+    private final PeerSharing sharing;
     /** Null with {@code --http-port off}. */
     private final SensorTable currentValues;
 
@@ -62,6 +64,8 @@ final class PeerServices implements AutoCloseable {
         currentValues = config.httpPort() < 0 ? null : SensorTable.following(feed, history);
         alarms = new PeerAlarms(logbook, new Lookback(feed.past(), imports.rows(), catalog), host, config.notifySettings(),
                 () -> PageLink.of(page.get()));
+        sharing = new PeerSharing(config.peerId(), logbook);
+        feed.add(sharing);
         feed.add(alarms.follower());
     }
 
@@ -98,6 +102,14 @@ final class PeerServices implements AutoCloseable {
         return limit;
     }
 
+    PeerSharing sharing() {
+        return sharing;
+    }
+
+    SharingReport sharingReport() {
+        return sharing.report(alarms::isRetired, catalog::isHidden);
+    }
+
     PeerAlarms alarms() {
         return alarms;
     }
@@ -105,6 +117,7 @@ final class PeerServices implements AutoCloseable {
     @Override
     public void close() {
         alarms.close();
+        sharing.close();
         feed.close();
         history.close();
     }

@@ -24,7 +24,7 @@ class PurityTest {
     private static final Path MAP = Path.of("docs/architecture.md");
     /** What the map calls this package itself. */
     private static final String ROOT = "sensornet";
-    private static final List<String> PURE = List.of("logbook", "order", "group", "journal", "wire", "model", "payload");
+    private static final List<String> PURE = List.of("shared", "logbook", "order", "group", "journal", "wire", "model", "payload");
     private static final Pattern IMPURE = Pattern.compile(
             "java\\.net\\.|java\\.nio\\.(file|channels)|java\\.util\\.concurrent|java\\.time\\.(?!Duration\\b)|java\\.util\\.Timer"
                     + "|java\\.io\\.(?!ByteArrayOutputStream)|\\bThread\\b(?!s)|System\\.(nanoTime|currentTimeMillis|in|out|exit)"

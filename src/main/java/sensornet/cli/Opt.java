@@ -33,6 +33,7 @@ enum Opt {
             + " values are rejected); temperature-unit (auto, celsius, milli-celsius);"
             + " humidity-unit (auto, percent, milli-percent); time-limit (D, for one reading; default 10s); of named"
             + " values: map (PATH:NAME), only and drop (NAME,...), dedup (D, without repeats), time-zone (of times without one);"
+            + " shared (true: other hosts have the same source, and each measurement is recorded once);"
             + " of listen: token-file (FILE, or none). Repeatable."),
     SENSOR_INTERVAL("--sensor-interval", "D", "15s", "For sources that are polled; 0 = as fast as the group accepts readings."),
     MAX_SENSORS("--max-sensors", "N", Integer.toString(PeerConfig.MAX_SENSORS), "Once the record has N sensors, this peer refuses and"

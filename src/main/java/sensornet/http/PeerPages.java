@@ -104,7 +104,7 @@ public final class PeerPages {
         Catalog catalog = sources.catalog().get();
         List<Last> list = query.flag("brief") ? null : catalog.listed(sources.sensors().sensors(), false);
         Answers.json(exchange, StatusJson.write(status.snapshot(), address, version, list,
-                (int) Math.min(limit, MOST_SENSORS), catalog));
+                (int) Math.min(limit, MOST_SENSORS), catalog, status.shared()));
     }
 
     /** 200 if the peer accepts readings: it is in a view, so it has caught up, and has a quorum. */

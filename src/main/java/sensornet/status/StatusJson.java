@@ -14,6 +14,7 @@ import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.query.SensorTable.Last;
 import sensornet.sensor.SilentSensor;
+import sensornet.shared.SharedSensor;
 
 /** Writes a {@link Snapshot} as the JSON of {@code /status}. Times are ISO-8601 UTC, durations seconds. */
 public final class StatusJson {
@@ -25,7 +26,8 @@ public final class StatusJson {
     /** @deprecated as in release 0.2.0; use the method with a catalog */
     @Deprecated
     public static String write(Snapshot s, String http, String version, List<SensorTable.Last> sensors, int limit) {
-        return write(s, http, version, sensors == null ? null : sensors.stream().map(SensorTable.Last::target).toList(), limit, Catalog.EMPTY);
+        return write(s, http, version, sensors == null ? null : sensors.stream().map(SensorTable.Last::target).toList(), limit,
+                Catalog.EMPTY, List.of());
     }
 
     /**
@@ -34,7 +36,8 @@ public final class StatusJson {
      * @param http the address of this peer's page
      * @param limit how many sensors to list
      */
-    public static String write(Snapshot s, String http, String version, List<Last> sensors, int limit, Catalog catalog) {
+    public static String write(Snapshot s, String http, String version, List<Last> sensors, int limit, Catalog catalog,
+                               List<SharedSensor> shared) {
         JsonWriter json = new JsonWriter().beginObject();
         json.name("peer").beginObject().member("id", s.self().id())
                 .member("incarnation", Long.toHexString(s.self().identity().incarnation())).member("group", s.group())
@@ -47,6 +50,7 @@ public final class StatusJson {
         strings(json, "mock_sensors", s.mock().stream().limit(MOST_MOCK).toList());
         json.name("silent_sensors");
         silent(json, s.silent());
+        SharedSensorsJson.write(json.name("shared_sensors"), shared);
         json.name("log").beginObject().member("first", s.first()).member("last", s.last()).member("durable", s.durable())
                 .member("committed", s.committed()).member("delivered", s.delivered()).endObject();
         json.name("disk");

@@ -16,6 +16,7 @@ import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
 import sensornet.protocol.PeerProtocol;
 import sensornet.sensor.SilentSensor;
+import sensornet.shared.SharedSensor;
 
 /**
  * Takes snapshots on request, at most one per {@link #EVERY_NANOS} however many clients ask. So it holds the GroupView monitor,
@@ -55,6 +56,7 @@ public final class StatusSource {
     private final Rates rates;
     private final List<String> mock;
     private final Instant started = Instant.now();
+    private volatile Supplier<List<SharedSensor>> shared = List::of;
     private Snapshot latest;
     private long takenAt;
     /** Guarded by the GroupView monitor. */
@@ -70,6 +72,15 @@ public final class StatusSource {
         this.gauges = gauges;
         this.rates = rates;
         this.mock = mock;
+    }
+
+    public void sharedFrom(Supplier<List<SharedSensor>> source) {
+        shared = source;
+    }
+
+    /** Which hosts get each shared sensor. */
+    public List<SharedSensor> shared() {
+        return shared.get();
     }
 
     /** At most a fifth of a second old. */

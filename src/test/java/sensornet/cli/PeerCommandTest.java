@@ -136,7 +136,7 @@ class PeerCommandTest {
                         + " peer has p"),
                 Map.entry("--sensor iio --sensor-option offset=1", "--sensor-option offset=1: there is no key 'offset': known are"
                         + " temperature-offset, humidity-offset, pressure-offset, temperature-range, humidity-range, pressure-range,"
-                        + " temperature-unit, humidity-unit, time-limit, map, only, drop, dedup, time-zone, token-file"),
+                        + " temperature-unit, humidity-unit, time-limit, map, only, drop, dedup, time-zone, token-file, shared"),
                 Map.entry("--sensor stdin --sensor-option map=co2", "--sensor-option map=co2: map 'co2' must be PATH:NAME such as"
                         + " BME280.Temperature:temperature_c"),
                 Map.entry("--sensor mock --sensor-option only=co2", "--sensor-option only=co2: the source mock takes no only: it takes none"),
