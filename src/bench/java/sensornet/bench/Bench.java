@@ -13,6 +13,8 @@ public final class Bench {
     static final String HEAP = "-Xmx256m";
     /** Names of contenders; empty: all. */
     private static List<String> only = List.of();
+    /** {@link Throughput} begins no round of runs that would end later. */
+    static int throughputMinutes = 15;
     /** Below it is everything that a run writes, but its results. */
     static Path dir;
 
@@ -49,6 +51,11 @@ public final class Bench {
         int option = chosen.indexOf("--only");
         if (option >= 0 && option + 1 < chosen.size()) {
             only = List.of(chosen.remove(option + 1).split(","));
+            chosen.remove(option);
+        }
+        option = chosen.indexOf("--minutes");
+        if (option >= 0 && option + 1 < chosen.size() && chosen.get(option + 1).matches("[1-9][0-9]{0,3}")) {
+            throughputMinutes = Integer.parseInt(chosen.remove(option + 1));
             chosen.remove(option);
         }
         for (String name : chosen) {

@@ -21,7 +21,7 @@ final class Flood {
         this.progress = progress;
         seconds = progress.doneAt;
         wholeRate = rows / seconds;
-        warmRate = rows * (1 - Progress.COLD) / (seconds - progress.warmAt);
+        warmRate = rows * progress.warmShare / (seconds - progress.warmAt);
     }
 
     /** @param inputs one for each of the first nodes, fed that many times */
@@ -37,7 +37,8 @@ final class Flood {
     static Flood run(Group group, List<MadeReadings.Input> inputs, int before, int times, int limitSeconds)
             throws Exception {
         List<String> sensors = inputs.stream().flatMap(i -> i.sensors().stream()).distinct().toList();
-        Progress progress = new Progress(group.nodes, sensors, before == 0 ? 0 : MadeReadings.csvBytes(inputs, before),
+        List<String> lastSensors = inputs.stream().map(MadeReadings.Input::lastSensor).distinct().toList();
+        Progress progress = new Progress(group.nodes, sensors, lastSensors, before == 0 ? 0 : MadeReadings.csvBytes(inputs, before),
                 MadeReadings.csvBytes(inputs, before + times));
         for (int i = 0; i < inputs.size(); i++) {
             new LoadFeed(group.nodes.get(i), inputs.get(i).file(), times);
@@ -50,7 +51,7 @@ final class Flood {
 
     /** CPU microseconds for a reading at the process with that index, in the warm part. */
     double cpuMicros(int index) {
-        return progress.warmCpuSeconds[index] * 1e6 / (rows * (1 - Progress.COLD));
+        return progress.warmCpuSeconds[index] * 1e6 / (rows * progress.warmShare);
     }
 
     double cpuMicros() {

@@ -7,8 +7,6 @@ import java.util.stream.DoubleStream;
 
 /** What the product is to reach, as ratios of figures of the same run wherever that is possible, and whether it does. */
 final class Goals {
-    /** What bare sockets reached on 2026-12-21, when the machine of docs/benchmark.md had its full speed: readings a second in the third flood. */
-    private static final double RECORDED_FLOOR = 3_130_000;
     private static final double DISTURBED_PERCENT = 10;
 
     /**
@@ -65,17 +63,12 @@ final class Goals {
 
     private void add(Goal g) {
         if (Double.isFinite(g.value)) {
-            String why = g.reached() ? "" : g.why.isEmpty() ? why(!g.unit.isEmpty()) : g.why;
+            String why = g.reached() ? "" : g.why.isEmpty() ? why() : g.why;
             goals.add(new Goal(g.what, g.value, g.bound, g.atMost, g.unit, why));
         }
     }
 
-    /** A ratio of two figures of this run does not depend on the speed of the machine; a time does. */
-    private String why(boolean dependsOnSpeed) {
-        double speed = r.get("throughput", "floor", "warm median") / RECORDED_FLOOR;
-        if (dependsOnSpeed && speed < 0.8) {
-            return String.format(Locale.ROOT, "this machine is slower than the recorded one: bare sockets reach %.2f of what they did there", speed);
-        }
+    private String why() {
         double withheld = r.get("machine", section, "withheld by the host");
         if (withheld > DISTURBED_PERCENT) {
             return String.format(Locale.ROOT, "the host withheld %.0f %% of the processor time that this machine asked for", withheld);
@@ -95,6 +88,9 @@ final class Goals {
     private void throughput() {
         section = "throughput";
         atLeast(0.6, ratio("warm median", "ours", "floor"), "readings a second, third flood: ratio to bare sockets");
+        double jgroups = DoubleStream.of(get("jgroups-tcp-packed100", "warm median"), get("jgroups-nio-packed100", "warm median"))
+                .filter(Double::isFinite).max().orElse(Double.NaN);
+        atLeast(1.3, get("ours", "warm median") / jgroups, "... ratio to JGroups with 100 readings a message");
         atLeast(0.5, ratio("fresh median", "ours", "floor"), "... first flood of fresh processes: ratio to bare sockets'");
         atLeast(0.7, ratio("warm median", "ours-tls", "ours"), "... third flood with TLS: ratio to the one in the clear");
     }

@@ -11,7 +11,7 @@ final class LongFlood {
     }
 
     static void run(Results results, Scale scale) throws Exception {
-        List<MadeReadings.Input> inputs = MadeReadings.files(Bench.dir, PEERS, scale.floodLines());
+        List<MadeReadings.Input> inputs = MixedReadings.files(Bench.dir, PEERS, scale.floodLines());
         for (String heap : List.of(Bench.HEAP, "-Xmx128m")) {
             run(results, scale, inputs, heap);
         }

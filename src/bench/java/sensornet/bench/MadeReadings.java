@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The readings that are fed, the same for every contender: 64 to 70 bytes, made beforehand. The temperature counts the
- * readings of a source, the humidity says which source it is.
+ * Plain readings of 64 to 70 bytes, made beforehand. The temperature counts the readings of a source, the humidity says
+ * which source it is. The floods that measure throughput use {@link MixedReadings}.
  */
 final class MadeReadings {
     /** Of every CSV file. */
@@ -23,9 +23,13 @@ final class MadeReadings {
      * A file of lines.
      *
      * @param rowBytes what all its CSV rows take, without their sequence numbers
-     * @param headerBytes of each of its CSV files
+     * @param nameBytes what the names of further quantities add to the headers of all its CSV files
      */
-    record Input(Path file, int lines, long rowBytes, List<String> sensors, long headerBytes) {
+    record Input(Path file, int lines, long rowBytes, List<String> sensors, long nameBytes) {
+        /** The sensor of the last line. */
+        String lastSensor() {
+            return sensors.get((lines - 1) % sensors.size());
+        }
     }
 
     private MadeReadings() {
@@ -39,51 +43,37 @@ final class MadeReadings {
 
     /** One file for each source, with that many lines and a sensor of its own. */
     static List<Input> files(Path dir, int sources, int lines) throws IOException {
-        return files(dir, sources, lines, 0);
-    }
-
-    /** The same, each reading with so many further quantities. */
-    static List<Input> files(Path dir, int sources, int lines, int further) throws IOException {
         List<Input> inputs = new ArrayList<>();
         for (int s = 0; s < sources; s++) {
-            inputs.add(file(dir, s, lines, List.of("greenhouse-" + s), further));
+            inputs.add(file(dir, s, lines, List.of("greenhouse-" + s)));
         }
         return inputs;
     }
 
     /** The readings go round all sensors. */
     static Input file(Path dir, int source, int lines, List<String> sensors) throws IOException {
-        return file(dir, source, lines, sensors, 0);
-    }
-
-    private static Input file(Path dir, int source, int lines, List<String> sensors, int further) throws IOException {
-        Path file = dir.resolve("readings-" + source + "-" + lines + "-" + sensors.size() + "-" + further);
-        StringBuilder named = new StringBuilder();
-        long names = 0;
-        for (int i = 1; i <= further; i++) {
-            String name = "leaf_" + i + "_c";
-            named.append('|').append(name).append("=2").append(i).append(".5");
-            names += name.length() + 1;
-        }
-        byte[] end = named.append('\n').toString().getBytes(StandardCharsets.US_ASCII);
+        Path file = dir.resolve("readings-" + source + "-" + lines + "-" + sensors.size());
         long rowBytes = 0;
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 20)) {
             for (int i = 0; i < lines; i++) {
                 byte[] line = line(sensors.get(i % sensors.size()), source, i);
-                out.write(line, 0, line.length - 1);
-                out.write(end);
-                // The row is the line without DATA| and the names, and with a sequence number and a comma.
-                rowBytes += line.length - 1 + end.length - names - 5 + 1;
+                out.write(line);
+                rowBytes += rowBytes(line.length - 1);
             }
         }
-        return new Input(file, lines, rowBytes, sensors, HEADER.length + names);
+        return new Input(file, lines, rowBytes, sensors, 0);
+    }
+
+    /** A row is its line without {@code DATA|}, with a line feed, and with a comma after the sequence number. */
+    static int rowBytes(int lineBytes) {
+        return lineBytes - "DATA|".length() + 2;
     }
 
     /** The size of all CSV files of one process when it has every reading, each input fed that many times. */
     static long csvBytes(List<Input> inputs, int times) {
         long rows = times * inputs.stream().mapToLong(Input::lines).sum();
-        long headers = inputs.stream().flatMap(i -> i.sensors().stream().map(s -> s + "," + i.headerBytes)).distinct()
-                .mapToLong(s -> Long.parseLong(s.substring(s.indexOf(',') + 1))).sum();
+        long headers = HEADER.length * inputs.stream().flatMap(i -> i.sensors().stream()).distinct().count()
+                + inputs.stream().mapToLong(Input::nameBytes).sum();
         return headers + times * inputs.stream().mapToLong(Input::rowBytes).sum() + digits(rows);
     }
 

@@ -44,8 +44,9 @@ public class Pieces {
 
     private static byte[] payloads() {
         StringJoiner joined = new StringJoiner(String.valueOf((char) Payload.SEPARATOR));
+        MixedReadings mix = new MixedReadings(1);
         for (int i = 0; i < READINGS; i++) {
-            joined.add(new String(MadeReadings.line("greenhouse-1", 1, 100_000 + i), StandardCharsets.US_ASCII).trim());
+            joined.add(mix.next());
         }
         return joined.toString().getBytes(StandardCharsets.US_ASCII);
     }

@@ -2,32 +2,40 @@ package sensornet.bench;
 
 import java.io.File;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * Looks at the sizes of the CSV files of all processes until they are complete: how fast they grow, how long they stand
- * still, and what the processes take meanwhile.
+ * still, and what the processes take meanwhile. Looking at hundreds of files would disturb the flood. So the frequent looks are only
+ * at the files that get the last line of each input.
  */
 final class Progress {
     /** The beginning of a flood, in which the virtual machines compile; the warm figures are of what follows. */
-    static final double COLD = 0.2;
-    private static final long LOOK_FAST = 2_000_000;
-    private static final long LOOK_SLOW = 1_000_000_000;
-    private static final int MANY_FILES = 100;
+    private static final double COLD = 0.2;
+    private static final long LOOK = 2_000_000;
+    /** The pause between two looks at all files, for each of a process's files, and at most. */
+    private static final long PAUSE_FOR_A_FILE = 500_000;
+    private static final long MOST_PAUSE = 1_000_000_000;
     private static final long RSS_EVERY = 250_000_000;
 
     private final List<Node> nodes;
     private final List<List<File>> files = new ArrayList<>();
-    private final long warm;
+    private final List<List<File>> sample = new ArrayList<>();
+    private final long begun;
     private final long expected;
     private final long[] size;
+    private final long[] sampleSize;
     private final long[] still;
+    private final boolean[] flowing;
     private final double[] cpuAtWarm;
 
     /** Seconds since the first byte was fed. */
     double warmAt;
     double doneAt;
+    /** The share of the bytes that came after {@link #warmAt}. */
+    double warmShare;
     /** The longest that any process's files did not grow, since their first rows; milliseconds. */
     double longestStillMs;
     /** The same without the cold part. */
@@ -45,18 +53,22 @@ final class Progress {
     double otherLoadPercent;
 
     /**
+     * @param lastSensors those of the last line of each input
      * @param bytes of all CSV files of one process before
      * @param expectedBytes and at the end
      */
-    Progress(List<Node> nodes, List<String> sensors, long bytes, long expectedBytes) {
+    Progress(List<Node> nodes, List<String> sensors, List<String> lastSensors, long bytes, long expectedBytes) {
         this.nodes = nodes;
-        warm = bytes + (long) ((expectedBytes - bytes) * COLD);
+        begun = bytes;
         expected = expectedBytes;
         for (Node node : nodes) {
             files.add(sensors.stream().map(s -> node.csv(s).toFile()).toList());
+            sample.add(lastSensors.stream().map(s -> node.csv(s).toFile()).toList());
         }
         size = new long[nodes.size()];
+        sampleSize = sample.stream().mapToLong(Progress::bytes).toArray();
         still = new long[nodes.size()];
+        flowing = new boolean[nodes.size()];
         cpuAtWarm = new double[nodes.size()];
         warmCpuSeconds = new double[nodes.size()];
     }
@@ -67,21 +79,30 @@ final class Progress {
         double harness = ownCpuSeconds();
         double nodesBefore = nodesCpuSeconds();
         double machineBefore = Machine.busySeconds();
-        long look = files.get(0).size() > MANY_FILES ? LOOK_SLOW : LOOK_FAST;
+        long pause = Math.min(MOST_PAUSE, PAUSE_FOR_A_FILE * files.get(0).size());
+        long nextCount = start;
+        double grewAt = 0;
         long before = start;
         long nextRss = start;
         while (doneAt == 0) {
-            LockSupport.parkNanos(look);
+            LockSupport.parkNanos(LOOK);
             long now = System.nanoTime();
-            // When this very thread stood still, that says nothing about the others.
-            look(Math.min(now - before, 10 * look));
-            longestBlindMs = Math.max(longestBlindMs, (now - before - look) / 1e6);
-            before = now;
             double seconds = (now - start) / 1e9;
-            if (slowest() >= expected) {
-                doneAt = seconds;
-            } else if (warmAt == 0 && slowest() > warm) {
+            if (now >= nextCount) {
+                nextCount = now + pause;
+                Arrays.setAll(size, i -> bytes(files.get(i)));
+            }
+            // When this very thread stood still, that says nothing about the others.
+            grewAt = look(Math.min(now - before, 10 * LOOK)) ? seconds : grewAt;
+            longestBlindMs = Math.max(longestBlindMs, (now - before - LOOK) / 1e6);
+            before = now;
+            double left = (double) (expected - slowest()) / (expected - begun);
+            if (left <= 0) {
+                doneAt = grewAt;
+                warmShare = warmAt == 0 ? Double.NaN : warmShare;
+            } else if (warmAt == 0 && left < 1 - COLD) {
                 warmAt = seconds;
+                warmShare = left;
                 for (int i = 0; i < nodes.size(); i++) {
                     cpuAtWarm[i] = nodes.get(i).cpuSeconds();
                 }
@@ -104,22 +125,33 @@ final class Progress {
         otherLoadPercent = Math.max(0, 100 * others / doneAt / Runtime.getRuntime().availableProcessors());
     }
 
-    private void look(long passed) {
+    /** Whether any process has new rows. A stand-still counts when it ends, so the rest of a process that has all rows does not. */
+    private boolean look(long passed) {
+        boolean any = false;
         for (int i = 0; i < size.length; i++) {
-            long sum = 0;
-            for (File file : files.get(i)) {
-                sum += file.length();
+            long sum = bytes(sample.get(i));
+            if (sum == sampleSize[i]) {
+                still[i] += flowing[i] ? passed : 0;
+                continue;
             }
-            boolean grew = sum > size[i] || sum == 0 || sum >= expected;
-            still[i] = grew ? 0 : still[i] + passed;
-            size[i] = sum;
-            if (sum > 0) {
-                longestStillMs = Math.max(longestStillMs, still[i] / 1e6);
-            }
+            longestStillMs = Math.max(longestStillMs, still[i] / 1e6);
             if (warmAt > 0) {
                 longestWarmStillMs = Math.max(longestWarmStillMs, still[i] / 1e6);
             }
+            sampleSize[i] = sum;
+            still[i] = 0;
+            flowing[i] = true;
+            any = true;
         }
+        return any;
+    }
+
+    private static long bytes(List<File> files) {
+        long sum = 0;
+        for (File file : files) {
+            sum += file.length();
+        }
+        return sum;
     }
 
     private long slowest() {

@@ -32,7 +32,7 @@ final class ReadmeTable {
                 s.latency("jgroups-tcp fresh"));
         s.row("no new rows after `kill -9` of the leader: median, worst of 20", s.kill("ours"),
                 s.figure("failover", "ours", "connection ended, median", "ms") + " until anybody can know", s.kill("jgroups-tcp"));
-        s.row("most readings a second", s.figure("throughput", "ours", "warm median", ""), s.figure("throughput", "floor", "warm median", ""),
+        s.row("most readings a second, from 300 sensors", s.figure("throughput", "ours", "warm median", ""), s.figure("throughput", "floor", "warm median", ""),
                 s.fastestJGroups() + " in messages of 100");
         s.row("an idle peer in `-Xmx64m`: memory, share of a core", s.idle("ours-installed"), s.idle("floor"), "");
         return s.lines.toString();

@@ -12,29 +12,37 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import sensornet.payload.Scan;
+import sensornet.store.file.BytesKey;
 
 /**
  * Writes rows as the product does, for the contenders that have no CSV files of their own, and as fast as we know how:
  * on a thread of its own, everything that waits in one write a file, and at once when nothing waits.
  */
 final class RowWriter {
-    private static final int FLUSH_BYTES = 256 * 1024;
+    private static final int FLUSH_BYTES = 1024 * 1024;
+    private static final int USUAL_FIELDS = 6;
 
     /** Whole lines {@code bytes[from..to)}, the last without a line feed or with one. */
     private record Lines(byte[] bytes, int from, int to, long firstSequence) {
     }
 
     private static final class Sheet {
-        final byte[] sensor;
         final FileChannel file;
-        byte[] rows = new byte[2 * FLUSH_BYTES];
+        byte[] rows = new byte[4096];
         int size;
 
-        Sheet(Path dir, byte[] sensor) throws IOException {
-            this.sensor = sensor;
-            file = FileChannel.open(dir.resolve(new String(sensor, StandardCharsets.US_ASCII) + ".csv"),
+        /** @param first the sensor's first line; all its lines have the same further quantities */
+        Sheet(Path dir, String first) throws IOException {
+            String[] fields = first.split("\\|");
+            file = FileChannel.open(dir.resolve(fields[1] + ".csv"),
                     StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
-            put(MadeReadings.HEADER, 0, MadeReadings.HEADER.length);
+            put(MadeReadings.HEADER, 0, MadeReadings.HEADER.length - 1);
+            for (int i = USUAL_FIELDS; i < fields.length; i++) {
+                rows[size++] = ',';
+                put(fields[i].getBytes(StandardCharsets.US_ASCII), 0, fields[i].indexOf('='));
+            }
+            rows[size++] = '\n';
         }
 
         void put(byte[] b, int from, int to) {
@@ -55,9 +63,9 @@ final class RowWriter {
 
     private final Path dir;
     private final BlockingQueue<Lines> waiting;
-    private final Map<String, Sheet> sheets = new HashMap<>();
+    private final Map<BytesKey, Sheet> sheets = new HashMap<>();
     private final byte[] digits = new byte[20];
-    private Sheet last;
+    private final BytesKey probe = new BytesKey();
     private long unflushed;
 
     /** @param capacity how many pieces may wait until {@link #put} waits */
@@ -93,10 +101,7 @@ final class RowWriter {
         long sequence = lines.firstSequence;
         byte[] b = lines.bytes;
         for (int from = lines.from; from < lines.to; ) {
-            int end = from;
-            while (end < lines.to && b[end] != '\n') {
-                end++;
-            }
+            int end = Scan.indexOf(b, from, lines.to, (byte) '\n');
             row(b, from, end, sequence++);
             from = end + 1;
         }
@@ -105,15 +110,16 @@ final class RowWriter {
         }
     }
 
-    /** {@code DATA|sensor|timestamp|t|h|p} becomes {@code sequence,timestamp,sensor,t,h,p}. */
+    /** {@code DATA|sensor|timestamp|t|h|p|name=x} becomes {@code sequence,timestamp,sensor,t,h,p,x}. */
     private void row(byte[] b, int from, int to, long sequence) throws IOException {
         int sensor = from + 5;
         int time = find(b, sensor);
         int rest = find(b, time + 1);
-        if (last == null || !Arrays.equals(last.sensor, 0, last.sensor.length, b, sensor, time)) {
-            last = sheet(Arrays.copyOfRange(b, sensor, time));
+        Sheet sheet = sheets.get(probe.set(b, sensor, time));
+        if (sheet == null) {
+            sheet = new Sheet(dir, new String(b, from, to - from, StandardCharsets.US_ASCII));
+            sheets.put(probe.copy(), sheet);
         }
-        Sheet sheet = last;
         int start = sheet.size;
         int d = digits.length;
         for (long n = sequence; n > 0; n /= 10) {
@@ -126,31 +132,31 @@ final class RowWriter {
         sheet.put(b, sensor, time);
         int values = sheet.size;
         sheet.put(b, rest, to);
-        for (int i = values; i < sheet.size; i++) {
-            if (sheet.rows[i] == '|') {
-                sheet.rows[i] = ',';
-            }
-        }
+        sheet.size = cells(sheet.rows, values, sheet.size);
         sheet.rows[sheet.size++] = '\n';
         unflushed += sheet.size - start;
     }
 
-    private static int find(byte[] b, int from) {
+    /** Turns bars into commas and removes the names, in place. Returns the new end. */
+    private static int cells(byte[] row, int from, int to) {
         int at = from;
-        while (b[at] != '|') {
-            at++;
+        int cell = from;
+        for (int i = from; i < to; i++) {
+            byte c = row[i];
+            if (c == '=') {
+                at = cell;
+            } else if (c == '|') {
+                row[at++] = ',';
+                cell = at;
+            } else {
+                row[at++] = c;
+            }
         }
         return at;
     }
 
-    private Sheet sheet(byte[] sensor) throws IOException {
-        String name = new String(sensor, StandardCharsets.US_ASCII);
-        Sheet sheet = sheets.get(name);
-        if (sheet == null) {
-            sheet = new Sheet(dir, sensor);
-            sheets.put(name, sheet);
-        }
-        return sheet;
+    private static int find(byte[] b, int from) {
+        return Scan.indexOf(b, from, b.length, (byte) '|');
     }
 
     private void flush() throws IOException {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Three processes, each fed as fast as it takes: readings a second, all contenders in turn, several times. Each run is
- * three equal floods with pauses: the first finds fresh processes, which compile themselves most of the time; by the
+ * Three processes, each fed {@link MixedReadings} as fast as it takes them: readings a second, all contenders in turn, several times.
+ * Each run is three equal floods with pauses: the first finds fresh processes, which compile themselves most of the time; by the
  * third they have done with that.
  */
 final class Throughput {
@@ -16,9 +16,6 @@ final class Throughput {
     private static final double BLIND_MS = 500;
     private static final long PAUSE_MS = 4000;
     private static final int MAX_TRIES = 3;
-    private static final int FURTHER = 8;
-    /** No run is begun later than that. */
-    private static final int SECTION_SECONDS = 780;
 
     /** Of fresh processes, and of warm ones. */
     private record Run(Flood fresh, Flood warm) {
@@ -28,28 +25,26 @@ final class Throughput {
     }
 
     static void run(Results results, Scale scale) throws Exception {
+        long end = System.nanoTime() + Bench.throughputMinutes * 60_000_000_000L;
         Certificates.make();
-        List<MadeReadings.Input> many = MadeReadings.files(Bench.dir, 3, scale.floodLines());
-        List<MadeReadings.Input> few = MadeReadings.files(Bench.dir, 3, scale.jgroupsLines());
-        List<MadeReadings.Input> packed = MadeReadings.files(Bench.dir, 3, scale.jgroupsPackedLines());
+        List<MadeReadings.Input> many = MixedReadings.files(Bench.dir, 3, scale.floodLines());
+        List<MadeReadings.Input> few = MixedReadings.files(Bench.dir, 3, scale.jgroupsLines());
         Map<Contender, List<MadeReadings.Input>> all = new LinkedHashMap<>();
         all.put(Contender.FLOOR, many);
         all.put(Contender.OURS, many);
         all.put(Contender.OURS_TLS, many);
         all.put(Contender.JGROUPS_TCP, few);
         all.put(Contender.JGROUPS_NIO, few);
-        all.put(Contender.JGROUPS_TCP_PACKED, packed);
-        all.put(Contender.JGROUPS_NIO_PACKED, packed);
+        all.put(Contender.JGROUPS_TCP_PACKED, many);
+        all.put(Contender.JGROUPS_NIO_PACKED, many);
         all.keySet().removeIf(c -> !Bench.measures(c));
         Map<Contender, List<Run>> runs = new LinkedHashMap<>();
         Map<Contender, Integer> stuck = new LinkedHashMap<>();
-        long end = System.nanoTime() + SECTION_SECONDS * 1_000_000_000L;
+        long roundNanos = 0;
         // In turn, so that whatever else the machine does hits everybody alike.
-        for (int run = 0; run < scale.floodRuns(); run++) {
+        for (int run = 0; run < scale.floodRuns() && System.nanoTime() + roundNanos < end; run++) {
+            long began = System.nanoTime();
             for (Map.Entry<Contender, List<MadeReadings.Input>> e : all.entrySet()) {
-                if (System.nanoTime() > end) {
-                    break;
-                }
                 if (runs.computeIfAbsent(e.getKey(), c -> new ArrayList<>()).isEmpty() && run > 0) {
                     continue; // it was stuck in its first run; more of that would take the time of the others
                 }
@@ -66,9 +61,8 @@ final class Throughput {
                     Bench.say("throughput %s: %s", e.getKey().name, failed.getMessage());
                 }
             }
+            roundNanos = System.nanoTime() - began;
         }
-        List<MadeReadings.Input> wide = MadeReadings.files(Bench.dir, 3, scale.floodLines() / 2, FURTHER);
-        record(results, "ours, " + FURTHER + " further quantities", List.of(undisturbed(Contender.OURS, wide, scale)), 0);
         runs.forEach((contender, floods) -> record(results, contender.name, floods, stuck.getOrDefault(contender, 0)));
     }
 
