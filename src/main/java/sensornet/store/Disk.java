@@ -21,6 +21,11 @@ public interface Disk {
         return Long.MAX_VALUE;
     }
 
+    /** How many files and sockets the process may have open; 0 if that is not known. */
+    default long openFileLimit() {
+        return 0;
+    }
+
     /** The names of all files, sorted. */
     List<String> list() throws IOException;
 

@@ -59,6 +59,11 @@ public class RealDisk implements Disk {
     }
 
     @Override
+    public long openFileLimit() {
+        return OpenFileLimit.OF_THIS_PROCESS;
+    }
+
+    @Override
     public void restore() throws IOException {
         Files.createDirectories(directory);
     }

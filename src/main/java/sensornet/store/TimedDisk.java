@@ -82,6 +82,11 @@ public final class TimedDisk implements Disk {
     }
 
     @Override
+    public long openFileLimit() {
+        return disk.openFileLimit();
+    }
+
+    @Override
     public void restore() throws IOException {
         disk.restore();
     }

@@ -29,8 +29,8 @@ import sensornet.store.retention.CsvTrim;
 import sensornet.store.retention.HeadCut;
 
 /**
- * The CSV files. Rows are collected per file; {@link #flush} writes them together, and then other processes see them. At
- * most {@link #MAX_OPEN} files are open, whatever the number of sensors.
+ * The CSV files. Rows are collected per file; {@link #flush} writes them together, and then other processes see them. The
+ * number of open files is bounded, whatever the number of sensors.
  *
  * <p>When a sensor sends a further quantity for the first time, its file gets a column. For that the file is copied piece
  * by piece ({@link #changeWidths(long)}), and its new rows wait until the copy is complete. No rows may be added
@@ -42,11 +42,17 @@ import sensornet.store.retention.HeadCut;
 public final class CsvFiles implements Journal.ReadingSink {
     /** In the name of a file whose rows have left and are not in the archive yet. */
     public static final String LEAVING = ".leaving-";
+    /** So many files may be open on any system. */
     public static final int MAX_OPEN = 64;
+    /** More may be, up to this number, if they take only a small share of what the system allows. Sockets need the rest. */
+    public static final int MAX_OPEN_IF_ALLOWED = 512;
+    private static final int SHARE_OF_ALLOWED = 8;
     private static final Logger LOG = LoggerFactory.getLogger(CsvFiles.class);
     private static final int FLUSH_BYTES = 1024 * 1024;
     /** The most text that may wait for files that get other columns. Beyond that, the copies are finished at once. */
     private static final int MOST_WAITING = 8 * FLUSH_BYTES;
+    /** The most memory that is kept in empty buffers for the next rows. */
+    private static final int MOST_SPARE = 8 * FLUSH_BYTES;
     /** Bytes copied at a time while nobody waits. */
     public static final int PIECE = 4 * FLUSH_BYTES;
     static final byte[] SUFFIX_BYTES = CsvName.SUFFIX.getBytes(StandardCharsets.US_ASCII);
@@ -182,16 +188,23 @@ public final class CsvFiles implements Journal.ReadingSink {
 
     /** Writes once to every file that got rows. Rows that need another number of columns wait until the file has them. */
     public void flush() throws IOException {
+        long spare = 0;
         for (PendingRows rows : pending.values()) {
             if (!rows.text().isEmpty()) {
                 write(rows);
             }
+            spare += rows.text().buf.length;
         }
-        if (pending.size() > MAX_OPEN) {
+        if (pending.size() > MAX_OPEN && (pending.size() > mostOpen() || spare > MOST_SPARE)) {
             newest = null; // a few buffers are kept for the next rows; thousands would take too much memory
             pending.values().removeIf(rows -> rows.text().isEmpty());
         }
         pendingBytes = 0;
+    }
+
+    /** Sensors take turns. So with one sensor more than this, each file is opened again for each write, which costs several times as much. */
+    private long mostOpen() {
+        return Math.max(MAX_OPEN, Math.min(MAX_OPEN_IF_ALLOWED, disk.openFileLimit() / SHARE_OF_ALLOWED));
     }
 
     private void write(PendingRows rows) throws IOException {
@@ -235,7 +248,7 @@ public final class CsvFiles implements Journal.ReadingSink {
         OpenFile found = open.get(name);
         if (found == null) {
             checkAsLeft(name);
-            if (open.size() == MAX_OPEN) {
+            if (open.size() >= MAX_OPEN && open.size() >= mostOpen()) {
                 Iterator<OpenFile> oldest = open.values().iterator();
                 oldest.next().file.close();
                 oldest.remove();
