@@ -10,10 +10,6 @@ import java.util.Arrays;
  * <p>A reading that has a sequence number cannot be skipped any more. Its sensor id becomes a file name, and its fields
  * become a row that people open with a spreadsheet. So every field is checked before the reading is ordered, even if
  * another peer sent it. Only the peer that takes the reading also checks whether the day exists.
- *
- * <p>A sensor's next reading usually differs from the one before only in digits. No rule depends on their values, except in the names of
- * quantities. So such a reading is valid too, and has its fields at the same places. Comparing it with a {@link Shape} shows that faster.
- * The digits of the id have to stay too, so that {@link #following} counts readings of one sensor.
  */
 public final class Payload {
     /** Between two payloads of a run. No field contains it. */
@@ -34,8 +30,6 @@ public final class Payload {
     /** The length of the longest payload, in bytes. */
     public static final int MAX_LENGTH = 4 + 1 + Ids.MAX_LENGTH + 1 + Times.MAX_LENGTH + 3 * (1 + Numbers.MAX_LENGTH)
             + MOST_FURTHER * (1 + QuantityNames.MAX_LENGTH + 1 + Numbers.MAX_LENGTH);
-    /** A shape is made only if so many payloads in a row had the same length, or seem to follow with it. Otherwise it would rarely be used. */
-    static final int ALIKE = 8;
     private static final byte[] WORD = {'D', 'A', 'T', 'A', BAR};
 
     /** Where each field starts, and at the end where the next one would start. */
@@ -46,16 +40,8 @@ public final class Payload {
     private int further;
     private byte[] buf;
     private String fault;
-    /** The places above are those of the payload that was parsed last, which began here. */
-    private int parsedAt;
-    /** What has to be added to them for the present payload. */
-    private int shift;
-    /** The shape of the payload that was parsed last, or null. */
-    private Shape shape;
-    /** The length of the last valid payload that was parsed. */
-    private int length;
-    /** How many payloads in a row had the length of the one before, and had to be parsed. */
-    private int alike;
+    private int start;
+    private int end;
 
     /**
      * Reads the payload that begins at {@code from}, and returns its end. This is {@code to}, or the first byte that
@@ -64,50 +50,6 @@ public final class Payload {
      */
     public int read(byte[] bytes, int from, int to) {
         buf = bytes;
-        shift = from - parsedAt;
-        int end = shape == null ? -1 : shape.end(bytes, from, to);
-        if (end < 0 || !isEnd(bytes, end, to)) {
-            return parse(bytes, from, to);
-        }
-        alike = 0;
-        return end;
-    }
-
-    /**
-     * How many of the next payloads are valid and differ from the present one only in digits of the time and of the values. It may count fewer
-     * than there are, and counts only those that have a separator on both sides. Call it only if {@link #read} has found a payload.
-     *
-     * @param to as in {@link #read}
-     * @param most 0 or more
-     */
-    public int following(int to, int most) {
-        int end = end();
-        return shape != null && isSeparator(buf, end, to) ? shape.count(buf, end + 1, to, most) : 0;
-    }
-
-    /** Moves on by so many payloads, which {@link #following} has counted. */
-    public void advance(int payloads) {
-        shift += payloads * step();
-        if (payloads >= ALIKE) {
-            alike = 0; // this shape has paid, so the next one is made at once
-        }
-    }
-
-    /** From the start of the present payload to the start of the next. */
-    public int step() {
-        return length + 1;
-    }
-
-    /** Where the present payload ends, exclusive. */
-    public int end() {
-        return shift + parsedAt + length;
-    }
-
-    /** Long on purpose: Java would compile a shorter method into each caller of {@link #read}, although it is rarely needed. */
-    private int parse(byte[] bytes, int from, int to) {
-        shape = null;
-        parsedAt = from;
-        shift = 0;
         if (!isWord(bytes, from, to)) {
             return refused("payload does not start with DATA|");
         }
@@ -140,23 +82,29 @@ public final class Payload {
         if (end < 0 || !isEnd(bytes, end, to)) {
             return end < 0 ? end : refused("payload with a bad number or not six fields");
         }
-        alike = end - from == length ? alike + 1 : 0;
-        length = end - from;
-        boolean promising = alike >= ALIKE || isSeparator(bytes, end + length + 1, to) && isSeparator(bytes, end + ALIKE * (length + 1), to);
-        if (promising && Integer.bitCount(alike) <= 1) { // after 0, 1, 2, 4 and so on, until a shape fits
-            shape = shape(bytes, from, end);
-        }
+        this.start = from;
+        this.end = end;
         return end;
     }
 
-    /** The shape of the payload that was just parsed. The digits of the id stay. So do those of names, or the names might not ascend. */
-    private Shape shape(byte[] bytes, int from, int end) {
-        byte[] free = Arrays.copyOfRange(bytes, from, end);
-        Arrays.fill(free, 0, to(SENSOR) - from, BAR);
-        for (int i = 0; i < further; i++) {
-            Arrays.fill(free, nameFrom(i) - from, nameTo(i) - from, BAR);
-        }
-        return new Shape(bytes, from, free);
+    /** Where the present payload ends, exclusive. */
+    public int end() {
+        return end;
+    }
+
+    /** Always 0: payloads are read one by one. */
+    public int following(int to, int most) {
+        return 0;
+    }
+
+    /** Does nothing, since {@link #following} counts no payloads. */
+    public void advance(int payloads) {
+        // nothing to move over
+    }
+
+    /** From the start of the present payload to the start of the next. */
+    public int step() {
+        return end - start + 1;
     }
 
     private static boolean isEnd(byte[] bytes, int at, int to) {
@@ -201,10 +149,6 @@ public final class Payload {
         return at < to && bytes[at] == BAR;
     }
 
-    private static boolean isSeparator(byte[] bytes, int at, int to) {
-        return at < to && bytes[at] == SEPARATOR;
-    }
-
     private int refused(String why) {
         fault = why;
         return -1;
@@ -222,12 +166,12 @@ public final class Payload {
 
     /** Where that field starts. */
     public int from(int field) {
-        return shift + starts[field];
+        return starts[field];
     }
 
     /** Where that field ends, exclusive. */
     public int to(int field) {
-        return shift + starts[field + 1] - 1;
+        return starts[field + 1] - 1;
     }
 
     /** How many further quantities the payload has. */
@@ -237,22 +181,22 @@ public final class Payload {
 
     /** Where the name of a further quantity starts, 0 for the first; it ends in front of the {@code =}. */
     public int nameFrom(int quantity) {
-        return shift + names[quantity];
+        return names[quantity];
     }
 
     /** Where that name ends, exclusive. */
     public int nameTo(int quantity) {
-        return shift + values[quantity] - 1;
+        return values[quantity] - 1;
     }
 
     /** Where the value of a further quantity starts; it is never empty. */
     public int valueFrom(int quantity) {
-        return shift + values[quantity];
+        return values[quantity];
     }
 
     /** Where that value ends, exclusive. */
     public int valueTo(int quantity) {
-        return shift + names[quantity + 1] - 1;
+        return names[quantity + 1] - 1;
     }
 
     /** Whether the payload has no value. */

@@ -12,7 +12,6 @@ import org.slf4j.LoggerFactory;
 import sensornet.csvfile.CsvHeader;
 import sensornet.csvfile.CsvLine;
 import sensornet.csvfile.CsvName;
-import sensornet.payload.Digits;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.Bytes;
@@ -182,7 +181,6 @@ public final class CsvCheck {
     /** The first pass: makes every row, and notes what its file should be. */
     private final class Expected implements Journal.ReadingSink {
         private final Bytes text = new Bytes(256);
-        private final RowBlock block = new RowBlock();
 
         @Override
         public void reading(long seq, Row row) {
@@ -195,29 +193,9 @@ public final class CsvCheck {
             }
             text.clear();
             row.write(text, seq, s.columns);
-            add(s, seq);
-        }
-
-        /** A block has only the six usual columns. It holds neither the row at which the file ends nor the one at the commit mark. */
-        @Override
-        public void following(long first, Row row, int count) throws IOException {
-            Sensor s = sensor(row);
-            long last = first + count - 1;
-            long mostBytes = (long) count * (Digits.MAX_LENGTH + 1 + row.payload().step());
-            if (last < journal.committed() && s.length + mostBytes < s.actual && s.columns.size() == 0 && row.payload().further() == 0
-                    && RowBlock.fits(row.payload(), first, count)) {
-                text.clear();
-                block.write(text, row, first, count);
-                add(s, last);
-            } else {
-                Journal.ReadingSink.super.following(first, row, count);
-            }
-        }
-
-        private void add(Sensor s, long last) {
-            s.add(text, last);
-            if (last <= journal.committed()) {
-                s.lastWanted = last;
+            s.add(text, seq);
+            if (seq <= journal.committed()) {
+                s.lastWanted = seq;
                 s.wanted = s.length;
             }
         }

@@ -68,7 +68,6 @@ public final class CsvFiles implements Journal.ReadingSink {
     /** By file name. In the order in which files got their first row, so that a run can be repeated. */
     private final Map<BytesKey, PendingRows> pending = new LinkedHashMap<>();
     private long pendingBytes;
-    private final RowBlock block = new RowBlock();
     /** The rows of the sensor that was last: the next row is usually of the same sensor. */
     private PendingRows newest;
     private final LinkedHashMap<String, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -133,19 +132,6 @@ public final class CsvFiles implements Journal.ReadingSink {
         }
     }
 
-    @Override
-    public void following(long first, Row row, int count) throws IOException {
-        if (withheld.isEmpty() && newest != null && newest.isOf(row, SUFFIX_BYTES) && newest.isNarrow(row)
-                && RowBlock.fits(row.payload(), first, count)) {
-            Bytes text = newest.text();
-            int before = text.size;
-            block.write(text, row, first, count);
-            added(text.size - before);
-        } else {
-            Journal.ReadingSink.super.following(first, row, count);
-        }
-    }
-
     /** Whether the file of the row's sensor has to be made anew. */
     boolean isWithheld(Row r) {
         return withheld.contains(probe.set(r.buf(), r.idFrom(), r.idTo()));
@@ -159,11 +145,7 @@ public final class CsvFiles implements Journal.ReadingSink {
         if (newest == null || !newest.isOf(r, suffix)) {
             newest = rowsOf(r, suffix);
         }
-        added(newest.add(seq, r, columns));
-    }
-
-    private void added(int bytes) throws IOException {
-        pendingBytes += bytes;
+        pendingBytes += newest.add(seq, r, columns);
         if (pendingBytes > FLUSH_BYTES) {
             flush();
             while (isChangingWidths() && waitingBytes() > MOST_WAITING) {

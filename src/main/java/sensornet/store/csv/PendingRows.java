@@ -58,7 +58,7 @@ final class PendingRows {
     }
 
     /** Whether the row needs only the six columns that every file has. */
-    boolean isNarrow(Row row) {
+    private boolean isNarrow(Row row) {
         return columns == null && row.payload().further() == 0;
     }
 

@@ -14,7 +14,6 @@ import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
-import sensornet.payload.Payload;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.csv.FileWatch;
@@ -38,14 +37,6 @@ public final class Journal {
     public interface ReadingSink {
         /** @param row for this call only; if it {@linkplain Row#isReading is no reading}, a leader has accepted something malformed */
         void reading(long seq, Row row) throws IOException;
-
-        /** Takes the readings from {@code first} on that {@linkplain Payload#following follow} the row, and advances it to the last of them. */
-        default void following(long first, Row row, int count) throws IOException {
-            for (int i = 0; i < count; i++) {
-                row.payload().advance(1);
-                reading(first + i, row);
-            }
-        }
     }
 
     private final Disk disk;

@@ -19,12 +19,6 @@ public final class Payloads {
         while (seq <= to && at <= end) {
             at = row.read(buf, at, end) + 1;
             sink.reading(seq++, row);
-            int following = row.isReading() ? row.payload().following(end, (int) Math.min(to - seq + 1, Integer.MAX_VALUE)) : 0;
-            if (following > 0) {
-                sink.following(seq, row, following);
-                seq += following;
-                at = row.payload().end() + 1;
-            }
         }
     }
 }

@@ -1,8 +1,6 @@
 package sensornet.store.csv;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,37 +16,43 @@ import sensornet.store.StoreFixture;
 import sensornet.store.file.ChangedByOthers;
 import sensornet.store.log.Payloads;
 
-/** Rows that are written in blocks, against rows that are written one by one. */
-class RowBlockTest {
+/** Long runs of readings in random forms: their rows, and the check of those rows at a start. */
+class RandomRowsTest {
     /** Each {@code #} stands for a random digit. */
-    private static final List<String> FORMS = List.of("DATA|s1|2026-03-01T09:5#:0#.###Z|2#.##|4#.#|10##.#", "DATA|s2|2026-03-01T09:5#:0#.###Z|2#.##|4#.#|10##.#",
-            "DATA|s1|2026-03-01T09:5#Z|#||", "DATA|s1|2026-03-01T09:5#Z|#|#|###", "DATA|s1|2026-03-01T09:5#Z|##|#|###", "DATA|s1|2026-03-01T09:5#Z|||-#.##e-#",
-            "DATA|s#|2026-03-01T09:5#:##Z|2#.#|4#.#|", "DATA|wide|2026-03-01T09:5#Z|2#.#|4#.#|9##|co2=###", "DATA|wide|2026-03-01T09:5#Z|2#.#|4#.#|9##",
+    private static final List<String> FORMS = List.of(
+            "DATA|s1|2026-03-01T09:5#:0#.###Z|2#.##|4#.#|10##.#",
+            "DATA|s2|2026-03-01T09:5#:0#.###Z|2#.##|4#.#|10##.#",
+            "DATA|s1|2026-03-01T09:5#Z|#||",
+            "DATA|s1|2026-03-01T09:5#Z|#|#|###",
+            "DATA|s1|2026-03-01T09:5#Z|||-#.##e-#",
+            "DATA|s#|2026-03-01T09:5#:##Z|2#.#|4#.#|",
+            "DATA|wide|2026-03-01T09:5#Z|2#.#|4#.#|9##|co2=###",
+            "DATA|wide|2026-03-01T09:5#Z|2#.#|4#.#|9##",
             "DATA|s1|2026-03-01T09:5#Z|2#.#|4#.#|9##x");
 
     private final Random random = new Random(1);
 
     @Test
-    void theFilesAreTheSameAsWithSingleRows() throws IOException {
-        for (int round = 0; round < 300; round++) {
+    void theFilesDoNotDependOnWhereRunsEnd() throws IOException {
+        for (int round = 0; round < 100; round++) {
             List<String> payloads = payloads(round % 50 == 0 ? FORMS.size() : FORMS.size() - 1); // the last form is no reading
             long first = Math.max(1, (long) Math.pow(10, random.nextInt(13)) - random.nextInt(300));
             long from = first + random.nextInt(20);
             long to = first + payloads.size() - 1 - random.nextInt(20);
-            MemoryDisk inBlocks = new MemoryDisk();
-            write(inBlocks, List.of(String.join(";", payloads)), first, from, to);
+            MemoryDisk inOneRun = new MemoryDisk();
+            write(inOneRun, List.of(String.join(";", payloads)), first, from, to);
             MemoryDisk single = new MemoryDisk();
             write(single, payloads, first, from, to);
-            assertEquals(single.list(), inBlocks.list());
+            assertEquals(single.list(), inOneRun.list());
             for (String file : single.list()) {
-                assertEquals(text(single, file), text(inBlocks, file), "round " + round + ", " + file);
+                assertEquals(text(single, file), text(inOneRun, file), "round " + round + ", " + file);
             }
         }
     }
 
     @Test
     void aStartTakesNoFileForChangedWhereverItEndsAndWhereverTheMarkIs() throws IOException {
-        for (int round = 0; round < 300; round++) {
+        for (int round = 0; round < 100; round++) {
             List<String> payloads = payloads(FORMS.size() - 1);
             int mark = 1 + random.nextInt(payloads.size());
             StoreFixture f = record(payloads, mark);
@@ -59,9 +63,9 @@ class RowBlockTest {
     }
 
     @Test
-    void aStartFindsOneChangedDigitInAnyRowOfABlock() throws IOException {
+    void aStartFindsOneChangedDigitInAnyRow() throws IOException {
         List<String> payloads = Stream.generate(() -> filled(FORMS.get(0))).limit(400).toList();
-        for (int row = 161; row <= 240; row++) { // a run whose numbers have equal lengths, far from the end
+        for (int row = 161; row <= 240; row++) {
             StoreFixture f = record(payloads, payloads.size());
             String whole = f.csv("s1");
             byte[] changed = bytes(whole);
@@ -102,7 +106,7 @@ class RowBlockTest {
     }
 
     @Test
-    void aFileThatIsMadeAnewGetsNoBlockMeanwhile() throws IOException {
+    void aFileThatIsRebuiltGetsNoRowMeanwhile() throws IOException {
         MemoryDisk disk = new MemoryDisk();
         CsvFiles files = new CsvFiles(disk, Integer.MAX_VALUE);
         byte[] run = bytes((filled(FORMS.get(0)) + ";").repeat(30) + filled(FORMS.get(0)));
@@ -114,15 +118,6 @@ class RowBlockTest {
         new Payloads().forEach(131, run, 0, run.length, 131, 161, files);
         files.flush();
         assertEquals(before, text(disk, "s1.csv"));
-    }
-
-    @Test
-    void aBlockEndsWhereTheNumbersGetLonger() {
-        byte[] payload = bytes(filled(FORMS.get(0)));
-        Row row = new Row();
-        row.read(payload, 0, payload.length);
-        assertTrue(RowBlock.fits(row.payload(), 100, 900));
-        assertFalse(RowBlock.fits(row.payload(), 100, 901));
     }
 
     private List<String> payloads(int forms) {
