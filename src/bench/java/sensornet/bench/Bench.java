@@ -28,6 +28,7 @@ public final class Bench {
         SECTIONS.put("throughput", Throughput::run);
         SECTIONS.put("latency", Latency::run);
         SECTIONS.put("failover", Failover::run);
+        SECTIONS.put(AlarmDelays.SECTION, AlarmDelays::run);
         SECTIONS.put("idle", Idle::run);
         SECTIONS.put("start", StartUp::run);
         SECTIONS.put("delay", Latency::overLinks);

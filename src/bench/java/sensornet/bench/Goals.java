@@ -37,6 +37,7 @@ final class Goals {
         g.throughput();
         g.latency();
         g.failover();
+        g.alarms();
         g.smallBoards();
         g.manyPeers();
         g.longHistory();
@@ -119,6 +120,15 @@ final class Goals {
                 "stand-still after kill -9 of the leader, median: ratio to the time until its connections end");
         atMost(0.1, "", median / get("jgroups-tcp", "median"), "... ratio to JGroups'");
         atMost(1.5, "", get("ours", "first") / median, "... of the first kill after a start: ratio to the median");
+    }
+
+    private void alarms() {
+        section = AlarmDelays.SECTION;
+        atMost(200, "ms", get(AlarmDelays.HEALTHY, "median"), "from a bad reading to the webhook: median");
+        atMost(200, "ms", get(AlarmDelays.HEALTHY, "worst"), "... worst, with the first message after a start");
+        atMost(1000, "ms", get(AlarmDelays.KILLED, "worst"), "... with the watcher killed at that moment: worst");
+        atMost(1, "", get(AlarmDelays.OUTAGE, "messages"), "messages for one alarm after an outage of the receiver of 40 s");
+        atMost(1.1, "", ratio("cpu", RuleCost.WITH, RuleCost.WITHOUT), "processor time with 100 rules over 10,000 sensors: ratio to that without");
     }
 
     private void smallBoards() {

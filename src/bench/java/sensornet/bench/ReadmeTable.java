@@ -32,6 +32,9 @@ final class ReadmeTable {
                 s.latency("jgroups-tcp fresh"));
         s.row("no new rows after `kill -9` of the leader: median, worst of 20", s.kill("ours"),
                 s.figure("failover", "ours", "connection ended, median", "ms") + " until anybody can know", s.kill("jgroups-tcp"));
+        s.row("from a bad reading to its alarm at a webhook, without and with `kill -9` of the leader: median",
+                text(results.get(AlarmDelays.SECTION, AlarmDelays.HEALTHY, "median")) + ", "
+                        + s.figure(AlarmDelays.SECTION, AlarmDelays.KILLED, "median", "ms"), "", "");
         s.row("most readings a second, from 300 sensors", s.figure("throughput", "ours", "warm median", ""), s.figure("throughput", "floor", "warm median", ""),
                 s.fastestJGroups() + " in messages of 100");
         s.row("an idle peer in `-Xmx64m`: memory, share of a core", s.idle("ours-installed"), s.idle("floor"), "");

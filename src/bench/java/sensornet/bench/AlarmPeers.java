@@ -1,0 +1,76 @@
+package sensornet.bench;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import sensornet.store.DataDirectory;
+
+/** A group whose peers keep their data and send alarms to a webhook of its own. */
+final class AlarmPeers implements AutoCloseable {
+    static final int PATIENCE_SECONDS = 60;
+
+    final Group group;
+    final WebhookReceiver webhook;
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY).build();
+    private final int size;
+
+    /** Nothing runs before {@link #start()}. */
+    AlarmPeers(int size) throws IOException {
+        this.size = size;
+        group = new Group(Contender.OURS, size + 1); // for one more free port
+        webhook = new WebhookReceiver(group.ports.get(size));
+    }
+
+    void start() throws Exception {
+        for (int i = 0; i < size; i++) {
+            start(i);
+        }
+        group.awaitView();
+    }
+
+    void start(int index) throws IOException {
+        group.start(index, List.of(Bench.HEAP), List.of("--keep-data", "--notify", webhook.url(), "--max-sensors", "20000",
+                "--http-port", group.ports.get(index).toString()));
+    }
+
+    /** A line with the present time. */
+    static String reading(String sensor, int degrees) {
+        return "DATA|" + sensor + "|" + Instant.now().truncatedTo(ChronoUnit.MILLIS) + "|" + degrees + "||\n";
+    }
+
+    void feed(int index, CharSequence lines) throws IOException {
+        Node node = group.nodes.get(index);
+        node.stdin.write(lines.toString().getBytes(StandardCharsets.US_ASCII));
+        node.stdin.flush();
+    }
+
+    /** Waits until the first peer has a row of that sensor, because a rule must match one. */
+    void awaitRow(String sensor) throws Exception {
+        WaitUntil.until("row of " + sensor, PATIENCE_SECONDS, () -> Files.exists(group.nodes.get(0).csv(sensor)));
+    }
+
+    void addRule(String rule) throws IOException, InterruptedException {
+        String token = Files.readString(group.base.resolve("data").resolve(group.ids.get(0)).resolve(DataDirectory.CHANGE_TOKEN)).strip();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + group.ports.get(0) + "/alarms/add"))
+                .header("Authorization", "Bearer " + token).header("Content-Type", "application/json")
+                .timeout(Duration.ofSeconds(PATIENCE_SECONDS)).POST(HttpRequest.BodyPublishers.ofString("{\"rule\":\"" + rule + "\"}")).build();
+        HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+        if (answer.statusCode() != 200) {
+            throw new IllegalStateException("the rule '" + rule + "' got " + answer.statusCode() + ": " + answer.body());
+        }
+    }
+
+    @Override
+    public void close() {
+        group.close();
+        webhook.close();
+    }
+}
