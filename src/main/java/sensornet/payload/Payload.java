@@ -92,12 +92,14 @@ public final class Payload {
         return end;
     }
 
-    /** Always 0: payloads are read one by one. */
+    /** @deprecated always 0: payloads are read one by one */
+    @Deprecated
     public int following(int to, int most) {
         return 0;
     }
 
-    /** Does nothing, since {@link #following} counts no payloads. */
+    /** @deprecated does nothing, since {@link #following} counts no payloads */
+    @Deprecated
     public void advance(int payloads) {
         // nothing to move over
     }

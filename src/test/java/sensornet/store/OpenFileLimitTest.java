@@ -44,7 +44,7 @@ class OpenFileLimitTest {
         return OpenFileLimit.read(Files.writeString(dir.resolve("limits"), limits));
     }
 
-    /** After the sensors have taken three turns. */
+    /** After four turns of the sensors. Each gets a column in one of the first three. */
     private static int openFiles(long limit, int sensors) throws IOException {
         MemoryDisk disk = new MemoryDisk() {
             @Override
@@ -54,7 +54,7 @@ class OpenFileLimitTest {
         };
         StoreFixture f = new StoreFixture(disk, false, Integer.MAX_VALUE);
         List<String> payloads = new ArrayList<>();
-        for (int turn = 0; turn < 3; turn++) {
+        for (int turn = 0; turn < 4; turn++) {
             for (int s = 0; s < sensors; s++) {
                 String payload = StoreFixture.payload("sensor" + s, turn) + (s % 3 == turn ? "|co2_ppm=400" : "");
                 payloads.add(payload);
