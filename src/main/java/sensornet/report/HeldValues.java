@@ -122,7 +122,7 @@ final class HeldValues {
         }
         Arrays.sort(intervals, 0, count);
         int from = count - inBursts >= 2 ? inBursts : 0; // a single long one is another gap
-        long median = count == 0 ? 0 : intervals[(from + count) / 2];
+        long median = count == 0 ? 0 : intervals[from + (count - from) / 2];
         return count < MIN_NEIGHBOURS ? Math.min(median, UNPROVEN_MS) : median;
     }
 }

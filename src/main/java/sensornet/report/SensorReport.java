@@ -70,7 +70,7 @@ public final class SensorReport {
                 quantities.add(derived.quantity());
             }
         }
-        return new NamedSensor(sensor.name(), sensor.ids(), quantities, sensor.earliest(), sensor.notes());
+        return new NamedSensor(sensor.name(), sensor.ids(), quantities, sensor.earliest(), sensor.latest(), sensor.notes());
     }
 
     /** The future is not without data, so a report ends now, unless readings are dated later. */

@@ -63,7 +63,7 @@ public final class CellText {
         for (int i = 0; i < least; i++) {
             scale *= 10;
         }
-        while (decimals < MAX_PLAIN && Math.rint(value * scale) / scale != value) {
+        while (decimals < MAX_PLAIN && Double.compare(Math.rint(value * scale) / scale, value) != 0) {
             decimals++;
             scale *= 10;
         }

@@ -75,12 +75,14 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
         List<String> held = new ArrayList<>();
         Set<String> measured = new LinkedHashSet<>();
         long earliest = Long.MAX_VALUE;
+        long latest = Long.MIN_VALUE;
         for (String id : ids.stream().sorted().toList()) {
             Optional<SensorExtent> extent = SensorExtent.of(history, id, heartbeat);
             if (extent.isPresent()) {
                 held.add(id);
                 measured.addAll(extent.get().quantities());
                 earliest = Math.min(earliest, extent.get().earliest());
+                latest = Math.max(latest, extent.get().latest());
             }
         }
         List<String> quantities = wanted.isEmpty()
@@ -88,7 +90,7 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
                 : wanted.stream().filter(quantity -> measured.contains(quantity)
                         || Derived.named(quantity).isPresent() && measured.containsAll(NamedSensor.DERIVED_FROM)).toList();
         return quantities.isEmpty() ? Optional.empty()
-                : Optional.of(new NamedSensor(name, held, quantities, earliest, catalog.notes(held.get(0))));
+                : Optional.of(new NamedSensor(name, held, quantities, earliest, latest, catalog.notes(held.get(0))));
     }
 
     /**

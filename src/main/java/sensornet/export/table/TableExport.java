@@ -40,6 +40,11 @@ public final class TableExport {
             throw new RequestRefused("the table has " + titles.size() + " columns, and Excel takes 16,384: choose fewer with --sensor or"
                     + " --quantity, or use --format csv");
         }
+        long first = request.from().orElse(sensors.stream().mapToLong(NamedSensor::earliest).min().orElse(0));
+        long last = request.to().orElse(sensors.stream().mapToLong(NamedSensor::latest).max().orElse(0));
+        if (request.everyMs() > 0 && (last - first) / request.everyMs() < XlsxTable.MAX_ROWS / 3) {
+            return; // no need to count, even if each day ends with a short interval
+        }
         long[] rows = {0};
         writeRows((time, cells) -> {
             if (++rows[0] > XlsxTable.MAX_ROWS) {
