@@ -58,7 +58,7 @@ final class AlarmPeers implements AutoCloseable {
     }
 
     void addRule(String rule) throws IOException, InterruptedException {
-        String token = Files.readString(group.base.resolve("data").resolve(group.ids.get(0)).resolve(DataDirectory.CHANGE_TOKEN)).strip();
+        String token = Files.readAllLines(group.base.resolve("data").resolve(group.ids.get(0)).resolve(DataDirectory.CHANGE_TOKEN)).get(0);
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + group.ports.get(0) + "/alarms/add"))
                 .header("Authorization", "Bearer " + token).header("Content-Type", "application/json")
                 .timeout(Duration.ofSeconds(PATIENCE_SECONDS)).POST(HttpRequest.BodyPublishers.ofString("{\"rule\":\"" + rule + "\"}")).build();
