@@ -52,7 +52,7 @@ public final class StoreThread implements AutoCloseable {
     /** Decides only how long to rest. */
     private final LongSupplier nanos;
     private final Thread thread;
-    /** Guards the queue, the flags and the paces; never held during disk work or calls to others. */
+    /** Guards the queue, the flags and the pace; never held during disk work or calls to others. */
     private final Object lock = new Object();
     private final ArrayDeque<StoreOp> queue = new ArrayDeque<>();
     private int queuedBytes;
@@ -65,7 +65,6 @@ public final class StoreThread implements AutoCloseable {
     private boolean failed;
     /** After a failure: the last readings have been taken from the queue. */
     private boolean parked;
-    private final ForcePace forcePace = new ForcePace();
     private final TidyPace tidyPace;
     private final JournalForcer forcer;
     /** What is being carried out and does not count as stored yet. Only the working thread uses it. */
@@ -75,7 +74,8 @@ public final class StoreThread implements AutoCloseable {
     private volatile long delivered;
     private volatile Runnable onDelivered = () -> { };
 
-    StoreThread(Store store, StoreEvents events) {
+    /** @param store already opened */
+    public StoreThread(Store store, StoreEvents events) {
         this(store, events, () -> { });
     }
 
@@ -167,17 +167,9 @@ public final class StoreThread implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether a few operations wait for a later fsync of a quick disk. If so, {@code beforeForce} is still to be run for them, unless the disk
-     * hangs or fails. Any thread.
-     */
+    /** Always false: operations never wait for a later fsync. */
     public boolean gathers() {
-        if (!store.forces()) {
-            return false;
-        }
-        synchronized (lock) {
-            return !queue.isEmpty() && queuedBytes <= LITTLE_BYTES && forcePace.isQuick() && nanosToWait() > 0;
-        }
+        return false;
     }
 
     private boolean isLittle() {
@@ -269,12 +261,11 @@ public final class StoreThread implements AutoCloseable {
 
     /** 0 if the thread should work now. The caller holds the lock. */
     private long nanosToWait() {
-        long now = nanos.getAsLong();
         if (working || queue.isEmpty() && !backlog) {
-            long rest = tidyPace.nanosLeft(now);
+            long rest = tidyPace.nanosLeft(nanos.getAsLong());
             return rest > 0 ? Math.min(rest, LOOK_NANOS) : LOOK_NANOS;
         }
-        return backlog || closing ? 0 : forcePace.nanosToWait(queue, queuedBytes, now);
+        return 0;
     }
 
     /** The caller holds the lock. */
@@ -338,7 +329,7 @@ public final class StoreThread implements AutoCloseable {
                 progress();
             }
             if (!batch.isEmpty()) {
-                sync(batch);
+                store.sync();
                 progress();
                 unstored = List.of();
                 events.onStored(store.executed());
@@ -362,16 +353,6 @@ public final class StoreThread implements AutoCloseable {
             fail(e, "the store stopped on " + e + "; nothing more is stored or acknowledged; start again with a larger heap (java -Xmx)");
         } catch (RuntimeException e) {
             fail(e, "the store stopped on a defect: " + e + "; nothing more is stored or acknowledged");
-        }
-    }
-
-    private void sync(List<StoreOp> batch) throws IOException {
-        long began = nanos.getAsLong();
-        store.sync();
-        if (store.forces()) {
-            synchronized (lock) {
-                forcePace.onForced(batch, began, nanos.getAsLong());
-            }
         }
     }
 

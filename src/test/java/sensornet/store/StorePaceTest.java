@@ -160,80 +160,17 @@ class StorePaceTest {
     }
 
     @Test
-    void theNextBatchIsForcedWhenTheLastOneIsCommittedOrAfterABoundedTime() throws Exception {
+    void aBatchIsAnnouncedBeforeItIsWrittenAndTheNextWaitsForNoCommit() throws Exception {
         StoreFixture f = new StoreFixture(new MemoryDisk(), true);
-        AtomicInteger looks = new AtomicInteger();
-        try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, () -> {
-            looks.incrementAndGet();
-            return passed.get() + MS * f.disk.changes();
-        })) {
+        List<Long> executed = new CopyOnWriteArrayList<>();
+        try (StoreThread thread = new StoreThread(f.store, f.events, () -> executed.add(f.store.executed()), () -> MS * f.disk.changes())) {
             thread.start();
             bring(thread, append(1));
             await("the first is stored", () -> f.events.stored == 1);
             bring(thread, append(2));
-            int before = looks.get();
-            await("the thread has thought about it", () -> looks.get() > before + 20);
-            assertEquals(1, f.events.stored);
-
-            bring(thread, new StoreOp.Commit(1));
-            await("the second, after the commit", () -> f.events.stored == 3);
-
-            bring(thread, append(3));
-            passed.addAndGet(ForcePace.MOST_NANOS);
-            await("the third, though no commit comes", () -> f.events.stored == 4);
-
-            bring(thread, append(4));
+            await("the second is stored", () -> f.events.stored == 2);
         }
-        assertEquals(5, f.events.stored, "the end waits for no commit");
-    }
-
-    @Test
-    void aFewEntriesGatherWhileABatchIsForcedAndAreAnnouncedBeforeTheyAreWritten() throws Exception {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), true);
-        List<String> seen = new CopyOnWriteArrayList<>();
-        StoreThread[] thread = {null};
-        thread[0] = new StoreThread(f.store, f.events, () -> {
-            seen.add("carried out: " + f.store.executed());
-            if (seen.size() == 1) {
-                seen.add("nothing: " + thread[0].gathers());
-                thread[0].offer(append(2));
-                seen.add("a few: " + thread[0].gathers());
-                for (int n = 3; n <= 2_000; n++) {
-                    thread[0].offer(append(n));
-                }
-                seen.add("a flood: " + thread[0].gathers());
-            }
-        }, () -> 0);
-        try (StoreThread store = thread[0]) {
-            store.offer(append(1));
-            assertFalse(store.gathers(), "an idle disk takes it at once");
-            store.start();
-            await("all are stored", () -> f.events.stored == 2_000);
-        }
-        assertEquals(List.of("carried out: 0", "nothing: false", "a few: true", "a flood: false", "carried out: 1"), seen);
-    }
-
-    @Test
-    void entriesThatWaitForACommitGatherOnlyIfTheDiskIsQuick() throws Exception {
-        for (long took : new long[] {ForcePace.QUICK_NANOS - 1, ForcePace.QUICK_NANOS}) {
-            StoreFixture f = new StoreFixture(new MemoryDisk(), true);
-            long before = f.disk.changes();
-            try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, () -> f.disk.changes() > before ? took : 0)) {
-                thread.start();
-                bring(thread, append(1));
-                await("the first is stored", () -> f.events.stored == 1 && thread.idle());
-                bring(thread, append(2));
-                assertEquals(took < ForcePace.QUICK_NANOS, thread.gathers(), "an fsync took " + took);
-            }
-        }
-    }
-
-    @Test
-    void aBatchThatIsNotForcedDoesNotMakeASlowDiskQuick() {
-        ForcePace pace = new ForcePace();
-        pace.onForced(List.of(append(1)), 0, 5 * MS);
-        pace.onForced(List.of(new StoreOp.Commit(1)), 5 * MS, 5 * MS);
-        assertFalse(pace.isQuick());
+        assertEquals(List.of(0L, 1L), executed);
     }
 
     @Test
@@ -248,49 +185,5 @@ class StorePaceTest {
             await("the row that was left over", () -> thread.deliveredUpTo() == 1);
         }
         assertEquals(0, announced.get());
-    }
-
-    @Test
-    void withoutFsyncNothingGathers() throws Exception {
-        StoreFixture f = withOldEntries();
-        List<Boolean> gathers = new CopyOnWriteArrayList<>();
-        try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, passed::get)) {
-            duringAPiece = () -> {
-                duringAPiece = NOTHING;
-                thread.offer(append(OLD + 1));
-                gathers.add(thread.gathers());
-            };
-            thread.start();
-            bring(thread, new StoreOp.Commit(OLD));
-            await("the store was asked while it worked", () -> !gathers.isEmpty());
-        }
-        assertEquals(List.of(false), gathers);
-    }
-
-    @Test
-    void onlyAFewEntriesAndEarlierCommitsWait() {
-        ForcePace pace = new ForcePace();
-        pace.onForced(List.of(new StoreOp.Commit(3), append(4), append(5), append(6)), 100, 110);
-        assertEquals(28, pace.nanosToWait(List.of(append(7), new StoreOp.Commit(4)), ForcePace.MUCH_BYTES - 1, 112), "the others had 4 before");
-        assertEquals(0, pace.nanosToWait(List.of(append(7)), ForcePace.MUCH_BYTES, 112), "a flood");
-        assertEquals(0, pace.nanosToWait(List.of(append(7), new StoreOp.Commit(5)), 1, 112), "another member's batch ended at 5");
-        assertEquals(0, pace.nanosToWait(List.of(append(7), new StoreOp.Mark(StoreFixture.mark(2, 8))), 1, 112), "a new view");
-        assertEquals(0, pace.nanosToWait(List.of(append(7)), 1, 141), "three times as long as the batch took");
-    }
-
-    @Test
-    void aPeerThatCatchesUpWaitsForNoCommitThatItHasAlready() {
-        ForcePace pace = new ForcePace();
-        pace.onForced(List.of(append(1), new StoreOp.Commit(1)), 0, 10);
-        assertEquals(0, pace.nanosToWait(List.of(append(2)), 1, 10));
-    }
-
-    @Test
-    void aBatchWithoutEntriesHoldsNothingUpAndADiskThatHungOnlyALittle() {
-        ForcePace pace = new ForcePace();
-        pace.onForced(List.of(append(1)), 0, 5_000 * MS);
-        assertEquals(ForcePace.MOST_NANOS, pace.nanosToWait(List.of(append(2)), 1, 5_000 * MS));
-        pace.onForced(List.of(new StoreOp.Commit(1)), 5_000 * MS, 5_001 * MS);
-        assertEquals(0, pace.nanosToWait(List.of(append(2)), 1, 5_001 * MS));
     }
 }
