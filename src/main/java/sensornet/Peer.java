@@ -61,7 +61,6 @@ public final class Peer {
     private DataDirectory directory;
     private Whereabouts whereabouts;
     private StoreThread storeThread;
-    private GroupCommit groupCommit;
     private PeerProtocol protocol;
     private PeerLogbook logbookFile;
     private TimerThread timer;
@@ -151,8 +150,7 @@ public final class Peer {
                 clock, new Random());
         protocol.group().addListener(() -> firstView.complete(true));
         timer = new TimerThread(this::tick, protocol::restMs);
-        groupCommit = new GroupCommit(() -> whereabouts.network().flush(), () -> storeThread.gathers(), System::nanoTime);
-        storeThread = new StoreThread(store, protocol, groupCommit::release);
+        storeThread = new StoreThread(store, protocol);
         space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
         services = new PeerServices(config, protocol, storeThread, logbookFile.start(protocol),
                 new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), page::browserAddress);
@@ -348,7 +346,6 @@ public final class Peer {
         @Override
         public void send(Member to, Message message) {
             whereabouts.network().send(to, message);
-            groupCommit.onQueued(message);
         }
 
         @Override
@@ -384,7 +381,7 @@ public final class Peer {
         /** Messages first: other peers begin their work while this one does its own. */
         @Override
         public void flush(boolean patient) {
-            groupCommit.flush();
+            whereabouts.network().flush();
             storeThread.flush(patient);
             timer.hurry();
         }

@@ -167,7 +167,8 @@ public final class StoreThread implements AutoCloseable {
         }
     }
 
-    /** Always false: operations never wait for a later fsync. */
+    /** @deprecated always false: operations never wait for a later fsync */
+    @Deprecated
     public boolean gathers() {
         return false;
     }
