@@ -52,9 +52,9 @@ enum Opt {
             + " missed readings. Without it, the data directory of the peer is cleared at the start; one"
             + " that was ever used with --keep-data is refused."),
     FSYNC("--fsync", null, "false", "Force each batch of readings to the disk before it is acknowledged."),
-    KEEP_FOR("--keep-for", "D", null, "Readings older than D, such as 400d, leave the journal and the CSV files of all peers."
+    KEEP_FOR("--keep-for", "D", null, "Readings older than D, such as 400d, expire from the journal and the CSV files of all peers."
             + " Default: they stay for ever. The same in the whole group."),
-    ARCHIVE("--archive", "DIR", null, "What leaves because of --keep-for is first written to DIR/YYYY-MM/{sensor id}.csv.gz. Each"
+    ARCHIVE("--archive", "DIR", null, "What expires because of --keep-for is first written to DIR/YYYY-MM/{sensor id}.csv.gz. Each"
             + " peer needs a DIR of its own."),
     DATA_DIR("--data-dir", "D", "data", "The CSV files and the journal are in D/<peer id>/."),
     LOG_DIR("--log-dir", "D", "logs", "The log is D/<peer id>_log.txt, new at each start (with --keep-data it is"

@@ -141,7 +141,8 @@ public final class PeerOptions {
         }
         if (!isGiven(line, Opt.TLS_KEYSTORE) && !isGiven(line, Opt.KEY_FILE) && pages.stream().allMatch(p -> p.startsWith("https://"))) {
             throw new IOException("the peers " + found.stream().map(f -> f.member().id()).toList()
-                    + " use TLS: add --tls-keystore and --tls-password-file of any peer of the group, or the group's --key-file");
+                    + " use TLS: add the group's --key-file (with the Debian package, sudo is enough), or --tls-keystore and"
+                    + " --tls-password-file of any peer");
         }
         return pages;
     }

@@ -39,8 +39,8 @@ public final class SecretFiles {
                     + (option.equals(GroupKey.OPTION) ? " ('peer key --output FILE' makes a key)"
                     : " (scripts/make-certs.sh makes keystores and their password files)"), e);
         } catch (AccessDeniedException e) {
-            throw new TlsException(option + " " + file + " cannot be read (access denied): it must belong to the user"
-                    + " that runs the peer", e);
+            throw new TlsException(option + " " + file + " cannot be read (access denied): let the user that runs the peer"
+                    + " or the command read it", e);
         } catch (TlsException e) {
             throw e;
         } catch (IOException e) {

@@ -149,7 +149,7 @@ class TlsIT {
         Jar.Ended without = run("status", List.of());
         assertEquals(1, without.code());
         assertEquals(1, without.err().lines().count(), without.err());
-        assertTrue(without.err().contains("[a, b] use TLS: add --tls-keystore"), without.err());
+        assertTrue(without.err().contains("[a, b] use TLS: add ") && without.err().contains("--tls-keystore"), without.err());
 
         for (PeerProcess p : List.of(a, b)) {
             assertFalse(p.log().toString().contains("secret"), "a secret in the log of " + p.id());
