@@ -117,7 +117,7 @@ final class Admissions {
         if (expired || !recorded.containsAll(before)) {
             generation.incrementAndGet();
         }
-        isStalled &= !current || !pending.isEmpty();
+        isStalled = isStalled && (!current || !pending.isEmpty());
         long end = nanos.getAsLong();
         nextListing = end + Math.max(LEAST_PAUSE_NANOS, PAUSE_FACTOR * (end - start));
     }
