@@ -28,6 +28,11 @@ function write(pen, text, x, y, ink) {
   pen.restore();
 }
 
+export const drawNothing = plot => within(plot, (pen, box) => {
+  pen.textAlign = 'center';
+  write(pen, 'No readings in this time', box.left + box.width / 2, box.top + box.height / 2, color('--quiet'));
+});
+
 /** Tints the times of alarms, each a {from, to}. */
 export function drawAlarms(plot, alarms) {
   within(plot, (pen, box, x) => {

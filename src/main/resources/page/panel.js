@@ -62,7 +62,7 @@ export function panel({kind, quantity, sensors, per}, shared, onCursor, onZoom) 
       {...axis, grid: {show: false}, size: TIMES, gap: 6, space: 70,
         values: (u, times, i, space, step) => ticks(times, step / 1000)},
       {...axis, grid: {show: hasScale, stroke: color('--line'), width: 1}, size: () => shared.axis, gap: 6, space: 32,
-        values: (u, values, i, space, step) => values.map(v => hasScale ? label(v, step) : '')},
+        values: (u, values, i, space, step) => values.map(v => hasScale && content.span ? label(v, step) : '')},
     ],
     cursor: {sync: {key: 'time'}, points: {show: false}, y: false, drag: {x: true, y: false, setScale: false}},
     hooks: {

@@ -3,7 +3,7 @@
 
 import {valueAt} from './history.js';
 import {states} from './kinds.js';
-import {drawAlarms, drawBars, drawLimits, drawNotes, drawStates} from './marks.js';
+import {drawAlarms, drawBars, drawLimits, drawNotes, drawNothing, drawStates} from './marks.js';
 import {amount, described, value} from './units.js';
 
 /** Lines closer than this share a chart, however level they are. For other units it is half their size. */
@@ -70,7 +70,7 @@ function lines(quantity, sensors, data) {
       const v = all[i] ? valueAt(all[i].mean, place) : null;
       return v === null ? null : value(v, unit);
     },
-    draw: plot => drawLimits(plot, marked),
+    draw: plot => found.length ? drawLimits(plot, marked) : drawNothing(plot),
   };
 }
 

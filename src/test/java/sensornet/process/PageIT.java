@@ -333,7 +333,8 @@ class PageIT {
             browser.await("nothing yet", "document.getElementById('empty').textContent.startsWith('No readings yet.') &&"
                     + HEAD + " === 'a is ready. There are no readings yet.'");
             browser.screenshot(PICTURES.resolve("page-empty.png"));
-            PeerProcess other = peers.start("b", "--sensor", "roof=exec:echo '<i>no</i>' >&2; exit 1", "--sensor", "made=mock", "--sensor-interval", "1s");
+            PeerProcess other = peers.start("b", "--sensor", "roof=exec:echo '<i>no</i>' >&2; exit 1", "--sensor", "made=mock", "--sensor-interval", "1s",
+                    "--sensor", "tank=exec:echo '{\"temperature_c\":21.5}'", "--sensor-option", "tank:shared=true");
             Peers.awaitOneGroup(List.of(peer, other));
             Instant now = Instant.now();
             peer.feed(List.of("DATA|early|1970-01-01T00:00:07Z|20|||co2_ppm=612", "DATA|late|" + now.plusSeconds(7_200) + "|20||"));
@@ -341,6 +342,7 @@ class PageIT {
                     + ".test(document.querySelector('.never[data-sensor=roof]')?.textContent)");
             browser.await("a clock that is ahead", "document.querySelector('[data-sensor=late] .age')?.textContent === 'clock 2 h ahead'");
             browser.await("made-up readings", "document.querySelector('[data-sensor=made] .age')?.textContent.endsWith(' ago · made up')");
+            browser.awaitText("[data-sensor=tank] .via", "^polled by b$");
             browser.awaitText("[data-sensor=early] .more", "^CO₂ 612 ppm$");
             browser.evaluate("document.querySelector('[data-range=all]').click()");
             browser.await("a clock that was not set", "document.querySelector('[data-sensor=early] .age').textContent === 'clock was not set'");
