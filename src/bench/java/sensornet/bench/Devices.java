@@ -66,7 +66,7 @@ final class Devices {
             long began = System.nanoTime();
             long answers = together(DEVICES, (device, client) -> {
                 long sent = 0;
-                for (; System.nanoTime() - began < seconds * 1_000_000_000L; sent++) {
+                for (; sent == 0 || System.nanoTime() - began < seconds * 1_000_000_000L; sent++) {
                     String time = hasTime ? "\"time\":\"" + Instant.ofEpochSecond(FIRST_SECOND + sent) + "\"," : "";
                     client.post("/in/" + name + device, ("{" + time + "\"temp\":21.5,\"hum\":46}").getBytes(StandardCharsets.US_ASCII));
                 }

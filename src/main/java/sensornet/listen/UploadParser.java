@@ -118,6 +118,7 @@ final class UploadParser {
         Upload made = new Upload();
         upload = made;
         long outOfRange = spells.total();
+        long leftOut = readings.omitted();
         try {
             check(read.get());
         } finally {
@@ -130,6 +131,9 @@ final class UploadParser {
         if (made.size() == 0 && (made.remark() != null || needsReading && !dropsValues)) {
             throw new Rejection(400, made.remark() != null ? made.remark()
                     : "the request holds no reading: send numbers with names, such as /in/attic?temp=21.5 or {\"temp\":21.5}");
+        }
+        if (made.remark() == null && readings.omitted() > leftOut) {
+            made.remark("a field was left out, such as text or a time without a zone: the log of the peer names it");
         }
         if (dropsRepeats) {
             made.markSentOnce(); // a copy that comes while this one waits is dropped

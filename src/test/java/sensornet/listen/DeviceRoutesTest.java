@@ -58,6 +58,13 @@ class DeviceRoutesTest {
     }
 
     @Test
+    void theAnswerSaysThatAValueWasLeftOut() throws IOException {
+        assertTrue(rig.get("/in/a?temp=1").endsWith("\r\nok\n"));
+        assertTrue(rig.get("/in/a?temp=nan&hum=4").contains("ok, but a field was left out"));
+        assertTrue(rig.get("/in/a?temp=1&hum=400").contains("ok, but humidity of a 400"));
+    }
+
+    @Test
     void anEnviroBoardKeepsItsTime() throws IOException {
         assertStatus(200, rig.post("/in/shed", "{\"nickname\":\"x\",\"model\":\"indoor\",\"uid\":\"e6614c311b8c9936\","
                 + "\"timestamp\":\"2026-01-04T10:40:24Z\",\"readings\":{\"temperature\":27.57,\"humidity\":49.33,\"pressure\":996.22}}"));
