@@ -22,9 +22,9 @@ final class JournalTail implements RecordTail {
     }
 
     @Override
-    public boolean readNew(int most, Consumer<CommittedReading> sink) {
+    public boolean readNew(int most, long own, Consumer<CommittedReading> sink) {
         try {
-            if (replay != null && follow(most, sink)) {
+            if (replay != null && follow(most, own, sink)) {
                 return true;
             }
             release();
@@ -36,12 +36,15 @@ final class JournalTail implements RecordTail {
         return false;
     }
 
-    private boolean follow(int most, Consumer<CommittedReading> sink) throws IOException {
+    private boolean follow(int most, long own, Consumer<CommittedReading> sink) throws IOException {
         long cuts = replay.cuts();
         long end = feed.delivered();
         long due = end - replay.next() + 1;
-        if (replay.settle() >= 0 || replay.cuts() != cuts || due < 0 || due > most || replay.next() < replay.first()) {
+        if (replay.settle() >= 0 || replay.cuts() != cuts || due < 0 || replay.next() < replay.first()) {
             return false;
+        }
+        if (due > most) {
+            return due == own && replay.skipTo(end + 1);
         }
         for (int empty = 0; replay.next() <= end && empty < 2;) { // one batch is empty where the journal goes on in another file
             List<CommittedReading> batch = replay.read(end, BATCH);

@@ -35,6 +35,7 @@ final class LatestTimes {
     private final PastReadings past;
     private final RecordTail tail;
     private final Map<String, EmptySpan> spans = new HashMap<>();
+    private long own;
 
     LatestTimes(PastReadings past, RecordTail tail) {
         this.past = past;
@@ -43,12 +44,13 @@ final class LatestTimes {
 
     /** Call it when the record has all that was submitted, before {@link #isNew}. */
     void catchUp() throws IOException {
-        boolean isWhole = tail.readNew(ROWS_FOR_A_LOOK * (spans.size() + 1), row -> {
+        boolean isWhole = tail.readNew(ROWS_FOR_A_LOOK * (spans.size() + 1), own, row -> {
             EmptySpan span = spans.get(row.sensor());
             if (span != null) {
                 span.exclude(row.millis());
             }
         });
+        own = 0;
         if (!isWhole || spans.size() > MOST_SENSORS) {
             spans.clear();
         }
@@ -72,7 +74,13 @@ final class LatestTimes {
         return isNew;
     }
 
+    /** So many readings that have passed {@link #isNew} are now rows. */
+    void recorded(int count) {
+        own += count;
+    }
+
     void forget() {
+        own = 0;
         spans.clear();
         tail.release();
     }

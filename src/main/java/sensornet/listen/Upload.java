@@ -60,6 +60,14 @@ final class Upload {
         return Arrays.copyOfRange(bytes, starts[index], starts[index + 1]);
     }
 
+    int length(int index) {
+        return starts[index + 1] - starts[index];
+    }
+
+    void copy(int index, byte[] to, int at) {
+        System.arraycopy(bytes, starts[index], to, at, length(index));
+    }
+
     String sensor(int index) {
         int id = starts[index] + ID_START;
         return new String(bytes, id, Scan.indexOf(bytes, id, starts[index + 1], Payload.BAR) - id, StandardCharsets.US_ASCII);

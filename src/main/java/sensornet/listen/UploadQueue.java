@@ -1,9 +1,9 @@
 package sensornet.listen;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -54,18 +54,25 @@ final class UploadQueue implements AutoCloseable {
     /** Readings of several uploads, on their way to one call of the submitter. */
     private final class SharedBatch {
         private final boolean mayRepeat;
-        private final ByteArrayOutputStream payloads = new ByteArrayOutputStream();
         private final List<Ticket> owners = new ArrayList<>();
+        /** Each with a separator behind it. */
+        private byte[] payloads = new byte[0];
+        private int length;
+        private int withoutTime;
 
         SharedBatch(boolean mayRepeat) {
             this.mayRepeat = mayRepeat;
         }
 
         void add(Ticket owner, int index) {
-            if (!owners.isEmpty()) {
-                payloads.write(Payload.SEPARATOR);
+            int end = length + owner.upload.length(index);
+            if (end >= payloads.length) {
+                payloads = Arrays.copyOf(payloads, 4 * end);
             }
-            payloads.writeBytes(owner.upload.payload(index));
+            owner.upload.copy(index, payloads, length);
+            payloads[end] = Payload.SEPARATOR;
+            length = end + 1;
+            withoutTime += owner.upload.ownTime(index) == Upload.NO_OWN_TIME ? 1 : 0;
             owners.add(owner);
         }
 
@@ -73,16 +80,18 @@ final class UploadQueue implements AutoCloseable {
             if (owners.isEmpty()) {
                 return;
             }
-            ReadingBatch batch = ReadingBatch.parse(payloads.toByteArray());
+            ReadingBatch batch = ReadingBatch.parse(Arrays.copyOf(payloads, length - 1));
             Submitted result = mayRepeat ? submitter.submitNew(batch, ROUND_PATIENCE) : submitter.submit(batch, ROUND_PATIENCE);
             require(result.isConfirmed());
+            times.recorded(Math.max(0, result.taken() - withoutTime));
             for (Refusal refusal : result.refused()) {
                 Ticket owner = owners.get(refusal.index());
                 if (owner.failure == null) {
                     owner.failure = new Rejection(400, refusal.message() + "; readings of the sensors that are admitted were recorded");
                 }
             }
-            payloads.reset();
+            length = 0;
+            withoutTime = 0;
             owners.clear();
         }
     }
@@ -193,7 +202,7 @@ final class UploadQueue implements AutoCloseable {
                 boolean hasOwnTime = upload.ownTime(i) != Upload.NO_OWN_TIME;
                 hasDoubt |= hasOwnTime && !times.isNew(upload.sensor(i), upload.ownTime(i), upload.latest());
                 (hasOwnTime && hasDoubt ? doubtful : fresh).add(ticket, i);
-                if (fresh.payloads.size() + doubtful.payloads.size() > BATCH_BYTES) {
+                if (fresh.length + doubtful.length > BATCH_BYTES) {
                     fresh.submit();
                     doubtful.submit();
                 }

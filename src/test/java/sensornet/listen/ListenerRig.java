@@ -59,8 +59,9 @@ final class ListenerRig implements AutoCloseable {
             private int seen = -1;
 
             @Override
-            public boolean readNew(int most, Consumer<CommittedReading> sink) {
+            public boolean readNew(int most, long own, Consumer<CommittedReading> sink) {
                 List<CommittedReading> rows = record.rows();
+                assertTrue(seen < 0 || own <= rows.size() - seen, "more own rows than rows");
                 boolean isWhole = seen >= 0 && rows.size() - seen <= most;
                 rows.subList(isWhole ? seen : rows.size(), rows.size()).forEach(sink);
                 seen = rows.size();
