@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +94,15 @@ class UploadQueueTest {
         assertStatus(400, answer);
         assertTrue(answer.contains("sensor tyre was stopped"), answer);
         assertEquals(List.of("a now temperature_c=1", "b now temperature_c=3"), rig.rows());
+    }
+
+    @Test
+    void aLargeBatchKeepsItsOrderAndItsRepeatAddsNothing() throws IOException {
+        List<String> times = IntStream.range(0, 15_000).mapToObj(second -> Instant.ofEpochSecond(second).toString()).toList();
+        String batch = String.join(",21.5,,\na,", times);
+        assertStatus(200, rig.post("/in", "a," + batch + ",21.5,,"));
+        assertStatus(200, rig.post("/in", "a," + batch + ",21.5,,"));
+        assertEquals(times, rig.record.rows().stream().map(CommittedReading::timestamp).toList());
     }
 
     @Test

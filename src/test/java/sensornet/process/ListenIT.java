@@ -16,9 +16,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -46,6 +49,10 @@ class ListenIT {
                 HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
+    private static String row(long second) {
+        return "freezer," + Instant.ofEpochSecond(second) + ",-18,,\n";
+    }
+
     private static String reading(int second) {
         return "{\"time\":\"2026-01-01T00:00:0" + second + "Z\",\"temp\":-18.5}";
     }
@@ -67,6 +74,15 @@ class ListenIT {
         assertEquals(200, post(ports[1], reading(6)));
         assertEquals(200, post(ports[0], reading(6)));
         assertEquals(7, Peers.awaitSameRows(7, both).rowCount());
+
+        // The first host skips its own large batch in the journal, but not the row of the other host behind it.
+        for (int day = 1; day <= 2; day++) {
+            long from = 1_800_000_000L + day * 1_000;
+            assertEquals(200, post(ports[0], LongStream.range(from, from + 900).mapToObj(ListenIT::row).collect(Collectors.joining())));
+        }
+        assertEquals(200, post(ports[1], row(1_800_002_950L)));
+        assertEquals(200, post(ports[0], row(1_800_002_950L)));
+        assertEquals(1_808, Peers.awaitSameRows(1_808, both).rowCount());
 
         assertEquals(400, post(ports[0], "{\"key\":\"" + TOKEN + "\","));
         both.get(0).awaitLogged("got 400");
