@@ -39,6 +39,7 @@ public final class Bench {
         SECTIONS.put("sensors", SensorCount::run);
         SECTIONS.put("join", LateJoin::run);
         SECTIONS.put("flood", LongFlood::run);
+        SECTIONS.put("devices", Devices::run);
         SECTIONS.put("jmh", Jmh::run);
     }
 

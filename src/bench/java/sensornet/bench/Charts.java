@@ -20,14 +20,22 @@ final class Charts {
     static void write(Results results, Path dir) throws IOException {
         Files.createDirectories(dir);
         Charts charts = new Charts(results, dir);
-        charts.throughput();
-        charts.latency("200/s");
-        charts.latency("2000/s");
-        charts.failover();
-        charts.growth("rate", "Readings a second, by size of the group", "all sources together, warm, on one machine",
-                "warm", "");
-        charts.growth("cpu", "CPU for a reading, by size of the group", "microseconds at one process, warm",
-                "cpu of a member", "cpu of the leader");
+        if (results.sections().contains("throughput")) {
+            charts.throughput();
+        }
+        if (results.sections().contains("latency")) {
+            charts.latency("200/s");
+            charts.latency("2000/s");
+        }
+        if (results.sections().contains("failover")) {
+            charts.failover();
+        }
+        if (results.sections().contains("growth")) {
+            charts.growth("rate", "Readings a second, by size of the group", "all sources together, warm, on one machine",
+                    "warm", "");
+            charts.growth("cpu", "CPU for a reading, by size of the group", "microseconds at one process, warm",
+                    "cpu of a member", "cpu of the leader");
+        }
     }
 
     private void throughput() throws IOException {
