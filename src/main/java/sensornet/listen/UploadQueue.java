@@ -80,8 +80,9 @@ final class UploadQueue implements AutoCloseable {
             if (owners.isEmpty()) {
                 return;
             }
-            ReadingBatch batch = ReadingBatch.parse(Arrays.copyOf(payloads, length - 1));
-            Submitted result = mayRepeat ? submitter.submitNew(batch, ROUND_PATIENCE) : submitter.submit(batch, ROUND_PATIENCE);
+            byte[] joined = Arrays.copyOf(payloads, length - 1);
+            Submitted result = mayRepeat ? submitter.submitNew(ReadingBatch.parse(joined), ROUND_PATIENCE)
+                    : submitter.submitChecked(joined, ROUND_PATIENCE);
             require(result.isConfirmed());
             times.recorded(Math.max(0, result.taken() - withoutTime));
             for (Refusal refusal : result.refused()) {

@@ -4,11 +4,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import sensornet.model.Run;
 import sensornet.payload.Payload;
 import sensornet.sensor.limit.Refusal;
@@ -36,6 +38,13 @@ public final class Submitter {
     public Submitted submit(ReadingBatch batch, Duration patience) throws InterruptedException {
         Attempt attempt = new Attempt(patience);
         attempt.put(batch, index -> true);
+        return attempt.confirm();
+    }
+
+    /** The same for payloads that the caller has checked, joined by {@code ;}. They are not parsed again. */
+    public Submitted submitChecked(byte[] payloads, Duration patience) throws InterruptedException {
+        Attempt attempt = new Attempt(patience);
+        attempt.put(payloads);
         return attempt.confirm();
     }
 
@@ -101,13 +110,29 @@ public final class Submitter {
 
         private void pass(ByteArrayOutputStream run, List<Integer> places) throws InterruptedException {
             if (!places.isEmpty() && !stuck) {
-                Duration left = Duration.ofNanos(Math.max(0, Math.min(deadline - System.nanoTime(), SensorLimit.PATIENCE.toNanos())));
-                for (Refusal refusal : limit.submit(run.toByteArray(), this::intoOutbox, left)) {
-                    refused.add(new Refusal(places.get(refusal.index()), refusal.sensor(), refusal.reason()));
-                }
+                pass(run.toByteArray(), places::get);
             }
             run.reset();
             places.clear();
+        }
+
+        void put(byte[] payloads) throws InterruptedException {
+            for (int from = 0, to; from < payloads.length && !stuck; from = to + 1) {
+                to = Math.min(payloads.length, from + Run.MAX_BYTES);
+                while (to < payloads.length && payloads[to] != Payload.SEPARATOR) {
+                    to--;
+                }
+                int before = taken + refused.size();
+                pass(Arrays.copyOfRange(payloads, from, to), index -> before + index);
+            }
+        }
+
+        /** @param place from an index in the run to the one in the batch */
+        private void pass(byte[] run, IntUnaryOperator place) throws InterruptedException {
+            Duration left = Duration.ofNanos(Math.max(0, Math.min(deadline - System.nanoTime(), SensorLimit.PATIENCE.toNanos())));
+            for (Refusal refusal : limit.submit(run, this::intoOutbox, left)) {
+                refused.add(new Refusal(place.applyAsInt(refusal.index()), refusal.sensor(), refusal.reason()));
+            }
         }
 
         private void intoOutbox(byte[] payloads, int count) throws InterruptedException {
