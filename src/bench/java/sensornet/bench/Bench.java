@@ -37,6 +37,7 @@ public final class Bench {
         SECTIONS.put("growth", Growth::run);
         SECTIONS.put("history", HistoryLength::run);
         SECTIONS.put("sensors", SensorCount::run);
+        SECTIONS.put("devices", Devices::run);
         SECTIONS.put("join", LateJoin::run);
         SECTIONS.put("flood", LongFlood::run);
         SECTIONS.put("devices", Devices::run);

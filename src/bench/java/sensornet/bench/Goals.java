@@ -41,6 +41,7 @@ final class Goals {
         g.smallBoards();
         g.manyPeers();
         g.longHistory();
+        g.devices();
         return g.goals;
     }
 
@@ -154,6 +155,13 @@ final class Goals {
         atMost(1.2, "", ratio("cpu of a member", "50 peers", "12 peers"), "processor time for a reading at a peer: 50 peers to 12");
         section = "growth";
         atMost(1.5, "", ratio("cpu of a member", "12 peers", "3 peers"), "... in a flood: 12 peers to 3");
+    }
+
+    private void devices() {
+        section = "devices";
+        add(new Goal("answers to 100 devices that post single readings", get("single, own time", "over HTTP"), 2_000, false, "/s", ""));
+        atLeast(0.5, get("batches, CSV", "ratio"), "batches over HTTP: ratio to stdin, CSV");
+        atLeast(0.5, get("batches, InfluxDB", "ratio"), "... InfluxDB's lines");
     }
 
     private void longHistory() {
