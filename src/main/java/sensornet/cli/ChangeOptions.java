@@ -7,8 +7,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
@@ -22,7 +22,7 @@ import sensornet.tls.GroupKey;
  */
 public final class ChangeOptions {
     /** Where the service of the Debian package keeps its data. */
-    private static final Path OF_SERVICE = Path.of("/var/lib/sensornet");
+    static final Path OF_SERVICE = Path.of("/var/lib/sensornet");
     private static final int ASK_MS = 10_000;
     private static final int MAX_ANSWER = 1_024;
 
@@ -33,12 +33,9 @@ public final class ChangeOptions {
     private ChangeOptions() {
     }
 
-    /** Adds the options of {@link PeerOptions}, and those that {@link #target} reads. */
+    /** Adds the options that {@link #target} reads. */
     public static void addTo(CommandSpec spec) {
         PeerOptions.addTo(spec);
-        spec.addOption(OptionSpec.builder(Opt.DATA_DIR.flag).type(String.class).paramLabel("D")
-                .description("As given to a peer that runs on this host: whoever can read it may change things. Also "
-                        + Opt.DATA_DIR.variable() + ". Default: " + Opt.DATA_DIR.byDefault + ", or else " + OF_SERVICE + ".").build());
     }
 
     /** @throws IOException one line: no such peer runs, or its directory cannot be read */
@@ -67,6 +64,22 @@ public final class ChangeOptions {
     }
 
     private static ChangeTarget byDirectory(ParseResult line, HttpText client) throws UsageException, IOException {
+        Local chosen = local(line);
+        ChangeAccess access = chosen.access();
+        return new ChangeTarget(client.withToken(access.page(), access.token()), access.page(), access.token(), access.viewToken(),
+                user() + "@" + chosen.id());
+    }
+
+    /** A peer of a group with a key whose directory can be read. Whoever may change things through it may look, too. */
+    static Optional<ChangeAccess> keyedPeer(ParseResult line) throws UsageException {
+        try {
+            return Optional.of(local(line).access()).filter(access -> !access.viewToken().isEmpty());
+        } catch (IOException none) {
+            return Optional.empty();
+        }
+    }
+
+    private static Local local(ParseResult line) throws UsageException, IOException {
         Path directory = PeerOptions.path(line, Opt.DATA_DIR);
         List<Local> running = running(directory);
         if (running.isEmpty() && !PeerOptions.isGiven(line, Opt.DATA_DIR)) {
@@ -76,10 +89,7 @@ public final class ChangeOptions {
             throw new IOException("no running peer has its data in " + directory
                     + ": a change needs the --data-dir of a peer on this host, or the group's --key-file");
         }
-        Local chosen = line.hasMatchedOption("--peer") ? named(running, PeerOptions.find(line).get(0)) : ofGroup(running, line);
-        ChangeAccess access = chosen.access();
-        return new ChangeTarget(client.withToken(access.token()), access.page(), access.token(), access.viewToken(),
-                user() + "@" + chosen.id());
+        return line.hasMatchedOption("--peer") ? named(running, PeerOptions.find(line).get(0)) : ofGroup(running, line);
     }
 
     private static List<Local> running(Path directory) throws IOException {

@@ -32,7 +32,7 @@ public final class ChangeTarget {
         return page;
     }
 
-    /** For GET requests to {@link #page}, and to no other address: it may send the token. */
+    /** For GET requests to {@link #page}, which may need the token. */
     public HttpText client() {
         return client;
     }

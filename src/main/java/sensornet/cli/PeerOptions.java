@@ -3,9 +3,11 @@ package sensornet.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
 import sensornet.client.PeerFinder;
 import sensornet.client.PeerFinder.Found;
@@ -30,6 +32,10 @@ public final class PeerOptions {
         spec.addOption(OptionSpec.builder("--broadcast-port").type(String.class).paramLabel("N")
                 .description("As given to the peers; also PEER_BROADCAST_PORT. Default: " + Opt.BROADCAST_PORT.byDefault + ".")
                 .build());
+        spec.addOption(OptionSpec.builder(Opt.DATA_DIR.flag).type(String.class).paramLabel("D")
+                .description("As given to a peer that runs on this host: whoever can read it may change things, and needs no key. Also "
+                        + Opt.DATA_DIR.variable() + ". Default: " + Opt.DATA_DIR.byDefault + ", or else " + ChangeOptions.OF_SERVICE + ".")
+                .build());
         spec.addOption(OptionSpec.builder(Opt.KEY_FILE.flag).type(String.class).paramLabel(Opt.KEY_FILE.label)
                 .description("The group's key, if the peers have one; also " + Opt.KEY_FILE.variable() + ".").build());
         for (Opt opt : List.of(Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE)) {
@@ -41,7 +47,9 @@ public final class PeerOptions {
 
     /** Asks peers, with TLS if the options say so. */
     public static HttpText client(ParseResult line) throws UsageException, IOException {
-        return new HttpText(tls(line));
+        Tls tls = tls(line);
+        HttpText client = new HttpText(tls);
+        return tls != null ? client : ChangeOptions.keyedPeer(line).map(peer -> client.withToken(peer.page(), peer.viewToken())).orElse(client);
     }
 
     private static Tls tls(ParseResult line) throws UsageException, IOException {
@@ -140,6 +148,10 @@ public final class PeerOptions {
                     + " have no page that this machine can reach: start them with --http-bind, or run this command on their machines");
         }
         if (!isGiven(line, Opt.TLS_KEYSTORE) && !isGiven(line, Opt.KEY_FILE) && pages.stream().allMatch(p -> p.startsWith("https://"))) {
+            Optional<ChangeAccess> local = ChangeOptions.keyedPeer(line).filter(here -> pages.contains("https://" + here.page()));
+            if (local.isPresent()) {
+                return List.of(local.get().page());
+            }
             throw new IOException("the peers " + found.stream().map(f -> f.member().id()).toList()
                     + " use TLS: add the group's --key-file (with the Debian package, sudo is enough), or --tls-keystore and"
                     + " --tls-password-file of any peer");

@@ -10,6 +10,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -34,8 +35,8 @@ public final class HttpText {
     private static final int MOST_WHY = 200;
 
     private final Tls tls;
-    /** Sent with each GET; null if there is none. */
-    private final String token;
+    /** For each page that asks for one. No other address gets it. */
+    private final Map<String, String> tokens;
 
     /** The answer of one of several peers: a text, or the reason why there is none. */
     public record Said(String peer, String text, IOException failure) {
@@ -82,17 +83,17 @@ public final class HttpText {
 
     /** @param tls null: without TLS */
     public HttpText(Tls tls) {
-        this(tls, null);
+        this(tls, Map.of());
     }
 
-    private HttpText(Tls tls, String token) {
+    private HttpText(Tls tls, Map<String, String> tokens) {
         this.tls = tls;
-        this.token = token;
+        this.tokens = tokens;
     }
 
     /** The same, for a page that asks for a token. */
-    public HttpText withToken(String secret) {
-        return new HttpText(tls, secret);
+    public HttpText withToken(String page, String token) {
+        return new HttpText(tls, Map.of(page.startsWith(TLS) ? page.substring(TLS.length()) : page, token));
     }
 
     /** @param peer HOST:PORT, with {@code https://} in front if it uses TLS, as peers announce their address */
@@ -282,7 +283,7 @@ public final class HttpText {
         raw.setSoTimeout(limitMs);
         // The certificate names a peer's id and not its host. It is enough that the group's CA issued it.
         Socket talk = tls == null ? raw : tls.client(raw);
-        String bearer = post == null ? token : post.token();
+        String bearer = post == null ? tokens.get(address) : post.token();
         String headers = bearer == null ? "" : "Authorization: Bearer " + bearer + "\r\n";
         headers += post == null ? "" : AUTHOR + ": "
                 + URLEncoder.encode(post.author(), StandardCharsets.UTF_8) + "\r\nContent-Length: " + post.body().length + "\r\n";

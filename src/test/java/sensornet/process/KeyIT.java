@@ -39,6 +39,9 @@ class KeyIT {
         String port = Integer.toString(peers.broadcastPort());
         Jar.Ended status = Jar.run("status", "--broadcast-port", port, "--key-file", key);
         assertTrue(status.out().contains("2 members"), status.toString());
+        Jar.Ended onHost = Jar.run("status", "--broadcast-port", port, "--data-dir", peers.dir().resolve("data").toString());
+        assertTrue(onHost.out().contains("2 members"), onHost.toString());
+        assertEquals(1, Jar.run("status", "--broadcast-port", port).code(), "without the key or the directory");
         Jar.Ended link = Jar.run("link", "--broadcast-port", port, "--key-file", key);
         String url = link.out().lines().findFirst().orElse("");
         assertTrue(url.matches("http://127\\.0\\.0\\.1:\\d+/\\?token=\\p{XDigit}{32}"), link.toString());
