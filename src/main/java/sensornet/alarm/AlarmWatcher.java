@@ -62,8 +62,10 @@ public final class AlarmWatcher {
         if (!arrival.isPresent()) {
             return Long.MAX_VALUE;
         }
-        boolean isAwaited = recording.take(reading.sensor(), reading.sequence(), now.toSteady(arrival.heard()));
-        long next = tracker.take(reading, arrival, now);
+        // By its own time, the first reading of a clock that is behind would have used up every timer.
+        Arrival dated = arrival.kind() == Arrival.Kind.UNDATED ? new Arrival(Arrival.Kind.UNDATED, now.wall()) : arrival;
+        boolean isAwaited = recording.take(reading.sensor(), reading.sequence(), now.toSteady(dated.heard()));
+        long next = tracker.take(reading, dated, now);
         return isAwaited ? now.steady() : next;
     }
 

@@ -72,7 +72,7 @@ final class RecordingCheck {
         if (usualMs == 0 && lastSensor != null) {
             UsualInterval interval = new UsualInterval();
             try {
-                lookback.recent(lastSensor, now).forEach(reading -> interval.take(reading.millis()));
+                lookback.recent(lastSensor, now).forEach(reading -> interval.take(reading.millis(), 0));
             } catch (UncheckedIOException e) {
                 return LEAST_MS; // better a message too early than none
             }

@@ -106,7 +106,7 @@ public final class RuleTrial {
             readings++;
             pass(time, time);
             last = time;
-            interval.take(time);
+            interval.take(time, 0);
             if (!(rule.condition() instanceof Condition.Silent)) {
                 streak.take(new Sample(reading.sequence(), time, value, time, time, false));
                 if (open != null && rule.condition() instanceof Condition.Unchanged && streak.present() == null) {

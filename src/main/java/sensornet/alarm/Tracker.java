@@ -6,10 +6,12 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +31,8 @@ final class Tracker {
     private final Map<String, WatchedSensor> byId = new HashMap<>();
     /** How far behind the clocks of sensors are, where they are wrong. */
     private final Map<String, Long> clockErrors = new HashMap<>();
+    /** The ids whose newest reading is {@link Arrival.Kind#BACKLOG}. */
+    private final Set<String> backlogs = new HashSet<>();
     /** By the places of their rules in {@link #rules}. */
     private final Map<BitSet, List<RuleSet>> sharedSets = new HashMap<>();
     private Map<String, WatchedSensor> byName = new LinkedHashMap<>();
@@ -158,7 +162,7 @@ final class Tracker {
             for (Track track : tracks) {
                 double value = lookback.value(row, track.rules.quantity());
                 if (!Double.isNaN(value)) {
-                    track.interval.take(time);
+                    track.interval.take(time, 0);
                     track.newest = new Sample(row.sequence(), time, value, now.toSteady(heard), started,
                             now.wall() - heard <= SensorClock.PUNCTUAL_MS);
                 }
@@ -170,6 +174,7 @@ final class Tracker {
     long take(CommittedReading reading, Arrival arrival, Now now) {
         long time = reading.millis();
         noteClock(reading.sensor(), time, arrival);
+        noteBacklog(reading.sensor(), arrival);
         if (rules.isEmpty()) {
             return Long.MAX_VALUE;
         }
@@ -219,9 +224,23 @@ final class Tracker {
         }
     }
 
+    private void noteBacklog(String id, Arrival arrival) {
+        if (arrival.kind() == Arrival.Kind.BACKLOG && backlogs.size() < MAX_STREAKS) {
+            backlogs.add(id);
+        } else if (arrival.kind() != Arrival.Kind.BACKLOG && !backlogs.isEmpty()) {
+            backlogs.remove(id);
+        }
+    }
+
+    /** Whether its newest reading is the last row of an old file or a merge. */
+    boolean endsInBacklog(WatchedSensor sensor) {
+        return backlogs.contains(sensor.id);
+    }
+
     private long take(Track track, Sample sample) {
+        track.interval.take(sample.time(), track.newest != null && track.newest.isLive() && sample.isLive()
+                ? sample.heard() - track.newest.heard() : 0);
         track.newest = sample;
-        track.interval.take(sample.time());
         long next = track.isAwaited ? sample.arrived() : sample.heard() + track.rules.leastSilenceMs();
         track.isAwaited = false;
         if (!track.rules.isCalm(sample.value())) {

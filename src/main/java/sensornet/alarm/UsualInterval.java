@@ -10,6 +10,8 @@ final class UsualInterval {
     static final int READINGS = 9;
     private static final long UNKNOWN_SILENCE_MS = Spans.HOUR;
     private static final long LEAST_QUIET_MS = 5_000;
+    /** Below it, readings with one timestamp are parts of one measurement. */
+    private static final long LEAST_WAIT_MS = 250;
     private static final int MISSED_READINGS = 3;
 
     private final int[] intervals = new int[READINGS - 1];
@@ -17,10 +19,15 @@ final class UsualInterval {
     private int next;
     private long last = Long.MAX_VALUE;
 
-    /** @param time on the sensor's clock */
-    void take(long time) {
-        if (time > last) {
-            intervals[next] = (int) Math.min(Integer.MAX_VALUE, time - last);
+    /**
+     * @param time on the sensor's clock
+     * @param waitedMs since the reading before, if both were live; else 0. It counts where the sensor's clock stands still or crawls
+     */
+    void take(long time, long waitedMs) {
+        long step = time > last ? time - last : 0;
+        long interval = waitedMs / 2 > Math.max(step, LEAST_WAIT_MS) ? waitedMs : step;
+        if (interval > 0) {
+            intervals[next] = (int) Math.min(Integer.MAX_VALUE, interval);
             next = (next + 1) % intervals.length;
             count = Math.min(count + 1, intervals.length);
         }

@@ -51,6 +51,9 @@ final class ValueCheck {
         if (present == null || result.isOutdated(topic, present.last())) {
             return;
         }
+        if (!isOpen && tracker.endsInBacklog(sensor) && track.newest.heard() < result.book.rules.get(rule.text()).at(now)) {
+            return; // history; rows from the rule's own time still count, since a member that was away gets those in a rush too
+        }
         long inForce = result.inForceFrom(rule, now.steady());
         if (isOpen || result.isDue(Math.max(track.newest.countsFrom(), Math.max(present.since(), inForce) + rule.forMs()))) {
             found(source, sensor, streak, present, result.isDue(inForce));

@@ -11,10 +11,14 @@ public record Arrival(Kind kind, long heard) {
         /** Measured just now. */
         LIVE,
         /**
-         * The newest that is known of its sensor, but not known to be measured just now: a backlog after a merge, what a start finds on
-         * disk, or the first reading of a clock that is behind. A newer one may follow at once.
+         * The newest that is known of its sensor, but not known to be measured just now: it was delayed, or a start found it on disk. A
+         * newer one may follow at once.
          */
         LATE,
+        /** Late by about an hour or more, but it came by itself from a clock that was never seen right. Most likely that is behind. */
+        UNDATED,
+        /** Late by about an hour or more, and it came in a rush with earlier rows: from an old file, or from a merge. */
+        BACKLOG,
         /** The sensor has a newer reading. */
         OLD,
         /** Declared as imported, see {@link ImportedRows}. */
@@ -23,6 +27,6 @@ public record Arrival(Kind kind, long heard) {
 
     /** Whether the reading is now its sensor's present value. */
     public boolean isPresent() {
-        return kind == Kind.LIVE || kind == Kind.LATE;
+        return kind != Kind.OLD && kind != Kind.IMPORTED;
     }
 }

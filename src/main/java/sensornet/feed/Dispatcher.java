@@ -58,7 +58,7 @@ final class Dispatcher {
                 for (CommittedReading reading : past.recent(sensor, NEWEST, now)) {
                     if (isNew(reading)) {
                         Arrival arrival = judge(reading, now);
-                        tell(reading, arrival.kind() == Kind.LIVE ? new Arrival(Kind.LATE, arrival.heard()) : arrival);
+                        tell(reading, arrival.isPresent() ? new Arrival(Kind.LATE, arrival.heard()) : arrival);
                     }
                 }
             } catch (IOException e) {

@@ -9,7 +9,7 @@ import sensornet.feed.Arrival.Kind;
  * <p>Neither order alone will do. By sequence, an import replaces the present value. By timestamp, a clock that steps back, or one
  * reading dated next year, freezes the sensor. So the newest timestamp wins, with two exceptions. A time in the future sets no bar for
  * later readings. And timestamps that advance as fast as this host's clock come from a running clock, however wrong it is: an import or
- * a backlog covers hours in a second.
+ * a backlog covers hours in a second. Readings that keep coming while their timestamps stand still or crawl are live for the same reason.
  */
 public final class SensorClock {
     /** A reading that arrives within this time of when its clock lets one expect it is live. */
@@ -18,6 +18,10 @@ public final class SensorClock {
     private static final long WATCH_MS = 2_000;
     /** Many timestamps are whole seconds. */
     private static final long JITTER_MS = 1_000;
+    /** A wrong time zone is an hour off; a delay on the way is seldom so long. */
+    private static final long FAR_MS = 50 * 60_000;
+    /** So many slow steps in a row show a clock that has stopped. One is also a pause in an old file. */
+    private static final int SLOW_STEPS = 2;
     private static final long NONE = Long.MIN_VALUE;
 
     /** How far the sensor's clock is behind this host's. */
@@ -27,6 +31,13 @@ public final class SensorClock {
     /** A reading that did not fit the known clock, and when it arrived. */
     private long oddTime = NONE;
     private long oddArrival;
+    private boolean wasPunctual;
+    /** How late the latest of the readings since the last punctual one was. */
+    private long greatestDelay;
+    /** The reading from which the clock's next step is measured, and when it arrived. */
+    private long stepTime = NONE;
+    private long stepArrival;
+    private int slowSteps;
 
     /**
      * Judges the next reading.
@@ -36,6 +47,10 @@ public final class SensorClock {
      */
     public Arrival judge(long time, long now) {
         if (time == CommittedReading.NO_TIME) {
+            return new Arrival(Kind.LIVE, now);
+        }
+        if (hasStopped(time, now)) {
+            newest = Math.min(time, now - behind);
             return new Arrival(Kind.LIVE, now);
         }
         if (!isPunctual(time, now) && Math.abs(now - time) <= PUNCTUAL_MS) {
@@ -51,11 +66,36 @@ public final class SensorClock {
         if (isPunctual(time, now)) {
             newest = heard - behind;
             oddTime = NONE;
+            wasPunctual = true;
+            greatestDelay = 0;
         } else if (heard < now) {
             newest = time;
-            return new Arrival(Kind.LATE, heard);
+            return new Arrival(late(now - heard), heard);
         }
         return new Arrival(Kind.LIVE, heard);
+    }
+
+    private Kind late(long delay) {
+        greatestDelay = Math.max(greatestDelay, delay);
+        if (delay < FAR_MS) {
+            return Kind.LATE;
+        }
+        if (greatestDelay - delay > PUNCTUAL_MS) {
+            return Kind.BACKLOG;
+        }
+        return wasPunctual ? Kind.LATE : Kind.UNDATED;
+    }
+
+    /** Whether the timestamps have lately advanced at half the speed of this host's clock or less, and never gone back. */
+    private boolean hasStopped(long time, long now) {
+        long waited = now - stepArrival;
+        boolean isForward = stepTime != NONE && time >= stepTime && waited >= 0;
+        if (!isForward || waited >= WATCH_MS / SLOW_STEPS || time - stepTime > JITTER_MS) {
+            slowSteps = isForward && time - stepTime <= waited / 2 ? Math.min(SLOW_STEPS, slowSteps + 1) : 0;
+            stepTime = time;
+            stepArrival = now;
+        }
+        return slowSteps == SLOW_STEPS;
     }
 
     /** Whether a reading of that time would be an old row, or the present value once more. */

@@ -75,7 +75,7 @@ class RecordFeedTest {
         assertEquals(List.of("1 s 1.0 LIVE a1", "2 s 2.0 LIVE a2", "3 s 3.0 LIVE a3"), news());
         record.cut(1);
         record.commit(payload("t", now - DAY, "7||"), payload("s", now - 2, "2.0||"), payload("s", now - 1, "3.0||"));
-        assertEquals(List.of("rewound 1", "2 t 7 LATE a2", "3 s 2.0 OLD a3", "4 s 3.0 LIVE a4"), news());
+        assertEquals(List.of("rewound 1", "2 t 7 UNDATED a2", "3 s 2.0 OLD a3", "4 s 3.0 LIVE a4"), news());
         record.expire(2);
         record.commit(payload("s", now, "4||"));
         assertEquals(List.of("expired 2", "5 s 4 LIVE a5"), news());

@@ -43,14 +43,15 @@ class SensorClockTest {
         run(1, SECOND, 0);
         now += HOUR;
         for (long age = HOUR - 15 * SECOND; age > 0; age -= 15 * SECOND) {
-            assertEquals(new Arrival(LATE, now - age), clock.judge(now - age, now));
+            boolean isFarRow = age >= 50 * 60 * SECOND && age < HOUR - 15 * SECOND;
+            assertEquals(new Arrival(isFarRow ? Kind.BACKLOG : LATE, now - age), clock.judge(now - age, now));
         }
         assertEquals(LIVE, clock.judge(now, now).kind());
     }
 
     @Test
     void aClockThatIsWrongIsLiveFromItsSecondReadingAndIsHeardNow() {
-        assertEquals(List.of(LATE, LIVE, LIVE), run(3, 15 * SECOND, -50 * YEAR));
+        assertEquals(List.of(Kind.UNDATED, LIVE, LIVE), run(3, 15 * SECOND, -50 * YEAR));
         assertEquals(new Arrival(LIVE, now), clock.judge(now - 50 * YEAR, now));
         assertEquals(List.of(LIVE, LIVE), run(2, 15 * SECOND, 0));
     }
