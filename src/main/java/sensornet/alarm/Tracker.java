@@ -31,6 +31,8 @@ final class Tracker {
     private final Map<String, WatchedSensor> byId = new HashMap<>();
     /** How far behind the clocks of sensors are, where they are wrong. */
     private final Map<String, Long> clockErrors = new HashMap<>();
+    /** Of unwatched sensors too: the files do not say it, and a rule that is added later must not blame another host. */
+    private final Map<String, String> origins = new HashMap<>();
     /** The ids whose newest reading is {@link Arrival.Kind#BACKLOG}. */
     private final Set<String> backlogs = new HashSet<>();
     /** By the places of their rules in {@link #rules}. */
@@ -107,6 +109,7 @@ final class Tracker {
             sensor = own.isEmpty() ? UNWATCHED : before != null ? before : new WatchedSensor(name, id);
             if (sensor != UNWATCHED) {
                 equip(sensor, sharedSets.computeIfAbsent(own, this::byQuantity), upTo, now);
+                sensor.origin = origins.getOrDefault(sensor.id, sensor.origin);
                 byName.put(name, sensor);
             }
         }
@@ -175,6 +178,9 @@ final class Tracker {
         long time = reading.millis();
         noteClock(reading.sensor(), time, arrival);
         noteBacklog(reading.sensor(), arrival);
+        if (!reading.origin().isEmpty() && (origins.size() < MAX_STREAKS || origins.containsKey(reading.sensor()))) {
+            origins.put(reading.sensor(), reading.origin());
+        }
         if (rules.isEmpty()) {
             return Long.MAX_VALUE;
         }

@@ -155,6 +155,17 @@ class SilenceAlarmTest {
     }
 
     @Test
+    void aSensorThatReportedOnlyBeforeItsRuleIsNotBlamedOnAnotherHost() throws RuleException {
+        AlarmGroup other = new AlarmGroup();
+        other.withoutKeepData.add("c");
+        other.start("a", "b", "c").record("b", "cellar", other.wall("b"), Rule.TEMPERATURE, 5);
+        other.add("cellar above 8");
+        other.kill("c");
+        other.run(10 * MINUTE);
+        assertEquals(List.of(), other.news());
+    }
+
+    @Test
     void aRuleForAHostSetsItsOwnTime() throws RuleException {
         g.withoutKeepData.add("b");
         g.start("c", "a", "b").reports("s", 1);
