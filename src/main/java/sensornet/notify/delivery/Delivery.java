@@ -26,6 +26,10 @@ public final class Delivery {
     /** Before another try to write to a full logbook. */
     private static final long FULL_MS = 1_000;
     private static final long RECORDING_CHECK_MS = 5_000;
+    /** With fewer alarms than this, reading the logbook at each step costs nothing worth saving. */
+    private static final int MANY_ALARMS = 100;
+    /** With more, a reading is used for a millisecond for every so many. Else a burst would cost the square of its size. */
+    private static final int ALARMS_PER_MS = 10;
 
     private final Logbook logbook;
     private final Predicate<String> hushed;
@@ -44,6 +48,8 @@ public final class Delivery {
     /** The clock of the offer of this start; 0 before it is made. */
     private long offer;
     private long nextOfferAt = Long.MIN_VALUE;
+    /** Until then {@link #state} is good enough, while the view stays and this host does not change a turn. */
+    private long nextReadAt = Long.MIN_VALUE;
 
     /**
      * One request to begin now. Answer it with {@link #finished}.
@@ -84,8 +90,13 @@ public final class Delivery {
     public Step step(long now, long wallMs) {
         Wake wake = new Wake(now);
         flush(wake);
-        read(now, wallMs);
         List<Send> sends = new ArrayList<>();
+        if (now < nextReadAt && logbook.roster().equals(state.roster) && maySend.getAsBoolean()) {
+            lanes.values().forEach(lane -> lane.proceed(hushed).ifPresent(sends::add));
+            return new Step(sends, nextReadAt, state);
+        }
+        read(now, wallMs);
+        nextReadAt = state.alarms.size() < MANY_ALARMS ? Long.MIN_VALUE : now + state.alarms.size() / ALARMS_PER_MS;
         // A peer that is behind would send what the others have long sent.
         if (state.roster.caughtUp()) {
             if (offer(wake)) {
@@ -104,6 +115,7 @@ public final class Delivery {
     }
 
     private void read(long now, long wallMs) {
+        lanes.values().forEach(lane -> lane.following.clear());
         Roster roster = logbook.roster();
         boolean catchingUp = !roster.caughtUp() || !state.roster.caughtUp();
         // Events may arrive between these reads. A turn is written after its record, and a record is removed after its message:
@@ -181,6 +193,9 @@ public final class Delivery {
     public void finished(Send send, SendResult result, long now) {
         Lane lane = lanes.get(send.channel().id());
         lane.sending = null;
+        if (!result.isSent() || lane.following.isEmpty()) {
+            nextReadAt = Long.MIN_VALUE;
+        }
         Wake wake = new Wake(now);
         String self = state.roster.self();
         boolean test = send.notices().stream().anyMatch(notice -> notice.state() == Notice.State.TEST);
@@ -228,6 +243,7 @@ public final class Delivery {
 
     /** The next host would repeat what is not recorded, so the turn stays here until it is. */
     private void pass(Lane lane, Turn turn, Wake wake) {
+        nextReadAt = Long.MIN_VALUE;
         if (unrecorded.isEmpty()) {
             append(List.of(turn.edit(lane.spec.id())), wake);
         }

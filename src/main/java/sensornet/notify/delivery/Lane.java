@@ -1,10 +1,13 @@
 package sensornet.notify.delivery;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.function.Predicate;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 import sensornet.notify.delivery.ChannelState.Due;
@@ -28,6 +31,8 @@ final class Lane {
     int failures;
     long notBefore = Long.MIN_VALUE;
     long heldUntil = Long.MIN_VALUE;
+    /** What may follow the present request without another look at the logbook. Each still gets a request and a record of its own. */
+    final Queue<Notice> following = new ArrayDeque<>();
 
     Lane(ChannelSpec spec) {
         this.spec = spec;
@@ -71,9 +76,25 @@ final class Lane {
                 return Optional.empty();
             }
         }
+        if (test.isEmpty() && !spec.kind().isReadByPeople() && spec.delayMs() == 0 && eligible.size() == due.size()) {
+            eligible.stream().skip(1).map(Due::notice).forEach(following::add);
+        }
         covered = covered(due, batch);
         sending = new Delivery.Send(spec, batch.stream().map(Due::notice).toList());
         return Optional.of(sending);
+    }
+
+    /** Begins the next of {@link #following}, unless a request is under way. */
+    Optional<Delivery.Send> proceed(Predicate<String> hushed) {
+        while (sending == null && !following.isEmpty()) {
+            Notice notice = following.remove();
+            if (notice.state() != State.REMINDER || !hushed.test(notice.alarm())) {
+                covered = List.of(notice.key());
+                sending = new Delivery.Send(spec, List.of(notice));
+                return Optional.of(sending);
+            }
+        }
+        return Optional.empty();
     }
 
     /** A refused message must not be repeated after a later one on its subject has arrived: the last word is the present state. */
