@@ -9,6 +9,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -39,6 +40,8 @@ public final class LogbookCommand implements Subcommand {
         spec.usageMessage().header("Prints every change and alarm event: when, who, and what.", "",
                         "  java -jar peer.jar logbook --last 20", "")
                 .footer("", "Events come in the order in which the asked peer got them, each with the time of the host that wrote it.",
+                        "The text leaves out bookkeeping and repeated failures of a channel, which --last still counts.",
+                        "With --kind or --format json nothing is left out.",
                         "Exit codes: 0 done, 1 no peer answers or the answer is incomplete, 2 bad usage.");
         return spec;
     }
@@ -49,9 +52,12 @@ public final class LogbookCommand implements Subcommand {
         String path = path(line);
         HttpText client = PeerOptions.client(line);
         try (HttpText.Stream answer = open(client, PeerOptions.find(line), path)) {
-            long events = print(new BufferedInputStream(answer.body()), json, ZoneId.systemDefault(), out);
+            long events = print(new BufferedInputStream(answer.body()), json, ZoneId.systemDefault(),
+                    line.hasMatchedOption("--kind") ? (event, fields) -> true : new LogbookNews(), out);
             if (events == 0 && !json) {
-                err.println(line.hasMatchedOption("--kind") ? "The logbook has no event of that kind." : "The logbook is empty.");
+                err.println(line.hasMatchedOption("--kind") ? "The logbook has no event of that kind."
+                        : line.hasMatchedOption("--last") ? "The last events hold nothing to show: give a larger --last."
+                        : "The logbook is empty.");
             }
         }
         return PeerCommand.OK;
@@ -86,19 +92,18 @@ public final class LogbookCommand implements Subcommand {
                 + (failure == null ? "" : ": " + failure.getMessage()), failure);
     }
 
-    /** Prints an answer of {@code /logbook} in UTF-8, and returns how many events it had. */
-    static long print(InputStream answer, boolean json, ZoneId zone, PrintStream out) throws IOException {
+    /** Prints an answer of {@code /logbook} in UTF-8, and returns how many events it showed. JSON shows all. */
+    static long print(InputStream answer, boolean json, ZoneId zone, LogbookText.Filter filter, PrintStream out) throws IOException {
         long events = 0;
         String line;
         do {
             line = nextLine(answer);
             boolean isEvent = !line.equals("[") && !line.equals("]");
-            if (isEvent) {
-                events++;
-            }
-            if (json || isEvent) {
-                String shown = json ? LogbookText.escaped(line) : LogbookText.of(line.replaceFirst(",$", ""), zone);
-                out.writeBytes((shown + "\n").getBytes(StandardCharsets.UTF_8));
+            Optional<String> shown = json ? Optional.of(LogbookText.escaped(line))
+                    : isEvent ? LogbookText.of(line.replaceFirst(",$", ""), zone, filter) : Optional.empty();
+            if (shown.isPresent()) {
+                events += isEvent ? 1 : 0;
+                out.writeBytes((shown.get() + "\n").getBytes(StandardCharsets.UTF_8));
             }
         } while (!line.equals("]") && !out.checkError()); // the reader of a pipe may have gone
         return events;

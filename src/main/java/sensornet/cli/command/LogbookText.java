@@ -8,6 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import sensornet.json.JsonReader;
 import sensornet.logbook.Edit;
@@ -16,16 +17,30 @@ import sensornet.logbook.Edit;
 final class LogbookText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx", Locale.ROOT);
 
+    /** Chooses the events to show. It is asked about each, in order. */
+    @FunctionalInterface
+    interface Filter {
+        boolean shows(Map<?, ?> event, Map<?, ?> fields);
+    }
+
     private LogbookText() {
     }
 
-    /** @throws IOException the JSON is not an event */
-    static String of(String json, ZoneId zone) throws IOException {
+    /**
+     * Empty for an event that the filter leaves out.
+     *
+     * @throws IOException the JSON is not an event
+     */
+    static Optional<String> of(String json, ZoneId zone, Filter filter) throws IOException {
         try {
             if (JsonReader.read(json) instanceof Map<?, ?> event && event.get("fields") instanceof Map<?, ?> fields) {
+                if (!filter.shows(event, fields)) {
+                    return Optional.empty();
+                }
                 String time = TIME.format(Instant.parse(text(event, "time")).atZone(zone));
                 String who = text(event, "author").isEmpty() ? text(event, "host") : text(event, "author");
-                return escaped(String.format(Locale.ROOT, "%s  %-16s  %-14s  %s", time, who, text(event, "kind"), what(event, fields)));
+                return Optional.of(escaped(String.format(Locale.ROOT, "%s  %-16s  %-14s  %s", time, who, text(event, "kind"),
+                        what(event, fields))));
             }
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IOException("the answer is not a logbook: is that a peer's page?", e);
@@ -42,7 +57,7 @@ final class LogbookText {
         return text(event, "key") + (text(event, "action").equals("remove") ? " removed" : "") + details;
     }
 
-    private static String text(Map<?, ?> object, String name) {
+    static String text(Map<?, ?> object, String name) {
         return object.get(name) instanceof String text ? text : "";
     }
 

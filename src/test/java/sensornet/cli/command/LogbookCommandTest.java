@@ -17,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import sensornet.alarm.Notice;
 import sensornet.base.Counters;
 import sensornet.client.HttpText;
 import sensornet.http.HttpFront;
@@ -50,7 +51,7 @@ class LogbookCommandTest {
     private static String print(String answer, boolean json) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         LogbookCommand.print(new ByteArrayInputStream(answer.getBytes(UTF_8)), json, ZoneId.of("Europe/Berlin"),
-                new PrintStream(out, true, UTF_8));
+                new LogbookNews(), new PrintStream(out, true, UTF_8));
         return out.toString(UTF_8);
     }
 
@@ -68,6 +69,23 @@ class LogbookCommandTest {
                 2026-01-01 04:00:00+01:00  attic             alarm           Freezer 1 is at -12.5 °C
                 2026-01-01 04:00:00+01:00  anna@lab          name            s1 removed
                 """, print(get(""), false));
+    }
+
+    @Test
+    void theTextTellsAnAlarmOnceAndAnOutageOnce() throws IOException {
+        Notice raised = new Notice("x", Notice.State.RAISED, 0, "f above 1", "f", "", null, 0, "f is at 2", "");
+        logbook.append("", raised.edit());
+        logbook.append("", Edit.put("alarm.raised", "x", Map.of(Edit.SUMMARY, "f is at 2")));
+        for (String problem : List.of("on a, 503", "on b, 503", "on a, 503", "on b, 503", "", "on a, 503")) {
+            logbook.append("", Edit.put("sender", "ops", Map.of("problem", problem, Edit.SUMMARY, "ops: " + problem)));
+        }
+        logbook.append("", Edit.remove("alarm.raised", "x"));
+        logbook.append("", Edit.remove(Notice.KIND, raised.key()));
+        logbook.append("", Edit.remove(Notice.KIND, "y", Map.of(Edit.SUMMARY, "given up")));
+        logbook.append("", Notice.test("t", 0, "a test").edit());
+        assertEquals(List.of("f is at 2", "ops: on a, 503", "ops: on b, 503", "ops: ", "ops: on a, 503", "given up", "a test"),
+                print(get(""), false).lines().map(line -> line.substring(61)).toList());
+        assertEquals(12, ((List<?>) JsonReader.read(print(get(""), true))).size());
     }
 
     @Test
