@@ -144,7 +144,7 @@ final class AlarmDelays {
         results.put(SECTION, row, "worst", "ms", Stats.max(millis));
         results.put(SECTION, row, "alarms", "", millis.length);
         results.put(SECTION, row, "messages", "", messages);
-        Bench.say("alarms, %s: first %.0f ms, median %.0f ms, worst %.0f ms, %d messages for %d alarms", row, millis[0], Stats.median(millis),
-                Stats.max(millis), messages, millis.length);
+        Bench.say("alarms, %s: first %.0f ms, median %.0f ms, worst %.0f ms, %d messages for %d alarms", row, millis[0],
+                Stats.median(millis), Stats.max(millis), messages, millis.length);
     }
 }

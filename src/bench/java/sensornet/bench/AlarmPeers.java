@@ -61,7 +61,8 @@ final class AlarmPeers implements AutoCloseable {
         String token = Files.readAllLines(group.base.resolve("data").resolve(group.ids.get(0)).resolve(DataDirectory.CHANGE_TOKEN)).get(0);
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + group.ports.get(0) + "/alarms/add"))
                 .header("Authorization", "Bearer " + token).header("Content-Type", "application/json")
-                .timeout(Duration.ofSeconds(PATIENCE_SECONDS)).POST(HttpRequest.BodyPublishers.ofString("{\"rule\":\"" + rule + "\"}")).build();
+                .timeout(Duration.ofSeconds(PATIENCE_SECONDS))
+                .POST(HttpRequest.BodyPublishers.ofString("{\"rule\":\"" + rule + "\"}")).build();
         HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() != 200) {
             throw new IllegalStateException("the rule '" + rule + "' got " + answer.statusCode() + ": " + answer.body());

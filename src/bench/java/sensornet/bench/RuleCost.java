@@ -49,7 +49,8 @@ final class RuleCost {
             double withBefore = cpuSeconds(with);
             double withoutBefore = cpuSeconds(without);
             cost.feed(seconds);
-            Shares shares = new Shares(100 * (cpuSeconds(with) - withBefore) / seconds, 100 * (cpuSeconds(without) - withoutBefore) / seconds);
+            Shares shares = new Shares(100 * (cpuSeconds(with) - withBefore) / seconds,
+                    100 * (cpuSeconds(without) - withoutBefore) / seconds);
             checkThatRulesWork(with);
             return shares;
         }
