@@ -32,8 +32,9 @@ public final class SensorClock {
     private long oddTime = NONE;
     private long oddArrival;
     private boolean wasPunctual;
-    /** How late the latest of the readings since the last punctual one was. */
+    /** The greatest delay in the present rush of readings, and when its last one arrived. */
     private long greatestDelay;
+    private long lastArrival;
     /** The reading from which the clock's next step is measured, and when it arrived. */
     private long stepTime = NONE;
     private long stepArrival;
@@ -60,6 +61,8 @@ public final class SensorClock {
             adopt(time, now - time);
         }
         long heard = Math.min(now, time + behind);
+        greatestDelay = Math.max(now - heard, now - lastArrival < WATCH_MS ? greatestDelay : 0);
+        lastArrival = now;
         if (time < newest) {
             return new Arrival(Kind.OLD, heard);
         }
@@ -67,7 +70,6 @@ public final class SensorClock {
             newest = heard - behind;
             oddTime = NONE;
             wasPunctual = true;
-            greatestDelay = 0;
         } else if (heard < now) {
             newest = time;
             return new Arrival(late(now - heard), heard);
@@ -76,7 +78,6 @@ public final class SensorClock {
     }
 
     private Kind late(long delay) {
-        greatestDelay = Math.max(greatestDelay, delay);
         if (delay < FAR_MS) {
             return Kind.LATE;
         }

@@ -64,6 +64,15 @@ class SensorClockTest {
     }
 
     @Test
+    void aReadingThatComesByItselfAfterARushIsNoPartOfIt() {
+        for (int i = 9; i > 1; i--) {
+            clock.judge(now - YEAR - i * HOUR, now);
+        }
+        assertEquals(Kind.BACKLOG, clock.judge(now - YEAR - HOUR, now).kind());
+        assertEquals(List.of(Kind.UNDATED), run(1, 5 * SECOND, -YEAR));
+    }
+
+    @Test
     void oneReadingDatedNextYearFreezesNothing() {
         run(1, SECOND, 0);
         assertEquals(new Arrival(LIVE, now), clock.judge(now + YEAR, now));
