@@ -37,7 +37,6 @@ public final class Bench {
         SECTIONS.put("growth", Growth::run);
         SECTIONS.put("history", HistoryLength::run);
         SECTIONS.put("sensors", SensorCount::run);
-        SECTIONS.put("devices", Devices::run);
         SECTIONS.put("join", LateJoin::run);
         SECTIONS.put("flood", LongFlood::run);
         SECTIONS.put("devices", Devices::run);
