@@ -198,7 +198,8 @@ class PeerCommandTest {
                 assertTrue(outcome.config.toString().contains("!|"), opt.flag);
             } else {
                 assertEquals(2, outcome.code, opt.flag);
-                assertTrue(outcome.err.startsWith("peer: " + opt.variable() + "=!|"), outcome.err);
+                assertTrue(outcome.err.startsWith("peer: " + opt.variable() + (opt == Opt.NOTIFY || opt == Opt.PING ? "=****" : "=!|")),
+                        outcome.err);
             }
         }
         PeerConfig c = run(Map.of("PEER_HEARTBEAT_INTERVAL", "3s", "PEER_SEED", "a:1, b:2", "PEER_SENSOR", "x=mock,none", "PEER_KEEP_DATA",
