@@ -196,6 +196,9 @@ class PeerCommandTest {
             if (opt == Opt.BIND || opt == Opt.HTTP_BIND || opt == Opt.DATA_DIR || opt == Opt.LOG_DIR) {
                 assertEquals(0, outcome.code, opt.flag);
                 assertTrue(outcome.config.toString().contains("!|"), opt.flag);
+            } else if (opt == Opt.KEY_FILE) {
+                assertEquals(1, outcome.code, opt.flag);
+                assertTrue(outcome.err.startsWith("peer: --key-file !| does not exist"), outcome.err);
             } else {
                 assertEquals(2, outcome.code, opt.flag);
                 assertTrue(outcome.err.startsWith("peer: " + opt.variable() + (opt == Opt.NOTIFY || opt == Opt.PING ? "=****" : "=!|")),
