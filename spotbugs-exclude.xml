@@ -97,6 +97,7 @@
   <Match>
     <Or>
       <Class name="sensornet.cli.log.Logging"/><Class name="sensornet.query.SensorTable"/><Class name="sensornet.feed.JournalViews$1"/>
+      <Class name="sensornet.listen.Listeners"/><Class name="sensornet.listen.UploadParser$RequestClock"/>
     </Or>
     <Bug code="USO"/>
   </Match>

@@ -25,8 +25,10 @@ build() {
     )
 }
 
-build "$work/one" 022 UTC en GB "$@"
+build "$work/one" 022 UTC en GB "$@" &
+first_build=$!
 build "$work/elsewhere/and deeper" 077 Pacific/Kiritimati tr TR "$@"
+wait "$first_build"
 for target in "$work/one/target" "$work/elsewhere/and deeper/target"; do
     [[ -s $target/bom.json && -s $target/bom-bridges.json ]] || { echo "check-reproducible: the build made no bill of materials" >&2; exit 1; }
 done

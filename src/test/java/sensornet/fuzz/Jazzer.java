@@ -11,6 +11,8 @@ import java.util.concurrent.TimeUnit;
 /** Runs Jazzer on one target, in a process of its own: it instruments classes and ends the process at a finding. */
 final class Jazzer {
     static final String MAIN = "com.code_intelligence.jazzer.Jazzer";
+    /** In a shorter run, the optimising compiler would only slow down the start, which takes longer than the run. */
+    private static final long SHORT_SECONDS = 10;
     private static final Path FINDINGS = Path.of("src/test/resources/fuzz");
 
     private Jazzer() {
@@ -57,7 +59,7 @@ final class Jazzer {
         }
         Path log = directory.resolve("log");
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=4", "-cp", System.getProperty("java.class.path"),
+                "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=" + (seconds < SHORT_SECONDS ? 1 : 4), "-cp", System.getProperty("java.class.path"),
                 MAIN, "--target_class=" + target.type.getName(), "--instrumentation_includes=sensornet.**",
                 "--custom_hook_includes=sensornet.**", "--reproducer_path=" + directory,
                 "-artifact_prefix=" + found + "/", "-max_total_time=" + seconds, "-max_len=" + target.maxLength,
