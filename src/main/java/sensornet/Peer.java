@@ -55,7 +55,6 @@ public final class Peer {
     private final String version;
     private final Counters counters = new Counters();
     private final CompletableFuture<Exit> exit = new CompletableFuture<>();
-    private final CompletableFuture<Boolean> firstView = new CompletableFuture<>();
     private final PageServer page;
     private PauseAwareClock clock;
     private DataDirectory directory;
@@ -113,7 +112,6 @@ public final class Peer {
             peer.close();
             throw new PeerFailure(e.getMessage(), e);
         }
-        peer.rehearse();
         Exit why = peer.exit.join();
         peer.close();
         if (why.code() != 0) {
@@ -148,7 +146,6 @@ public final class Peer {
         clock = new PauseAwareClock(); // not earlier: the work before it would count as a pause
         protocol = new PeerProtocol(config.settings(), self, recovered, new RealEffects(),
                 clock, new Random());
-        protocol.group().addListener(() -> firstView.complete(true));
         timer = new TimerThread(this::tick, protocol::restMs);
         storeThread = new StoreThread(store, protocol);
         space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
@@ -176,14 +173,6 @@ public final class Peer {
     private void tick() {
         protocol.onTick();
         rates.onTick(System.nanoTime());
-    }
-
-    /** Waits for the first view: before it there is no leader to lose, and the start needs the processor. */
-    private void rehearse() {
-        CompletableFuture.anyOf(firstView, exit).join();
-        if (!exit.isDone() && !Rehearsal.run()) {
-            LOG.debug("no election was rehearsed: the first one takes longer");
-        }
     }
 
     /** A stop that comes meanwhile waits for this, so that {@link #close} ends every sensor. */
