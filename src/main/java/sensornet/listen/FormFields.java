@@ -33,6 +33,9 @@ final class FormFields {
             throw new Rejection(413, "a form has at most " + MAX_LENGTH + " bytes: send several readings as lines");
         }
         Map<String, String> fields = new LinkedHashMap<>();
+        if (text.isEmpty()) {
+            return fields;
+        }
         for (String pair : BETWEEN.split(text.strip())) {
             int equals = pair.indexOf('=');
             String name = decoded((equals < 0 ? pair : pair.substring(0, equals)).replace('+', ' ')).strip();

@@ -35,11 +35,19 @@ public enum OptionKey {
     }
 
     static OptionKey offset(Quantity quantity) {
-        return valueOf(quantity.name() + "_OFFSET");
+        return switch (quantity) {
+            case TEMPERATURE -> TEMPERATURE_OFFSET;
+            case HUMIDITY -> HUMIDITY_OFFSET;
+            case PRESSURE -> PRESSURE_OFFSET;
+        };
     }
 
     static OptionKey range(Quantity quantity) {
-        return valueOf(quantity.name() + "_RANGE");
+        return switch (quantity) {
+            case TEMPERATURE -> TEMPERATURE_RANGE;
+            case HUMIDITY -> HUMIDITY_RANGE;
+            case PRESSURE -> PRESSURE_RANGE;
+        };
     }
 
     /** The key with that word, or null. */

@@ -36,6 +36,9 @@ public final class SensorIds {
      * long is cut.
      */
     public static String safe(String text) {
+        if (isValid(text) && Ids.isFirst(text.charAt(text.length() - 1))) {
+            return text; // as most are
+        }
         String id = text.replaceAll("[^A-Za-z0-9._-]+", "-").replaceAll("^[._-]+", "");
         id = id.substring(0, Math.min(id.length(), Ids.MAX_LENGTH)).replaceAll("[._-]+$", "");
         return isValid(id) ? id : id.isEmpty() ? "sensor" : "sensor-" + id;

@@ -14,13 +14,14 @@ import sensornet.payload.QuantityNames;
  */
 final class InfluxLine {
     /** A name, or the value of a tag. Each character that would end it has a backslash before it. */
-    private static final String WORD = "(?:\\\\.|[^\\s,=\\\\])++";
+    private static final String WORD = "(?:[^\\s,=\\\\]++|\\\\.)++";
     private static final String VALUE = "(?:\"(?:\\\\.|[^\"\\\\])*+\"|[^\\s,=\"\\\\]++)";
-    private static final Pattern LINE = Pattern.compile("((?:\\\\.|[^\\s,\\\\])++)((?:," + WORD + "=" + WORD + ")*+) +(" + WORD + "=" + VALUE
+    private static final Pattern LINE = Pattern.compile("((?:[^\\s,\\\\]++|\\\\.)++)((?:," + WORD + "=" + WORD + ")*+) +(" + WORD + "=" + VALUE
             + "(?:," + WORD + "=" + VALUE + ")*+)(?: +(-?\\d++))?");
     private static final Pattern TAG = Pattern.compile("(" + WORD + ")=(" + WORD + ")");
     private static final Pattern PAIR = Pattern.compile("(" + WORD + ")=(" + VALUE + ")");
     private static final Pattern WHOLE = Pattern.compile("([-+]?\\d+)[iu]");
+    private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");
 
     private InfluxLine() {
     }
@@ -50,9 +51,10 @@ final class InfluxLine {
         for (Matcher field = PAIR.matcher(parts.group(3)); field.find(); ) {
             String name = plain(field.group(1));
             String path = ofPeer && !QuantityNames.COLUMNS.contains(name) ? Meaning.FURTHER + name : name;
-            boolean quoted = field.group(2).startsWith("\"");
-            String text = quoted ? field.group(2).substring(1, field.group(2).length() - 1) : WHOLE.matcher(field.group(2)).replaceFirst("$1");
-            fields.add(new Field(path, path, text.matches("[tT]|[fF]") ? text.matches("[tT]") ? "1" : "0" : text, quoted));
+            String value = field.group(2);
+            boolean quoted = value.startsWith("\"");
+            String text = quoted ? value.substring(1, value.length() - 1) : withoutType(value);
+            fields.add(new Field(path, path, text.equalsIgnoreCase("t") ? "1" : text.equalsIgnoreCase("f") ? "0" : text, quoted));
         }
         if (parts.group(4) != null) {
             // Peers put what tells readings of one millisecond apart behind it.
@@ -61,7 +63,11 @@ final class InfluxLine {
         return fields;
     }
 
+    private static String withoutType(String value) {
+        return value.indexOf('i') < 0 && value.indexOf('u') < 0 ? value : WHOLE.matcher(value).replaceFirst("$1");
+    }
+
     private static String plain(String word) {
-        return word.replaceAll("\\\\(.)", "$1");
+        return word.indexOf('\\') < 0 ? word : ESCAPED.matcher(word).replaceAll("$1");
     }
 }

@@ -1,17 +1,13 @@
 package sensornet.sensor.text;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import sensornet.sensor.source.Texts;
 
 /** The times of InfluxDB: whole numbers of some unit since 1970, also negative ones. */
 final class InfluxTime {
-    private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.ROOT);
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final int NANO_DIGITS = 9;
     private static final int MILLI_DIGITS = 3;
     /** By the number of digits, the unit that puts the time after 1973. A shorter number has the protocol's own, nanoseconds. */
@@ -32,11 +28,11 @@ final class InfluxTime {
             long count = Long.parseLong(number);
             long nanos = (precision == null ? unit(count) : precision).toNanos(1);
             int digits = Math.max(0, NANO_DIGITS + 1 - Long.toString(nanos).length());
-            BigDecimal seconds = BigDecimal.valueOf(Math.multiplyExact(count, nanos), NANO_DIGITS)
-                    .setScale(millisOnly ? Math.min(digits, MILLI_DIGITS) : digits, RoundingMode.FLOOR);
-            BigDecimal whole = seconds.setScale(0, RoundingMode.FLOOR);
-            return LocalDateTime.ofEpochSecond(whole.longValue(), 0, ZoneOffset.UTC).format(SECONDS)
-                    + seconds.subtract(whole).toPlainString().substring(1) + 'Z';
+            int shown = millisOnly ? Math.min(digits, MILLI_DIGITS) : digits;
+            long total = Math.multiplyExact(count, nanos);
+            LocalDateTime whole = LocalDateTime.ofEpochSecond(Math.floorDiv(total, SECOND), 0, ZoneOffset.UTC);
+            String fraction = shown == 0 ? "" : '.' + Long.toString(SECOND + Math.floorMod(total, SECOND)).substring(1, 1 + shown);
+            return whole + (whole.getSecond() == 0 ? ":00" : "") + fraction + 'Z'; // its text leaves out seconds that are 0
         } catch (NumberFormatException | ArithmeticException e) {
             throw new IllegalArgumentException("timestamp " + Texts.shown(number)
                     + " is outside the years 1677 to 2262: is its precision right?");

@@ -167,13 +167,17 @@ final class Quantities {
             return null;
         }
         String text = digits(field);
-        Matcher both = WITH_UNIT.matcher(text);
-        Unit written = !both.matches() ? null : both.group(2) == null ? unit : Unit.written(unit.quantity(), both.group(2));
-        String value = Numbers.isNumber(text) ? unit.convert(text) : written != null ? written.convert(both.group(1).replace(',', '.')) : null;
+        String value = Numbers.isNumber(text) ? unit.convert(text) : convertedWithUnit(text, unit);
         if (value == null) {
             refuse(field);
         }
         return value;
+    }
+
+    private static String convertedWithUnit(String text, Unit unit) {
+        Matcher both = WITH_UNIT.matcher(text);
+        Unit written = !both.matches() ? null : both.group(2) == null ? unit : Unit.written(unit.quantity(), both.group(2));
+        return written == null ? null : written.convert(both.group(1).replace(',', '.'));
     }
 
     /** The value, with the zero in front of the point that some programs leave out, and the minus that a keyboard has. */

@@ -11,7 +11,7 @@ import java.util.Map;
 record Series(String measurement, List<Map.Entry<String, String>> tags) {
     /** The same for any order of the tags. */
     Series sorted() {
-        return new Series(measurement, tags.stream().sorted(Map.Entry.comparingByKey()).toList());
+        return tags.size() < 2 ? this : new Series(measurement, tags.stream().sorted(Map.Entry.comparingByKey()).toList());
     }
 
     String name() {

@@ -83,7 +83,7 @@ record Unit(Quantity quantity, boolean said, BigDecimal added, BigDecimal factor
 
     /** Whether the name says more than it has to, such as {@code air_pressure}. A plain {@code pressure} beside it counts first. */
     static boolean saysWhere(String name) {
-        return name.matches("(?:" + WHERE + "|baro).*");
+        return name.startsWith("air") || name.startsWith("ambient") || name.startsWith("atmospheric") || name.startsWith("baro");
     }
 
     /** The unit with that name, which is in lower case; null if the quantity has no such unit. */

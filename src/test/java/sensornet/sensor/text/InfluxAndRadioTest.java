@@ -17,6 +17,7 @@ class InfluxAndRadioTest {
         assertEquals("1969-12-31T23:59:59.999999999Z", time("-1"));
         assertEquals("1960-01-01T00:00:00.500000000Z", time("-315619199500000000"));
         assertEquals("2024-01-04T11:05:31Z", time("1704366331"));
+        assertEquals("2024-01-04T11:00:00.050Z", time("1704366000050"));
         assertTrue(Fed.stdin("m temp=1 99999999999999999999").says("outside the years"));
         assertEquals(List.of("m|1999-12-31T23:59:59Z|1||"),
                 Fed.stdin("{\"name\":\"m\",\"tags\":{},\"fields\":{\"temp\":1},\"timestamp\":946684799}").readings());
