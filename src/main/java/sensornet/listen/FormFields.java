@@ -24,7 +24,7 @@ final class FormFields {
 
     /** The content decides: {@code curl -d} calls everything a form, and sketches call a form anything. */
     static boolean isForm(String body) {
-        return PAIRS.matcher(body.strip()).matches();
+        return body.indexOf('=') >= 0 && PAIRS.matcher(body.strip()).matches();
     }
 
     /** The fields in their order. A name may be repeated only with the same value. */

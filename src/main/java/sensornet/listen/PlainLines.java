@@ -47,6 +47,9 @@ final class PlainLines {
      * @param sensor the id of all readings; null to let the lines decide
      */
     static Upload read(String sensor, byte[] body) {
+        if (body.length > 0 && !Ids.isFirst(body[0])) {
+            return null; // JSON, which needs none of the buffers
+        }
         PlainLines lines = new PlainLines(sensor);
         Upload upload = new Upload();
         for (int from = 0, end; from < body.length; from = end + 1) {

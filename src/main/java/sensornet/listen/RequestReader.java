@@ -76,7 +76,10 @@ final class RequestReader {
             throw new Rejection(400, "the first line is not METHOD PATH HTTP/1.1: use http:// and not https://, and no line end in a URL");
         }
         Map<String, String> headers = headers();
-        String target = ORIGIN.matcher(start.group(2).strip()).replaceFirst("");
+        String target = start.group(2).strip();
+        if (!target.startsWith("/")) {
+            target = ORIGIN.matcher(target).replaceFirst("");
+        }
         Matcher query = QUERY_START.matcher(target);
         boolean hasQuery = query.find();
         String path = FormFields.decoded(hasQuery ? target.substring(0, query.start()) : target);

@@ -17,9 +17,6 @@ import sensornet.payload.Times;
  */
 public final class Timestamps {
     private static final String EXAMPLE = "such as 2024-05-01T12:00:00Z";
-    private static final DateTimeFormatter MILLIS =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
     private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.ROOT);
     private static final Pattern EPOCH = Pattern.compile("\\d{9,10}(\\.\\d{1,9})?|\\d{13}(\\.\\d{1,6})?|\\d{16}|\\d{19}");
 
@@ -28,7 +25,10 @@ public final class Timestamps {
 
     /** The instant as text, always with three digits of milliseconds. */
     public static String format(Instant instant) {
-        return MILLIS.format(instant);
+        // A DateTimeFormatter takes several times as long, and this runs for each request of a device.
+        LocalDateTime whole = LocalDateTime.ofEpochSecond(instant.getEpochSecond(), 0, ZoneOffset.UTC);
+        String millis = Integer.toString(1000 + instant.getNano() / 1_000_000).substring(1);
+        return whole + (whole.getSecond() == 0 ? ":00." : ".") + millis + 'Z';
     }
 
     /** Whether {@code buf[from..to)} is a time in UTC in the form that payloads have, and exists. */

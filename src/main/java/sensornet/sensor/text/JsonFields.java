@@ -30,7 +30,7 @@ final class JsonFields {
 
     /** Whether the line is a note of a peer between its readings, about numbers that have changed or left. */
     static boolean isNote(String line) {
-        return NOTE.matcher(line).matches();
+        return line.contains("\"note\"") && NOTE.matcher(line).matches();
     }
 
     /**

@@ -23,7 +23,7 @@ public final class LineText {
 
     /** The same for each of several lines, since a program can copy them from several files. */
     public static String ofAll(byte[] lines) {
-        if (isUtf8(lines, 0, lines.length)) {
+        if (isAscii(lines) || isUtf8(lines, 0, lines.length)) {
             return new String(lines, StandardCharsets.UTF_8);
         }
         StringBuilder text = new StringBuilder(lines.length);
@@ -32,6 +32,15 @@ public final class LineText {
             text.append(of(lines, from, to));
         }
         return text.toString();
+    }
+
+    private static boolean isAscii(byte[] text) {
+        for (byte each : text) {
+            if (each < 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean isUtf8(byte[] line, int from, int to) {

@@ -221,7 +221,7 @@ final class NamedFields {
 
     private Reading reading(String id, String time, List<Field> fields, List<NamedField> named, String line, boolean isExact) {
         FieldRules wanted = rules(id);
-        List<NamedField> values = wanted.equals(rules(own)) ? named : named(fields, wanted);
+        List<NamedField> values = !hasRules || wanted.equals(rules(own)) ? named : named(fields, wanted);
         Reading reading = quantities.reading(id, time, isExact ? values : withoutCodes(values), wanted, line);
         omissions.endLine();
         return reading == null || wanted.dedup() != null && repeats.isRepeat(reading, wanted.dedup()) ? null : reading;
@@ -294,7 +294,7 @@ final class NamedFields {
     private static String time(NamedField field, List<NamedField> times, ZoneId zone) {
         String text = field.text();
         for (NamedField each : times) {
-            if (TIME_OF_DAY.matcher(text).lookingAt() && each.meaning().name().equals("date")) {
+            if (each.meaning().name().equals("date") && TIME_OF_DAY.matcher(text).lookingAt()) {
                 text = each.text() + 'T' + text;
             }
         }
