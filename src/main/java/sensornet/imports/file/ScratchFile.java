@@ -1,7 +1,5 @@
 package sensornet.imports.file;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -19,7 +17,7 @@ public final class ScratchFile implements Closeable {
     private static final int BUFFER = 32 << 10;
 
     private final FileChannel channel;
-    private final DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new Appender(), BUFFER));
+    private final DataOutputStream out = new DataOutputStream(new Appender());
 
     public ScratchFile() throws IOException {
         try {
@@ -61,7 +59,7 @@ public final class ScratchFile implements Closeable {
 
     /** Reads from that place on, up to {@link #end}. Closing the stream leaves the file open. */
     public DataInputStream from(long start) {
-        return new DataInputStream(new BufferedInputStream(new Reader(start), BUFFER));
+        return new DataInputStream(new Reader(start));
     }
 
     @Override
@@ -69,41 +67,76 @@ public final class ScratchFile implements Closeable {
         channel.close();
     }
 
+    /** Has its own buffer, as {@link Reader} does: the JDK's buffered streams take a lock for each byte of a number. */
     private final class Appender extends OutputStream {
+        private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
+
         @Override
         public void write(int b) throws IOException {
-            write(new byte[] {(byte) b}, 0, 1);
+            makeRoom();
+            buffer.put((byte) b);
         }
 
         @Override
         public void write(byte[] bytes, int from, int length) throws IOException {
+            for (int done = 0; done < length;) {
+                makeRoom();
+                int n = Math.min(length - done, buffer.remaining());
+                buffer.put(bytes, from + done, n);
+                done += n;
+            }
+        }
+
+        private void makeRoom() throws IOException {
+            if (!buffer.hasRemaining()) {
+                flush();
+            }
+        }
+
+        @Override
+        public void flush() throws IOException {
+            buffer.flip();
             try {
-                for (ByteBuffer rest = ByteBuffer.wrap(bytes, from, length); rest.hasRemaining();) {
-                    channel.write(rest);
+                while (buffer.hasRemaining()) {
+                    channel.write(buffer);
                 }
             } catch (IOException e) {
                 throw noRoom(e);
+            } finally {
+                buffer.compact();
             }
         }
     }
 
     private final class Reader extends InputStream {
+        private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER).limit(0);
         private long at;
 
         Reader(long start) {
             at = start;
         }
 
+        /** False at the end of the file. */
+        private boolean fill() throws IOException {
+            if (!buffer.hasRemaining()) {
+                at += Math.max(0, channel.read(buffer.clear(), at));
+                buffer.flip();
+            }
+            return buffer.hasRemaining();
+        }
+
         @Override
         public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+            return fill() ? buffer.get() & 0xff : -1;
         }
 
         @Override
         public int read(byte[] bytes, int from, int length) throws IOException {
-            int n = channel.read(ByteBuffer.wrap(bytes, from, length), at);
-            at += Math.max(0, n);
+            if (length > 0 && !fill()) {
+                return -1;
+            }
+            int n = Math.min(length, buffer.remaining());
+            buffer.get(bytes, from, n);
             return n;
         }
     }

@@ -159,7 +159,7 @@ final class TextFile {
                     isPlain &= isPlain(buffer[to]);
                 }
                 at = to;
-                if (line.append(buffer, from, at - from).length() > FileLimits.LINE) {
+                if (line.append(new String(buffer, from, at - from)).length() > FileLimits.LINE) { // a String is copied in bulk
                     throw FileLimits.longLine(number);
                 }
             } while (at == end && fill());

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Stamp;
-import sensornet.imports.cell.TimeText;
 import sensornet.imports.cell.Title;
 import sensornet.imports.file.TextRecord;
 import sensornet.imports.file.UnreadableFile;
@@ -37,6 +36,7 @@ final class ColumnSurvey {
     private final Set<Integer> distinct = new HashSet<>();
     /** Texts that need not be parsed again. */
     private final Set<String> words = new HashSet<>();
+    private final TimeCells times = new TimeCells();
     private final List<Step> steps = new ArrayList<>();
     private long filled;
     private long numbers;
@@ -86,9 +86,9 @@ final class ColumnSurvey {
             texts++;
             return;
         }
-        Stamp date = dates > numbers ? TimeText.parse(cell) : null; // what the column mostly holds is tried first
+        Stamp date = dates > numbers ? times.parse(cell) : null; // what the column mostly holds is tried first
         NumberText number = date == null ? number(cell) : null;
-        Stamp stamp = date == null && number == null ? TimeText.parse(cell) : date;
+        Stamp stamp = date == null && number == null ? times.parse(cell) : date;
         if (number != null) {
             add(number, cell, naming.label(index, row), naming.unit(index, row, number));
         } else if (stamp == null) {

@@ -66,7 +66,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
     /** How the cells of a column are dates; null if they are none. */
     private static Function<String, Stamp> cells(ColumnSurvey column, boolean isMapped, TableSurvey table, Instant now) {
         if (column.isDates()) {
-            return TimeText::parse;
+            return new TimeCells()::parse;
         }
         Title title = column.title();
         if (!column.isNumbers() || title.has(Vocabulary.ELAPSED) && !isMapped) {

@@ -10,8 +10,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Stamp;
 import sensornet.imports.file.ScratchFile;
@@ -50,8 +53,22 @@ public final class RowSpool implements Closeable {
         StringBuilder appendTo(StringBuilder text) {
             LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(nanos, Stamp.SECOND), (int) Math.floorMod(nanos, Stamp.SECOND),
                     ZoneOffset.UTC);
-            return text.append("DATA|").append(sensor).append('|').append(time)
-                    .append(time.getSecond() == 0 && time.getNano() == 0 ? ":00Z|" : "Z|").append(values);
+            text.append("DATA|").append(sensor).append('|');
+            if (time.getNano() != 0) {
+                text.append(time);
+            } else {
+                text.append(time.getYear()); // nanoseconds in a long reach only years of four digits
+                appendPart(text, '-', time.getMonthValue());
+                appendPart(text, '-', time.getDayOfMonth());
+                appendPart(text, 'T', time.getHour());
+                appendPart(text, ':', time.getMinute());
+                appendPart(text, ':', time.getSecond());
+            }
+            return text.append("Z|").append(values);
+        }
+
+        private static void appendPart(StringBuilder text, char mark, int value) {
+            text.append(mark).append((char) ('0' + value / 10)).append((char) ('0' + value % 10));
         }
 
         /** Equal for values that are equal as numbers. */
@@ -108,11 +125,21 @@ public final class RowSpool implements Closeable {
         return size;
     }
 
+    /** Sensor by sensor, since the rows of each mostly come in the order of time or against it, and then take one pass. */
+    private void sortHeld() {
+        Map<String, List<Entry>> bySensor = held.stream().collect(Collectors.groupingBy(Entry::sensor));
+        held.clear();
+        for (List<Entry> rows : new TreeMap<>(bySensor).values()) {
+            rows.sort(Comparator.comparingLong(Entry::nanos));
+            held.addAll(rows);
+        }
+    }
+
     private void spill() throws IOException {
         if (file == null) {
             file = new ScratchFile();
         }
-        held.sort(ORDER);
+        sortHeld();
         segments.add(new Segment(file.end(), held.size()));
         String sensor = "";
         for (Entry row : held) {
@@ -128,7 +155,7 @@ public final class RowSpool implements Closeable {
 
     /** May be called again, and then gives the same. Rows of one sensor and time keep the order in which they were added. */
     public void read(Reader reader) throws IOException {
-        held.sort(ORDER);
+        sortHeld();
         PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing((Head head) -> head.row, ORDER).thenComparingInt(h -> h.rank));
         for (int i = 0; i <= segments.size(); i++) {
             Head head = new Head(i);

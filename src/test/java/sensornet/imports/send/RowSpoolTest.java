@@ -3,6 +3,7 @@ package sensornet.imports.send;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -10,6 +11,17 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class RowSpoolTest {
+    @Test
+    void timesAreWrittenAsInstantWritesThem() {
+        Random random = new Random(2);
+        for (long step : List.of(1L, 1_000_000L, 1_000_000_000L, 60_000_000_000L)) {
+            for (int i = 0; i < 500; i++) {
+                long nanos = random.nextLong() / step * step;
+                assertEquals("DATA|s|" + Instant.EPOCH.plusNanos(nanos) + "|1||", new RowSpool.Entry("s", nanos, "1||").payload());
+            }
+        }
+    }
+
     @Test
     void rowsInAnyOrderComeSortedAndOnceThroughManySegments() throws IOException {
         Random random = new Random(1);
