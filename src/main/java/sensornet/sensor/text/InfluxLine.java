@@ -20,7 +20,7 @@ final class InfluxLine {
             + "(?:," + WORD + "=" + VALUE + ")*+)(?: +(-?\\d++))?");
     private static final Pattern TAG = Pattern.compile("(" + WORD + ")=(" + WORD + ")");
     private static final Pattern PAIR = Pattern.compile("(" + WORD + ")=(" + VALUE + ")");
-    private static final Pattern WHOLE = Pattern.compile("([-+]?\\d+)[iu]");
+    private static final Pattern WHOLE = Pattern.compile("^([-+]?\\d+)[iu]$");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");
 
     private InfluxLine() {

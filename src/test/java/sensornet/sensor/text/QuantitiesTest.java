@@ -169,6 +169,7 @@ class QuantitiesTest {
                 .stream().map(row -> row.replace("|2026-03-01T06:00:00.000000000Z", "")).toList());
         assertEquals(List.of("weather-attic||||co2=612|on=1", "weather-Living-Room-8ccff135|2||"),
                 taken("weather,place=attic co2=612i,on=t,state=\"a=1, b\"\nweather,place=Living\\ Room temperature=2"));
+        assertEquals(List.of("air||||co2=1"), taken("air co2=1i,voc=1i5"), "a letter inside a number is no type");
         assertEquals(List.of("greenhouse-pi1||||co2=1", "greenhouse-pi2||||co2=2"), taken("{\"fields\":{\"co2\":1},\"name\":\"greenhouse\",\"tags\":{"
                 + "\"host\":\"pi1\"}}\n{\"fields\":{\"co2\":2},\"name\":\"greenhouse\",\"tags\":{\"host\":\"pi2\"}}"));
     }
