@@ -6,6 +6,7 @@
 #
 # Without --data-dir and --log-dir the files go to data/ and logs/ of the repository. JAVA_OPTS goes to java.
 set -u
+shopt -s nullglob
 
 usage() {
     sed -n '2,7s/^# \{0,1\}//p' "$script"
@@ -37,7 +38,7 @@ prefix() {
     while IFS= read -r line || [[ -n $line ]]; do
         printf '%-*s | %s\n' "$((4 + ${#count}))" "$name" "$line"
         if [[ $line == *"Page, /status and /metrics at "* ]]; then
-            printf '%s' "${line##* at }" >"$notes/$name.page"
+            printf '%s\n' "${line##* at }" >"$notes/$name.page"
         fi
         if [[ $line == *"Updated group view: "*"members=["*"]"* ]]; then
             ids=${line##*members=[}
@@ -49,30 +50,44 @@ prefix() {
     : >"$notes/$name.end"
 }
 
-# $(jobs -rp) is the shell's own table. Unlike kill -0, it is not wrong if another process has got the number meanwhile.
-# (In a pipeline it would be the empty table of a subshell.)
+# Sets $running to the pids of the peers that run, and succeeds if there are any. The shell's table of jobs, unlike kill -0, is not wrong
+# if another process has got the number meanwhile. It goes through a file, because a signal to our process group would kill the
+# subshell of $(jobs -rp), and its empty output would mean that all peers have ended.
+any_running() {
+    local pid
+    running=
+    jobs -rp >"$notes/running"
+    while read -r pid; do
+        [[ -n ${names[$pid]-} ]] && running+=" $pid"
+    done <"$notes/running"
+    [[ -n $running ]]
+}
+
+# Succeeds if $2 peers have left a note of the kind $1.
+noted() {
+    local files=("$notes"/*."$1")
+    ((${#files[@]} >= $2))
+}
+
 stop_all() {
     trap '' INT TERM HUP PIPE EXIT
-    local pids i
-    pids=$(jobs -rp)
-    if [[ -n $pids ]]; then
+    local i
+    if any_running; then
         say "stopping"
-        kill -TERM $pids
+        kill -TERM $running
         # A peer leaves within 8 s. Killing it earlier could lose readings that it has not handed over.
         for ((i = 0; i < 100; i++)); do
-            [[ -z $(jobs -rp) ]] && break
+            any_running || break
             sleep 0.1
         done
-        pids=$(jobs -rp)
-        if [[ -n $pids ]]; then
+        if any_running; then
             say "killing the peers that did not stop within 10 s"
-            kill -KILL $pids
+            kill -KILL $running
         fi
     fi
-    wait
     # Their last lines may still be on the way to the terminal.
     for ((i = 0; i < 20; i++)); do
-        [[ $(find "$notes" -name '*.end' | wc -l) -ge ${#names[@]} ]] && break
+        noted end ${#names[@]} && break
         sleep 0.05
     done
     rm -rf "$notes"
@@ -80,11 +95,10 @@ stop_all() {
 
 # Reports peers that ended by themselves.
 reap() {
-    local pid code alive
-    alive=$(jobs -rp)
-    alive=" ${alive//$'\n'/ } "
+    local pid code
+    any_running
     for pid in "${!names[@]}"; do
-        [[ $alive == *" $pid "* || -n ${ended[$pid]-} ]] && continue
+        [[ " $running " == *" $pid "* || -n ${ended[$pid]-} ]] && continue
         wait "$pid"
         code=$?
         ended[$pid]=$code
@@ -164,7 +178,7 @@ while ((asked == 0)); do
     ((${#ended[@]} == count)) && break
     if ((told == 0)); then
         together=0
-        [[ $(find "$notes" -name '*.view' | wc -l) -eq $count ]] && together=1
+        noted view "$count" && together=1
         if ((together == 1 || SECONDS - started >= 45)); then
             ((together == 1)) || say "after 45 s the peers are not one group yet: see the logs"
             if ((count == 1)); then
@@ -176,7 +190,7 @@ while ((asked == 0)); do
             fi
             say "Ctrl-C stops all"
             for page in "$notes"/*.page; do
-                [[ -s $page ]] && say "Open this address: $(<"$page")" && break
+                read -r address <"$page" && say "Open this address: $address" && break
             done
             told=1
         fi
