@@ -26,10 +26,9 @@ final class PeerImports {
 
     /** @param delivered the last sequence number in the CSV files */
     PeerImports(PeerProtocol protocol, LongSupplier delivered, SensorLimit limit, RecordFeed feed, Logbook logbook) {
-        KnownReadings known = new KnownReadings(feed.past());
-        submitter = new Submitter(new ProtocolOutbox(protocol, delivered), limit, known);
+        submitter = new Submitter(new ProtocolOutbox(protocol, delivered), limit, new KnownReadings(feed.past()));
         spans = ImportedSpans.following(logbook);
-        desk = new ImportDesk(submitter, known, spans, protocol.group().settings().options().keepForMs(), PATIENCE);
+        desk = new ImportDesk(submitter, feed.past(), spans, protocol.group().settings().options().keepForMs(), PATIENCE);
         feed.imported(spans);
     }
 

@@ -25,6 +25,7 @@ public final class TimeText {
             "freitag", "samstag", "sonntag", "\u5e74", "\u6708", "\u65e5", "\u65f6", "\u6642", "\u5206", "\u79d2");
     private static final Set<String> MORNING = Set.of("am", "a", "vorm", "\u4e0a\u5348", "\u5348\u524d", "\uc624\uc804");
     private static final Set<String> AFTERNOON = Set.of("pm", "p", "nachm", "\u4e0b\u5348", "\u5348\u5f8c", "\uc624\ud6c4");
+    private static final Pattern ZONE = Pattern.compile("[A-Z]{2,4}[TZ]|MSK|WIB");
     /** A region behind the time, or the long name that JavaScript adds to an offset. */
     private static final Pattern NAMED = Pattern.compile("[ \\[]([A-Z][a-z]+(?:/[A-Z][A-Za-z_-]+){1,2})]?$|(?<=\\d{4}) \\(\\D{6,}\\)$");
 
@@ -125,10 +126,10 @@ public final class TimeText {
             morning = !afternoon;
         } else if (!FILLERS.contains(word)) {
             Integer named = MONTHS.get(MONTHS.containsKey(word) ? word
-                    : Normalizer.normalize(word, Normalizer.Form.NFD).replaceAll("\\p{M}", ""));
+                    : Title.ACCENTS.matcher(Normalizer.normalize(word, Normalizer.Form.NFD)).replaceAll(""));
             if (named != null) {
                 month = named;
-            } else if (count >= 2 && written.matches("[A-Z]{2,4}[TZ]|MSK|WIB")) {
+            } else if (count >= 2 && ZONE.matcher(written).matches()) {
                 zone = written;
             } else {
                 return false;

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * @param words in lower case and without accents; units of temperature and pressure are not among them
  */
 public record Title(String text, List<String> words) {
+    static final Pattern ACCENTS = Pattern.compile("\\p{M}");
     /** Serial numbers in a title say nothing about the quantity, and would give each logger other column names. */
     private static final Pattern SERIALS = Pattern.compile(" ?\\((?:LGR |SEN )?S/N:[^)]*\\)");
     private static final Pattern GAPS = Pattern.compile(
@@ -30,7 +31,7 @@ public record Title(String text, List<String> words) {
 
     public static Title of(String text) {
         String bare = UnitText.without(withoutSerials(text.substring(0, Math.min(text.length(), LONGEST))));
-        String plain = Normalizer.normalize(bare, Normalizer.Form.NFKD).replaceAll("\\p{M}", "");
+        String plain = ACCENTS.matcher(Normalizer.normalize(bare, Normalizer.Form.NFKD)).replaceAll("");
         return new Title(text, Arrays.stream(GAPS.split(plain)).filter(word -> !word.isEmpty())
                 .map(word -> word.toLowerCase(Locale.ROOT)).toList());
     }

@@ -122,7 +122,6 @@ final class TextFile {
     final class Cursor implements LineSource, Closeable {
         private final Reader in;
         private final char[] buffer = new char[32 << 10];
-        private final StringBuilder line = new StringBuilder();
         private int at;
         private int end;
         private long number;
@@ -150,23 +149,29 @@ final class TextFile {
                 return null;
             }
             number++;
-            line.setLength(0);
+            String line = "";
             boolean isPlain = true;
             do {
-                int from = at;
-                int to = from;
-                for (; to < end && buffer[to] != '\n' && buffer[to] != '\r'; to++) {
-                    isPlain &= isPlain(buffer[to]);
+                int to = at;
+                for (; to < end; to++) {
+                    char c = buffer[to];
+                    if (c < ' ' || c >= 0x80) {
+                        if (c == '\n' || c == '\r') {
+                            break;
+                        }
+                        isPlain &= isPlain(c);
+                    }
                 }
+                line = line.concat(new String(buffer, at, to - at));
                 at = to;
-                if (line.append(new String(buffer, from, at - from)).length() > FileLimits.LINE) { // a String is copied in bulk
+                if (line.length() > FileLimits.LINE) {
                     throw FileLimits.longLine(number);
                 }
             } while (at == end && fill());
             if (read() == '\r' && fill() && buffer[at] == '\n') {
                 at++;
             }
-            return isPlain ? line.toString() : decode(line.toString());
+            return isPlain ? line : decode(line);
         }
 
         @Override

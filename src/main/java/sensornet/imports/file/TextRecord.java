@@ -22,7 +22,7 @@ public record TextRecord(long line, List<String> cells) {
 
     /** Also without what keeps a spreadsheet from converting a cell: {@code ="007"} and {@code '007}. */
     private static String clean(String cell) {
-        if (cell.isEmpty() || cell.charAt(0) >= '0' && cell.charAt(0) <= '9' && Character.isLetterOrDigit(cell.charAt(cell.length() - 1))) {
+        if (cell.isEmpty() || isDigit(cell.charAt(0)) && isDigit(cell.charAt(cell.length() - 1))) {
             return cell;
         }
         String text = (cell.indexOf('\u00a0') < 0 ? cell : cell.replace('\u00a0', ' ')).strip();
@@ -31,6 +31,10 @@ public record TextRecord(long line, List<String> cells) {
         }
         return text.startsWith("=\"") ? text.substring(2).replace("\"", "").strip()
                 : text.charAt(0) == '\'' ? text.substring(1, text.length() - (text.endsWith("'") ? 1 : 0)).strip() : text;
+    }
+
+    private static boolean isDigit(char c) {
+        return c >= '0' && c <= '9';
     }
 
     /** Empty if the record is shorter. */

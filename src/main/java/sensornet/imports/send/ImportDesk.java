@@ -10,6 +10,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import sensornet.feed.PastReadings;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
@@ -29,6 +30,7 @@ public final class ImportDesk {
     /** Bytes of a request. */
     static final int MOST_BYTES = 512 << 10;
     private static final int MOST_SUMMARY = 500;
+    private static final int MOST_LISTED = 50_000;
     private static final String NOT_DONE = "{\"done\":false}";
 
     /** Work that may wait for the group. */
@@ -37,6 +39,7 @@ public final class ImportDesk {
     }
 
     private final Submitter submitter;
+    private final PastReadings past;
     private final KnownReadings known;
     private final ImportedSpans spans;
     private final long keepForMs;
@@ -48,9 +51,10 @@ public final class ImportDesk {
      * @param keepForMs 0 if nothing expires
      * @param patience how long a request waits for the group
      */
-    public ImportDesk(Submitter submitter, KnownReadings known, ImportedSpans spans, long keepForMs, Duration patience) {
+    public ImportDesk(Submitter submitter, PastReadings past, ImportedSpans spans, long keepForMs, Duration patience) {
         this.submitter = submitter;
-        this.known = known;
+        this.past = past;
+        this.known = new KnownReadings(past);
         this.spans = spans;
         this.keepForMs = keepForMs;
         this.patience = patience;
@@ -89,15 +93,22 @@ public final class ImportDesk {
         }
     }
 
-    /** One digit for each row: the ordinal of its match. */
+    /** One digit for each row: the ordinal of its match. Without rows, the sensors that the record has, unless they are too many. */
     private String check(ReadingBatch batch, Duration left) throws IOException, InterruptedException {
         if (!submitter.awaitRecord(left)) {
             return NOT_DONE;
         }
         StringBuilder matches = new StringBuilder(batch.size());
         known.match(batch).forEach(match -> matches.append(match.ordinal()));
-        return new JsonWriter().beginObject().member("done", true).member("matches", matches.toString()).member("keep_for_ms", keepForMs)
-                .endObject().toString();
+        JsonWriter answer = new JsonWriter().beginObject().member("done", true).member("matches", matches.toString())
+                .member("keep_for_ms", keepForMs);
+        if (batch.size() == 0) {
+            List<String> sensors = past.sensors();
+            if (sensors.size() <= MOST_LISTED) {
+                answer.member("sensors", String.join(" ", sensors));
+            }
+        }
+        return answer.endObject().toString();
     }
 
     private String declare(String author, List<String> lines, Duration left) throws IOException, InterruptedException {

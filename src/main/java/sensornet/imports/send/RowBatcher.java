@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import sensornet.payload.Payload;
 
 /** Joins rows into requests. While the peer works on one, the next is put together. For one thread. */
@@ -18,24 +19,28 @@ final class RowBatcher implements AutoCloseable {
         void accept(List<RowSpool.Entry> rows, String payloads) throws IOException;
     }
 
+    /** What a payload has beside its sensor and values, at most. */
+    private static final int FRAME = "DATA||0000-00-00T00:00:00.000000000Z|;".length();
+
+    private final Predicate<String> isWanted;
     private final Sink sink;
     private final ExecutorService sender = Executors.newSingleThreadExecutor(task -> new Thread(task, "import"));
     private final StringBuilder payloads = new StringBuilder();
     private List<RowSpool.Entry> rows = new ArrayList<>();
+    private int bytes;
     private Future<?> underWay = CompletableFuture.completedFuture(null);
 
-    RowBatcher(Sink sink) {
+    /** @param isWanted whether the peer has to see the rows of a sensor. A batch without any such comes without payloads. */
+    RowBatcher(Predicate<String> isWanted, Sink sink) {
+        this.isWanted = isWanted;
         this.sink = sink;
     }
 
     /** @throws IOException also that of the sink for an earlier batch */
     void add(RowSpool.Entry row) throws IOException {
-        if (!rows.isEmpty()) {
-            payloads.append((char) Payload.SEPARATOR);
-        }
-        row.appendTo(payloads);
         rows.add(row);
-        if (payloads.length() + Payload.MAX_LENGTH >= ImportDesk.MOST_BYTES) {
+        bytes += FRAME + row.sensor().length() + row.values().length();
+        if (bytes + Payload.MAX_LENGTH >= ImportDesk.MOST_BYTES) {
             hand();
         }
     }
@@ -50,14 +55,22 @@ final class RowBatcher implements AutoCloseable {
 
     private void hand() throws IOException {
         List<RowSpool.Entry> batch = rows;
-        String text = payloads.toString();
-        rows = new ArrayList<>();
-        payloads.setLength(0);
+        String text = batch.stream().map(RowSpool.Entry::sensor).anyMatch(isWanted) ? joined(batch) : "";
+        rows = new ArrayList<>(batch.size());
+        bytes = 0;
         await();
         underWay = sender.submit(() -> {
             sink.accept(batch, text);
             return null;
         });
+    }
+
+    private String joined(List<RowSpool.Entry> batch) {
+        payloads.setLength(0);
+        for (RowSpool.Entry row : batch) {
+            row.appendTo(payloads).append((char) Payload.SEPARATOR);
+        }
+        return payloads.substring(0, payloads.length() - 1);
     }
 
     private void await() throws IOException {

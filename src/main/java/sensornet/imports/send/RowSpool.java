@@ -156,7 +156,7 @@ public final class RowSpool implements Closeable {
     /** May be called again, and then gives the same. Rows of one sensor and time keep the order in which they were added. */
     public void read(Reader reader) throws IOException {
         sortHeld();
-        PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing((Head head) -> head.row, ORDER).thenComparingInt(h -> h.rank));
+        PriorityQueue<Head> heads = new PriorityQueue<>(Head::compare);
         for (int i = 0; i <= segments.size(); i++) {
             Head head = new Head(i);
             if (head.advance()) {
@@ -165,8 +165,7 @@ public final class RowSpool implements Closeable {
         }
         Entry first = null;
         Set<String> seen = new HashSet<>();
-        while (!heads.isEmpty()) {
-            Head head = heads.remove();
+        for (Head head = heads.poll(); head != null; head = next(head, heads)) {
             Entry row = head.row;
             if (first == null || ORDER.compare(first, row) != 0 || seen.size() >= MOST_AT_ONE_TIME) {
                 first = row;
@@ -177,10 +176,19 @@ public final class RowSpool implements Closeable {
             } else {
                 reader.repeat(row);
             }
-            if (head.advance()) {
-                heads.add(head);
-            }
         }
+    }
+
+    /** Mostly the next row is in the same segment, which then need not go through the queue. */
+    private static Head next(Head head, PriorityQueue<Head> others) throws IOException {
+        if (!head.advance()) {
+            return others.poll();
+        }
+        if (others.isEmpty() || head.compare(others.element()) < 0) {
+            return head;
+        }
+        others.add(head);
+        return others.remove();
     }
 
     private static boolean isNew(Entry row, Entry first, Set<String> seen) {
@@ -209,6 +217,11 @@ public final class RowSpool implements Closeable {
             this.rank = rank;
             in = rank < segments.size() ? file.from(segments.get(rank).start) : null;
             left = rank < segments.size() ? segments.get(rank).rows : held.size();
+        }
+
+        int compare(Head other) {
+            int byRow = ORDER.compare(row, other.row);
+            return byRow != 0 ? byRow : Integer.compare(rank, other.rank);
         }
 
         boolean advance() throws IOException {

@@ -5,11 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import sensornet.json.JsonReader;
 import sensornet.submit.KnownReadings.Match;
@@ -58,8 +60,12 @@ public final class Transfer {
      */
     public void compare(Desk desk, long now, LongConsumer progress) throws IOException {
         Map<String, Long> repeats = new HashMap<>();
-        try (RowBatcher batcher = new RowBatcher((rows, payloads) -> {
-            count(rows, desk == null ? Map.of() : ask(desk, ImportDesk.CHECK, payloads), now);
+        Map<?, ?> record = desk == null ? Map.of("sensors", "") : ask(desk, ImportDesk.CHECK, "");
+        keepForMs = number(record, "keep_for_ms");
+        Predicate<String> mayBeKnown = record.get("sensors") instanceof String ids ? new HashSet<>(List.of(ids.split(" ")))::contains
+                : sensor -> true;
+        try (RowBatcher batcher = new RowBatcher(mayBeKnown, (rows, payloads) -> {
+            count(rows, payloads.isEmpty() ? Map.of() : ask(desk, ImportDesk.CHECK, payloads), now);
             progress.accept(place);
         })) {
             spool.read(new RowSpool.Reader() {
@@ -80,10 +86,11 @@ public final class Transfer {
 
     private void count(List<RowSpool.Entry> rows, Map<?, ?> answer, long now) {
         String matches = answer.get("matches") instanceof String digits ? digits : "0".repeat(rows.size());
-        keepForMs = number(answer, "keep_for_ms");
+        SensorTally tally = null;
         for (int i = 0; i < rows.size(); i++) {
             Match match = MATCHES[matches.charAt(i) - '0'];
-            tally(rows.get(i)).add(rows.get(i), match == Match.KNOWN, match == Match.SAME_TIME);
+            tally = i > 0 && rows.get(i).sensor().equals(rows.get(i - 1).sensor()) ? tally : tally(rows.get(i));
+            tally.add(rows.get(i), match == Match.KNOWN, match == Match.SAME_TIME);
             known.set(place++, match == Match.KNOWN);
             expiring += match != Match.KNOWN && keepForMs > 0 && rows.get(i).millis() < now - keepForMs ? 1 : 0;
         }
@@ -125,7 +132,7 @@ public final class Transfer {
                     .map(ImportSpan::text).collect(Collectors.joining(" ")));
         }
         place = 0;
-        try (RowBatcher batcher = new RowBatcher((rows, payloads) -> {
+        try (RowBatcher batcher = new RowBatcher(sensor -> true, (rows, payloads) -> {
             Map<?, ?> answer = ask(desk, ImportDesk.ROWS, payloads);
             refused += number(answer, "refused");
             reason = reason.isEmpty() ? String.valueOf(answer.get("reason")) : reason;

@@ -97,7 +97,7 @@ class ImportCommandTest {
         spans = ImportedSpans.following(new Confirming(new MemoryLogbooks(() -> 0).host("a")));
         limit = new SensorLimit(Files.createDirectory(directory.resolve("data")), 100, () -> true);
         KnownReadings known = new KnownReadings(record);
-        desk = new ImportDesk(new Submitter(record, limit, known), known, spans, KEEP_FOR, Duration.ofMillis(20));
+        desk = new ImportDesk(new Submitter(record, limit, known), record, spans, KEEP_FOR, Duration.ofMillis(20));
     }
 
     private String file(String name, String text) throws IOException {
@@ -140,7 +140,7 @@ class ImportCommandTest {
         assertHas(run(minutes("s.csv", 11, 21)), "Recorded 5 rows on every member; skipped 5");
         requests.clear();
         assertHas(run(minutes("s.csv", 1, 21)), "Recorded 0 rows; skipped 20");
-        assertEquals(List.of(ImportDesk.CHECK), requests);
+        assertEquals(List.of(ImportDesk.CHECK, ImportDesk.CHECK), requests);
         assertEquals(20, record.rows().size());
         assertTrue(record.rows().stream().allMatch(row -> spans.contains("s", row.millis())));
         assertFalse(spans.contains("s", NOW.toEpochMilli()));
@@ -149,12 +149,21 @@ class ImportCommandTest {
     @Test
     void anInterruptedImportIsCompletedByTheSameCommand() throws Exception {
         String file = minutes("a-sensor-with-a-name-so-long-that-its-rows-need-two-requests.csv", 0, 8_000);
-        dies = 5;
+        dies = 4;
         assertHas(assertThrows(IOException.class, () -> run(file)).getMessage(), " of 8000 rows: connection reset; the same command");
         int first = record.rows().size();
         assertTrue(first > 0);
         assertHas(run(file), "Recorded " + (8_000 - first) + " rows on every member; skipped " + first);
         assertEquals(8_000, record.rows().stream().map(CommittedReading::timestamp).distinct().count());
+    }
+
+    @Test
+    void onlyRowsOfSensorsThatTheRecordHasAreSentToBeChecked() throws Exception {
+        run(minutes("old.csv", 1, 3));
+        requests.clear();
+        assertHas(run(minutes("new.csv", 1, 3), "--dry-run"), "11:59:00Z 2 0 0");
+        assertEquals(List.of(ImportDesk.CHECK), requests);
+        assertHas(run(minutes("new.csv", 1, 3), minutes("old.csv", 1, 4)), "Recorded 3 rows on every member; skipped 2");
     }
 
     @Test
