@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
+import sensornet.client.RowInputFuzz;
 import sensornet.imports.file.UnreadableFile;
 import sensornet.imports.plan.OpenQuestions;
 import sensornet.imports.send.RowSpool;
@@ -17,6 +19,7 @@ public final class ImportFuzz {
     }
 
     public static void fuzzerTestOneInput(byte[] content) {
+        RowInputFuzz.fuzzerTestOneInput(content);
         try {
             Path file = Files.write(Files.createTempFile("fuzz", ".csv"), content);
             try {
@@ -39,7 +42,8 @@ public final class ImportFuzz {
 
     public static List<byte[]> seeds() {
         try {
-            return FileKindsTest.kinds().stream().map(kind -> kind.get(1).getBytes(StandardCharsets.UTF_8)).toList();
+            return Stream.concat(FileKindsTest.kinds().stream().map(kind -> kind.get(1)), Stream.of(RowInputFuzz.SEED))
+                    .map(text -> text.getBytes(StandardCharsets.UTF_8)).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

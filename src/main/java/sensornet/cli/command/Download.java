@@ -19,6 +19,7 @@ import picocli.CommandLine.ParseResult;
 import sensornet.base.Threads;
 import sensornet.cli.PathText;
 import sensornet.cli.PeerOptions;
+import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
 import sensornet.export.table.RequestOptions;
@@ -110,6 +111,9 @@ final class Download {
             }
             if (file != null) {
                 file.commit();
+                if (file.isFile()) {
+                    out.println("Wrote " + Table.printable(output.toString()) + '.');
+                }
             }
         }
     }

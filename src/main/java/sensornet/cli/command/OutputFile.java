@@ -46,6 +46,11 @@ final class OutputFile implements Closeable {
         }
     }
 
+    /** False for a device or a pipe, which may be the standard output itself. */
+    boolean isFile() {
+        return part != null;
+    }
+
     void commit() throws IOException {
         if (part == null) {
             return;

@@ -75,6 +75,13 @@ public final class TimeText {
         return time.scan() ? time.stamp() : null;
     }
 
+    /** From 1 to 12 for the name of a month or its beginning; otherwise 0. */
+    public static int month(String name) {
+        String word = name.toLowerCase(Locale.ROOT);
+        return MONTHS.getOrDefault(MONTHS.containsKey(word) ? word
+                : Title.ACCENTS.matcher(Normalizer.normalize(word, Normalizer.Form.NFD)).replaceAll(""), 0);
+    }
+
     private static boolean hasThreeDigits(String cell) {
         int digits = 0;
         for (int i = 0; i < cell.length() && digits < 3; i++) {
@@ -125,9 +132,8 @@ public final class TimeText {
             afternoon = AFTERNOON.contains(word);
             morning = !afternoon;
         } else if (!FILLERS.contains(word)) {
-            Integer named = MONTHS.get(MONTHS.containsKey(word) ? word
-                    : Title.ACCENTS.matcher(Normalizer.normalize(word, Normalizer.Form.NFD)).replaceAll(""));
-            if (named != null) {
+            int named = month(word);
+            if (named > 0) {
                 month = named;
             } else if (count >= 2 && ZONE.matcher(written).matches()) {
                 zone = written;

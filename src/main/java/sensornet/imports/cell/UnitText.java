@@ -15,7 +15,8 @@ public final class UnitText {
     private static final Pattern PRESSURE = Pattern.compile(
             "(?i)(?<!\\p{L})(hpa|kpa|pa|mbars?|millibars?|mb|hectopascals?|in(?:ch(?:es)?)?[ _.]?hg|mm[ _]?hg|torr|psi)(?![\\p{L}/])"
             + "|[(\\[](bar)[)\\]]");
-    private static final Pattern RELATIVE = Pattern.compile("(?i)% ?(?:r\\.? ?[hf]|hr)\\.?(?!\\p{L})|(?<!\\p{L})r[hf] ?%");
+    private static final Pattern RELATIVE = Pattern.compile("(?i)% ?(?:r\\.? ?[hf]|hr)\\.?(?!\\p{L})"
+            + "|(?<!\\p{L})(?:r[hf] ?%|(?:r\\. ?[hf]|h\\.? ?r|u\\.? ?r)\\.? ?(?:%|[(\\[]%[)\\]]))");
     private static final Pattern OTHER = Pattern.compile("[CFK%\u00b0]|[kmM\u00b5\u03bcu]?(?:V|A|W|Wh|VA|Hz|g|S/cm|g/m\\^?[3\u00b3])"
             + "|(?i:pp[mb]|lu?x|dbm?|dba|volts?|amps?|watts?|percent|pct|bar|[kcm]?m|ft|in|m/s|km/h|kph|mph|knots|kts?|deg(?:rees)?"
             + "|w/m\\^?[2\u00b2]|mm/hr?|in/hr?|l|m[3\u00b3]|rpm|ph|ntu|mg/l|bq/m[3\u00b3]|ms|s|sec)");

@@ -1,13 +1,14 @@
 package sensornet.imports.file;
 
 import java.io.IOException;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.imports.cell.TimeText;
+import sensornet.imports.cell.Title;
 import sensornet.payload.Payload;
 import sensornet.payload.QuantityNames;
 import sensornet.sensor.text.LabelledFields;
@@ -17,13 +18,16 @@ final class LabelledLines {
     private static final String TIME = "time";
     private static final String PAYLOAD = "DATA|";
     private static final Pattern LEADING_TIME = Pattern.compile("\\[?(\\d[-\\d/.:T ,+]{3,40}(?<=\\d)(?: ?[AP]M|Z| UTC)?)]?[-\\s>:,;|]+");
+    private static final Pattern NAMED_TIME = Pattern.compile(
+            "(\\p{L}{3,16}) ?[:=] ?(\\d[-\\d/.:T +]{3,40}(?<=\\d)(?: ?[AP]M|Z| UTC)?)[\\s,;|]*");
 
     private LabelledLines() {
     }
 
     static boolean fit(List<String> sample) {
-        long labelled = sample.stream().filter(line -> !values(line).isEmpty()).count();
-        return labelled > 0 && 2 * labelled >= sample.stream().filter(line -> line.chars().anyMatch(Character::isDigit)).count();
+        List<Map<String, String>> labelled = sample.stream().map(LabelledLines::values).filter(values -> !values.isEmpty()).toList();
+        return labelled.stream().flatMap(values -> values.values().stream()).anyMatch(cell -> TimeText.parse(cell) == null)
+                && 2L * labelled.size() >= sample.stream().filter(line -> line.chars().anyMatch(Character::isDigit)).count();
     }
 
     /** Lines belong to one row until a name comes again or the time changes. */
@@ -62,14 +66,23 @@ final class LabelledLines {
         }
         Matcher time = LEADING_TIME.matcher(line);
         boolean hasTime = time.lookingAt() && TimeText.parse(time.group(1)) != null;
-        Map<String, String> fields = LabelledFields.of((hasTime ? line.substring(time.end()) : line).strip());
-        if (fields.isEmpty()) {
-            return Collections.emptyMap();
-        }
         if (hasTime) {
             values.put(TIME, time.group(1));
         }
+        String rest = hasTime ? line.substring(time.end()) : withoutNamedTimes(line, values);
+        Map<String, String> fields = LabelledFields.of(rest.strip());
         values.putAll(fields);
-        return values;
+        return fields.isEmpty() && (hasTime || !rest.isBlank()) ? Map.of() : values;
+    }
+
+    /** Takes out {@code Date: 01.03.2025} and {@code Time: 12:00:00}, wherever they stand. */
+    private static String withoutNamedTimes(String line, Map<String, String> times) {
+        return NAMED_TIME.matcher(line).replaceAll(found -> {
+            if (TimeText.parse(found.group(2)) == null || !Title.of(found.group(1)).namesTime()) {
+                return "$0";
+            }
+            times.put(found.group(1).toLowerCase(Locale.ROOT), found.group(2));
+            return "";
+        });
     }
 }

@@ -30,6 +30,7 @@ final class MainQuantities {
     private final ImportOptions options;
     private final Findings findings;
     private final boolean isWeather;
+    private final boolean isThermostat;
     /** The qualifiers of the temperature. The humidity that has the same is of the same place. */
     private List<String> place = List.of();
 
@@ -39,6 +40,7 @@ final class MainQuantities {
         this.options = options;
         this.findings = findings;
         isWeather = table.columns().stream().anyMatch(column -> column.title().has(Vocabulary.WEATHER));
+        isThermostat = table.columns().stream().anyMatch(column -> column.title().has(Vocabulary.THERMOSTAT));
     }
 
     void choose() {
@@ -74,6 +76,9 @@ final class MainQuantities {
 
     private boolean isCandidate(ValueColumn column, Quantity quantity) {
         Measure measure = column.measure();
+        if (measure.quantity() == null && columns.size() == 1 && Title.of(column.title()).is(Vocabulary.ANY_VALUE)) {
+            return quantity == Quantity.TEMPERATURE && remarked.speaksOfTemperature();
+        }
         if (measure.quantity() == null) { // T says enough beside RH
             return quantity == Quantity.TEMPERATURE && column.title().equalsIgnoreCase("t")
                     && columns.stream().anyMatch(other -> other.measure().quantity() == Quantity.HUMIDITY);
@@ -92,7 +97,9 @@ final class MainQuantities {
         if (measure.quantity() == Quantity.HUMIDITY && !place.isEmpty() && measure.qualifiers().equals(place)) {
             return 7;
         }
-        int rank = isLettered ? 1 : measure.says(Vocabulary.MEASURED) ? 6 : measure.qualifiers().isEmpty() ? 5
+        boolean isBesideSetPoint = isThermostat && measure.says(Vocabulary.OF_ROOM) && all.stream()
+                .anyMatch(other -> other.measure().qualifiers().isEmpty() && other.column().changes() < column.column().changes());
+        int rank = isLettered ? 1 : measure.says(Vocabulary.MEASURED) || isBesideSetPoint ? 6 : measure.qualifiers().isEmpty() ? 5
                 : measure.saysOnly(Vocabulary.AVERAGE) ? 4 : isWeather && measure.saysOnly(Vocabulary.OUTDOOR) ? 3
                 : measure.quantity() == Quantity.PRESSURE && measure.says(Vocabulary.AT_STATION) ? 2 : 1;
         boolean isAside = measure.says(Vocabulary.OF_LOGGER) || isWeather && measure.says(Vocabulary.ASIDE)
@@ -162,6 +169,8 @@ final class MainQuantities {
                         "give " + ImportOptions.UNIT + " C, F or K", Stream.of("c", "f", "k").map(unit ->
                                 new OpenQuestion.Choice(SHOWN.get(unit), ImportOptions.UNIT, unit.toUpperCase(Locale.ROOT))).toList()));
             }
+            findings.note(Texts.shown(column.title()) + " has no unit and is taken as \u00b0C; if it is in \u00b0F, give "
+                    + ImportOptions.UNIT + " F");
             become(column, Quantity.TEMPERATURE, "c", " assumed");
         }
     }

@@ -10,6 +10,7 @@ import sensornet.imports.cell.UnitText;
 /** The units that the lines above a table state. */
 record RemarkedUnits(List<String> remarks) {
     private static final Pattern STATED = Pattern.compile("(?i)#? ?(.*?)[ _]?(?:units?|einheit)\\b[:= ]+(.+)");
+    private static final Pattern US_UNITS = Pattern.compile("(?i).*units?(?: system)?[:= ]+(?:imperial|english|us|u\\.s\\.)(?:\\W.*)?");
     private static final Pattern LAST_LETTER = Pattern.compile("[:= ]([CFcf])$");
 
     /** The unit of one column, as in "Level unit: ft", or "UNIT: ft" below "LEVEL"; empty if there is none. */
@@ -35,11 +36,19 @@ record RemarkedUnits(List<String> remarks) {
     }
 
     private static String scale(String remark) {
+        if (US_UNITS.matcher(remark).matches() && UnitText.temperature(remark).isEmpty()) {
+            return "f";
+        }
         Matcher letter = LAST_LETTER.matcher(remark);
         boolean isAboutScale = Title.of(remark).has(Vocabulary.UNIT) || Title.of(remark).has(Vocabulary.TEMPERATURE);
         // Elsewhere (C) is a copyright.
         return UnitText.temperature(isAboutScale && letter.find() ? letter.group(1)
                 : isAboutScale ? remark : remark.replaceAll("\\(.\\)|^.$", ""));
+    }
+
+    /** Whether a line gives the unit of a temperature, as "Temperature unit: Fahrenheit" does. */
+    boolean speaksOfTemperature() {
+        return scales(remark -> Title.of(remark).has(Vocabulary.UNIT) && !US_UNITS.matcher(remark).matches()).size() == 1;
     }
 
     /** Empty unless a line about units names one. */

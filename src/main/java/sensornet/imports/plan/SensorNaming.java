@@ -3,11 +3,14 @@ package sensornet.imports.plan;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import sensornet.base.Checksum;
+import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Title;
 import sensornet.imports.file.TextRecord;
 import sensornet.imports.file.UnreadableFile;
@@ -98,8 +101,14 @@ final class SensorNaming {
             }
         }
         boolean hasBareValue = free.stream().anyMatch(column -> column.title().is(Vocabulary.ANY_VALUE) && column.isNumbers());
-        for (ColumnSurvey column : words.stream().filter(each -> !isStatus(each)).toList()) {
-            if (hasBareValue || column.changes() == table.rows() - 1) {
+        for (ColumnSurvey column : words) {
+            boolean takesTurns = column.changes() == table.rows() - 1;
+            boolean isLettered = hasBareValue && takesTurns && column.first().length() == 1 && !column.title().is(Vocabulary.STATUS);
+            if (isStatus(column) && !isLettered) {
+                continue;
+            }
+            if (hasBareValue || takesTurns || 3 * column.changes() > table.rows() && column.changes() > column.distinct()
+                    && separatesValues(column, free)) {
                 return List.of(column);
             }
             if (column.changes() == column.distinct() - 1 || 3 * column.changes() > table.rows()) {
@@ -115,6 +124,20 @@ final class SensorNaming {
         return few.stream().filter(column -> !isExplained && column.isWholeNumbers() && column.greatest() >= 1 && standsStill(column)
                 && column.changes() >= table.rows() - 1 && !column.title().is(Vocabulary.ANY_VALUE)
                 && !column.title().text().matches(".*[(\\[%].*")).limit(1).toList();
+    }
+
+    /** Whether each of its values has a range of its own in a column of measurements, as a freezer and a refrigerator do. */
+    private boolean separatesValues(ColumnSurvey column, List<ColumnSurvey> free) {
+        return free.stream().filter(other -> other.isNumbers() && Measure.isKnown(other.title().text())).anyMatch(measured -> {
+            Map<String, DoubleSummaryStatistics> ranges = new HashMap<>();
+            for (TextRecord row : table.sample()) {
+                Optional.ofNullable(NumberText.parse(row.cell(measured.index()))).ifPresent(number ->
+                        ranges.computeIfAbsent(row.cell(column.index()), name -> new DoubleSummaryStatistics()).accept(number.value()));
+            }
+            double widest = ranges.values().stream().mapToDouble(range -> range.getMax() - range.getMin()).max().orElse(0);
+            return ranges.size() > 1 && ranges.values().stream().allMatch(one -> ranges.values().stream()
+                    .allMatch(other -> one == other || Math.abs(one.getAverage() - other.getAverage()) > 2 * widest));
+        });
     }
 
     private boolean isStatus(ColumnSurvey column) {

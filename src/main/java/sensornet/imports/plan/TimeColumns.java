@@ -93,7 +93,8 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
     }
 
     private static ColumnSurvey part(List<ColumnSurvey> columns, Pattern name, int after) {
-        return columns.stream().filter(column -> column.index() > after && column.isNumbers()
+        return columns.stream().filter(column -> column.index() > after
+                && (column.isNumbers() || name == MONTH && TimeText.month(column.first()) > 0)
                 && Title.of(column.title().text().replaceFirst("(?<=.)[(\\[].*", "")).is(name)).findFirst().orElse(null);
     }
 
@@ -104,6 +105,9 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         if (year == null || day == null) {
             return Optional.empty();
         }
+        if (month == null && day.title().is(DAY) && day.greatest() <= 31 && day.index() != year.index() + 1) {
+            return Optional.empty(); // the month may stand between them, under a title that is not known
+        }
         return Optional.of(new TimeColumns(month == null ? List.of(year, day) : List.of(year, month, day), row -> {
             int years = whole(row, year);
             int days = whole(row, day);
@@ -111,7 +115,8 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
                 return null;
             }
             if (month != null) {
-                return Stamp.of(Stamp.fullYear(years), whole(row, month), days, Stamp.NO_CLOCK, "");
+                int months = month.isNumbers() ? whole(row, month) : TimeText.month(row.cell(month.index()));
+                return Stamp.of(Stamp.fullYear(years), months, days, Stamp.NO_CLOCK, "");
             }
             LocalDate date = LocalDate.ofYearDay(Stamp.fullYear(years), days);
             return Stamp.of(date.getYear(), date.getMonthValue(), date.getDayOfMonth(), Stamp.NO_CLOCK, "");

@@ -13,7 +13,7 @@ import sensornet.sensor.source.NoValueCodes;
 /** The numbers of one quantity in a table: of a column, or of those of its rows that have one label and unit. */
 final class ValueSurvey {
     /** Nines, full registers, the start value of a DS18B20, and its -127 in Fahrenheit. Each may be a measurement too. */
-    private static final double[] SUSPECTS = {-9998, -9900, -8888, -7777, -3276.7, -998,
+    private static final double[] SUSPECTS = {-9998, -9900, -8888, -7777, -3276.7, -999.25, -998,
         -327.68, -196.6, -99.99, -99.9, -99, 85, 99, 99.9, 99.99, 185, 327.67, 655.35, 888.8,
         888.88, 999, 999.9, 999.99, 3276.7, 6553.5, 6999, 7999, 9999, 9999.9, 9999.99, 32767, 65535, 99999, 99999.9, 999999};
     private static final double SMALLEST_SUSPECT = 85;

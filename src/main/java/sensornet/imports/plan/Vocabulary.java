@@ -10,12 +10,14 @@ final class Vocabulary {
     static final Pattern TEMPERATURE = Pattern.compile("temperatu+r[ae]?|(?<!at)temp(?!l|o|est)|^tmp|teplota|lampotila"
             + "|\u0442\u0435\u043c\u043f\u0435\u0440\u0430\u0442\u0443\u0440\u0430|[\u6e29\u6eab]\u5ea6|\u6c17\u6e29");
     static final Pattern HUMIDITY = Pattern.compile("humid(?:ity|ite|ade)?(?!ex)|humedad|^humi?$|(?<=in|out|rel)hum$|^r[hf]$|^hygro\\w*"
-            + "|feuchte|feuchtigkeit|vochtigheid|umid(?:ita|ade)|fuktighet|kosteus|wilgotnosc|[\u6e7f\u6fd5]\u5ea6"
+            + "|feuchte|feuchtigkeit|vochtigheid|umid(?:ita|ade)|fuktighet|kosteus|wilgotnosc|vlhkost|paratartalom|^nem$"
+            + "|[\u6e7f\u6fd5]\u5ea6"
             + "|\u0432\u043b\u0430\u0436\u043d\u043e\u0441\u0442\u044c");
     static final Pattern PRESSURE = Pattern.compile("pressure|pressione?|presion|pressao|^press?$|barom(?:et(?:er|ric))?|^baro?$|^bp$"
             + "|druck|druk|tryck|cisnienie|\u6c17\u5727|\u6c14\u538b|\u0434\u0430\u0432\u043b\u0435\u043d\u0438\u0435");
     /** A column with such a word is  computed or set. */
     static final Pattern NOT_MEASURED = Pattern.compile("dew.*|dp|dpt|dwp.*|td|tau(?:p.*)?|rosee|rocio|dauw.*|frost.*|.*chill|heat"
+            + "|rugiada|orvalho|rosny|rosy|dag+punkt|dug+punkt|kastepiste|consigne|consigna|setting"
             + "|heatindex"
             + "|index|hi|high(?:est)?|lo|low(?:est)?|max.*|min(?:imum|imal.?|ima)?|tm(?:ax|in)|feels?.*|gefuhlt.?|apparent|app|humidex"
             + "|thw|thsw|wbgt|wet|wetbulb|set|setpoint|sp|soll.*|target|desired|alarm.*|limit|threshold|upper|lower"
@@ -25,7 +27,10 @@ final class Vocabulary {
     static final Pattern OF_LOGGER = Pattern.compile("cpu|gpu|chip|soc|board|panel|batt?(?:ery)?|rtc");
     /** Such a humidity is not the relative one of the air. */
     static final Pattern OTHER_HUMIDITY = Pattern.compile("abs.*|specific|soil|boden|sol|suelo|leaf|blatt|ratio|g|kg");
-    static final Pattern MEASURED = Pattern.compile("current|actual|measured|ist|aktuell.?|pv");
+    static final Pattern MEASURED = Pattern.compile("current|actual|measured|mesuree?|ist|aktuell.?|pv");
+    /** A thermostat's bare "temperature" is its set point, if it has one of the room as well. */
+    static final Pattern THERMOSTAT = Pattern.compile("hvac|heating|cooling|thermostat|valve");
+    static final Pattern OF_ROOM = Pattern.compile("room|local|indoor|inside");
     /** Words that leave a title as plain as it is without them. */
     static final Pattern NEUTRAL = Pattern.compile("air|luft|lucht|aire|ambient|dry|bulb|drybulb|rel(?:ative?|ativa)?|pct|percent|value"
             + "|wert"
@@ -56,6 +61,7 @@ final class Vocabulary {
     static final Pattern STATUS = Pattern.compile(".*(?:status|state|mode|action|alarm|alert|event|flag|comment|remark|note|quality"
             + "|type|dir"
             + "|direction|conditions?|weather|summary|icon|description|message|door|batt(?:ery)?|trend|version|firmware|user|operator"
+            + "|initials|signature|staff|(?:checked|recorded|logged|read)by|shift|wetter"
             + "|day|result|bemerkung|kommentar|zustand|level|mark)s?");
     static final Pattern STATUS_VALUE = Pattern.compile("(?i)ok|on|off|yes|no|true|false|open(?:ed)?|closed|high|low|normal|alarm|idle|good"
             + "|bad|error|logged|[NESW]{1,3}|[AP]M|-+|.");

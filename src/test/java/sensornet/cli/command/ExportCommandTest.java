@@ -130,7 +130,7 @@ class ExportCommandTest {
         record.name("f", "=1+1");
         record.note("f", "2026-07-01T10:00:00Z", "2026-07-01T10:00:00Z", "=2+2 <&>", false);
         Path file = dir.resolve("out.xlsx");
-        export("--output", file.toString(), "--time-zone", "Europe/Berlin");
+        assertEquals("Wrote " + file + '.', export("--output", file.toString(), "--time-zone", "Europe/Berlin").strip());
         try (ReadableWorkbook book = new ReadableWorkbook(file.toFile())) {
             List<Row> rows = book.getFirstSheet().read();
             assertEquals(6_001, rows.size());
