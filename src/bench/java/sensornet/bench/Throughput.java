@@ -12,7 +12,7 @@ import java.util.Map;
  */
 final class Throughput {
     /** Of one run; one that comes to a stand-still is said and counted, and gives no figure. */
-    private static final int LIMIT_SECONDS = 40;
+    private static final int LIMIT_SECONDS = 90;
     private static final double BLIND_MS = 500;
     private static final long PAUSE_MS = 4000;
     private static final int MAX_TRIES = 3;

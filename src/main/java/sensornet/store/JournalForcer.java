@@ -13,12 +13,16 @@ import sensornet.base.Threads;
 final class JournalForcer {
     /** Leaves ten of the promised 30 seconds to the disk. */
     static final Duration DELAY = Duration.ofSeconds(20);
+    /** Appends wait while the system forces the file. So in a flood it is forced in pieces of this size, each of which is soon done. */
+    static final long MOST_UNFORCED_BYTES = 4 << 20;
 
     private final long delayNanos;
     private final Object lock = new Object();
     /** The file that has grown since the last force began, or null. Written under the lock. */
     private volatile DiskFile grown;
-    private long grownAt;
+    private long dueAt;
+    /** The size of the file at which it is due at once. Only for the thread that writes. */
+    private long dueSize = Long.MAX_VALUE;
     private boolean stopped;
     private boolean forcing;
     private volatile IOException failure;
@@ -36,13 +40,22 @@ final class JournalForcer {
     }
 
     /** Call it after a write. A file that takes the journal's place was forced with all that came before. */
-    void onGrown(DiskFile file) {
+    void onGrown(DiskFile file) throws IOException {
         if (grown != file) {
-            synchronized (lock) {
-                grownAt = grown == null ? System.nanoTime() : grownAt;
-                grown = file;
-                lock.notifyAll();
-            }
+            dueSize = file.size() + MOST_UNFORCED_BYTES;
+            schedule(file, delayNanos);
+        } else if (file.size() >= dueSize) {
+            dueSize = Long.MAX_VALUE;
+            schedule(file, 0);
+        }
+    }
+
+    private void schedule(DiskFile file, long inNanos) {
+        synchronized (lock) {
+            long at = System.nanoTime() + inNanos;
+            dueAt = grown == null || at - dueAt < 0 ? at : dueAt;
+            grown = file;
+            lock.notifyAll();
         }
     }
 
@@ -53,7 +66,7 @@ final class JournalForcer {
             try {
                 while (!stopped) {
                     DiskFile file = grown;
-                    long left = grownAt + delayNanos - System.nanoTime();
+                    long left = dueAt - System.nanoTime();
                     if (file == null) {
                         lock.wait();
                     } else if (left > 0) {

@@ -209,8 +209,7 @@ public final class StoreThread implements AutoCloseable {
                 done();
             }
         }
-        noteGrowth();
-        boolean unforced = forcer.stop();
+        boolean unforced = forcer.stop() || !store.forces() && store.takeGrown() != null;
         if (!hasFailed()) {
             closeStore(unforced);
         } else if (unforced) {
@@ -218,7 +217,7 @@ public final class StoreThread implements AutoCloseable {
         }
     }
 
-    private void noteGrowth() {
+    private void noteGrowth() throws IOException {
         DiskFile grown = store.forces() ? null : store.takeGrown();
         if (grown != null) {
             forcer.onGrown(grown);
