@@ -2,6 +2,20 @@
 groups:
   - name: sensornet
     rules:
+      # Every member shows the alarms of the whole group. Leave this one out if the group's own channels are enough.
+      - alert: SensornetAlarm
+        expr: max by (job, rule, sensor_id, peer_id) (sensornet_alarm{state="raised"}) == 1
+        annotations:
+          summary: The rule {{ $labels.rule }} has raised an alarm for {{ or $labels.sensor_id $labels.peer_id "the group" }}
+          description: It ends here when it clears, or when somebody acknowledges it on the page or with "peer alarm ack".
+
+      - alert: SensornetChannelFailing
+        expr: max by (job) (sensornet_channels_failing) > 0
+        for: 10m
+        annotations:
+          summary: The group cannot send its alarms through one of its channels
+          description: '"peer status" names the channel and the reason. Its messages wait.'
+
       - alert: SensornetPeerMissing
         expr: max by (job, peer_id) (sensornet_peer_missing) == 1
         for: 2m

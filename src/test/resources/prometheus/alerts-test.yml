@@ -118,3 +118,32 @@ tests:
             exp_annotations:
               summary: The clock of the peer at a:80 is wrong
               description: Its readings carry wrong times. Let NTP set the clock (timedatectl set-ntp true), or add a real-time clock.
+
+  - name: an alarm that two members show is one alert until it is acknowledged, and a channel may fail for a moment
+    interval: 1m
+    input_series:
+      - series: 'sensornet_alarm{job="sensornet", instance="a:80", rule="f* above -15", sensor_id="f1", state="raised"}'
+        values: '_ 1 1 stale'
+      - series: 'sensornet_alarm{job="sensornet", instance="b:80", rule="f* above -15", sensor_id="f1", state="raised"}'
+        values: '_ 1 1 stale'
+      - series: 'sensornet_alarm{job="sensornet", instance="a:80", rule="f* above -15", sensor_id="f1", state="acknowledged"}'
+        values: '_ _ _ 1x9'
+      - series: 'sensornet_channels_failing{job="sensornet", instance="a:80"}'
+        values: '1 1 0 1x12'
+    alert_rule_test:
+      - alertname: SensornetAlarm
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {job: sensornet, rule: 'f* above -15', sensor_id: f1}
+            exp_annotations:
+              summary: The rule f* above -15 has raised an alarm for f1
+              description: It ends here when it clears, or when somebody acknowledges it on the page or with "peer alarm ack".
+      - {alertname: SensornetAlarm, eval_time: 4m}
+      - {alertname: SensornetChannelFailing, eval_time: 12m}
+      - alertname: SensornetChannelFailing
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {job: sensornet}
+            exp_annotations:
+              summary: The group cannot send its alarms through one of its channels
+              description: '"peer status" names the channel and the reason. Its messages wait.'
