@@ -61,6 +61,7 @@ public final class HttpFront implements AutoCloseable {
     private volatile String groupName = "";
     private final HttpGate gate;
     private final boolean encrypted;
+    private final boolean hasFixedPort;
     private final ThreadPoolExecutor threads;
     private final Map<String, HttpHandler> handlers = new ConcurrentHashMap<>();
     private final Map<String, Change> changes = new ConcurrentHashMap<>();
@@ -81,6 +82,7 @@ public final class HttpFront implements AutoCloseable {
     public HttpFront(InetAddress at, int port, Tls tls, HttpToken token, Counters counters) throws IOException {
         gate = new HttpGate(tls, token, counters, this::client);
         encrypted = tls != null;
+        hasFixedPort = port != 0;
         try {
             InetSocketAddress inside = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             shared = tls == null || tls.keys().isEmpty() ? null : new SharedPort(new InetSocketAddress(at, port), counters);
@@ -167,6 +169,23 @@ public final class HttpFront implements AutoCloseable {
     /** Also answers requests for that host name. */
     public void answerAs(String name) {
         groupName = name;
+        if (!hasFixedPort && !host().isLoopbackAddress()) {
+            LOG.warn("--mdns: {} leads to any member, and this page has a random port: give all hosts the same --http-port, such as 8080",
+                    name);
+        }
+    }
+
+    /** The group's name is of use only if the page listens where the name leads, and on a port that the other hosts can have too. */
+    private boolean isFoundByGroupName() {
+        return !groupName.isEmpty() && hasFixedPort && !host().isLoopbackAddress();
+    }
+
+    /**
+     * As {@link #browserAddress}, with the group's name if {@code peer link} uses that: a phone keeps its token for the name in the link
+     * only, and the name outlives this host.
+     */
+    public String linkAddress() {
+        return isFoundByGroupName() ? browserAddress().replaceFirst("[^/]*:(?=\\d+$)", groupName + ":") : browserAddress();
     }
 
     /** Adds the handler of exactly this path; that of {@code /} also handles all unknown ones. Call it before {@link #start}. */
@@ -214,10 +233,9 @@ public final class HttpFront implements AutoCloseable {
         }
     }
 
-    /** The group's name is of use only if the page listens where the name leads. */
     private void tellAddress(HttpExchange exchange) throws IOException {
         Answers.json(exchange, new JsonWriter().beginObject().member("url", HttpText.url(browserAddress()))
-                .member("name", groupName.isEmpty() || host().isLoopbackAddress() ? null : groupName).endObject().toString());
+                .member("name", isFoundByGroupName() ? groupName : null).endObject().toString());
     }
 
     private boolean isForGroupName(HttpExchange exchange) {

@@ -107,9 +107,16 @@ final class HttpGate {
         }
         String linked = LinkToken.inLink(exchange);
         String sent = linked != null ? linked : secret(exchange.getRequestHeaders().getFirst("Authorization"));
-        String given = sent != null ? sent : LinkToken.inCookie(exchange);
+        String kept = linked != null ? null : LinkToken.inCookie(exchange);
+        String given = sent != null ? sent : kept;
         if (given != null && !awaitTurn(exchange)) {
             return false;
+        }
+        if (matches(tokens, kept)) { // also beside a password: it may be an old one that the browser remembers, or that of a proxy
+            if (exchange.getRequestURI().getPath().equals("/")) {
+                LinkToken.remember(exchange, kept); // the cookie of a bookmark that is in use must not run out
+            }
+            return true;
         }
         if (matches(tokens, given) || matches(changeTokens, given)) {
             if (linked != null && matches(tokens, linked)) { // a cookie goes to every port of the host, so it only allows viewing

@@ -78,4 +78,11 @@ class KeyedFrontTest {
         assertFalse(plain("GET /?token=" + OLD.changeToken(), "X: y").contains(OLD.changeToken()), "it does not become a cookie");
         assertTrue(plain("POST /change", "Authorization: Bearer " + OLD.changeToken()).endsWith("page at 127.0.0.9"));
     }
+
+    @Test
+    void aCookieCountsBesideAnOldPasswordAndIsRenewedWithThePage() throws IOException {
+        String cookie = "Cookie: sensornet-80=" + NEW.viewToken();
+        assertTrue(plain("GET /status", cookie + "\r\nAuthorization: Basic YTpi").endsWith("readings"));
+        assertTrue(plain("GET /", cookie).contains("sensornet-80=" + NEW.viewToken() + "; Path=/; Max-Age="));
+    }
 }
