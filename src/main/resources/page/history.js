@@ -5,7 +5,7 @@ import {ask, now} from './server.js';
 import {RANGES} from './state.js';
 import {converted} from './units.js';
 
-const LEAST_PART_MS = 1000, HOUR_MS = 3_600_000, MOST_HOURS = 9600;
+const LEAST_PART_MS = 1000, HOUR_MS = 3_600_000, MOST_HOURS = 9600, MOST_LEFT_OUT = 20;
 
 /** The times that are shown: they end now, unless somebody has chosen others. from is null if all times are shown. */
 export function shownTimes(state) {
@@ -67,19 +67,47 @@ export function midnight(time, days = 0) {
 
 /**
  * How much a counter grew in each local day, or hour, that touches these times: a list of {from, to, amount}. What it gained while it was
- * silent counts where it speaks again.
+ * silent counts where it speaks again, unless that stretch is left out.
  */
 export async function amounts(id, quantity, {from, to}, isDaily) {
   const start = midnight(from, -1), end = midnight(to, 1); // the day before tells where the counter stood
   const part = HOUR_MS * Math.ceil((end - start) / HOUR_MS / MOST_HOURS), points = Math.ceil((end - start) / part);
   const answer = await ask('history', {sensor: id, quantity, from: new Date(start).toISOString(), to: new Date(start + points * part).toISOString(), points});
   const line = answer.sensors[0]?.lines[quantity], bars = new Map();
-  for (const [place, grown] of line ? growth(line) : []) {
+  const gains = new Map(line ? growth(line) : []);
+  for (const stretch of line ? leftOut(answer.sensors[0].notes).slice(-MOST_LEFT_OUT) : []) {
+    const [before, after] = [await nearest(id, quantity, stretch.from, start), await nearest(id, quantity, stretch.to, start + points * part)];
+    if (before === null || after === null) continue;
+    const {at, mean, min = mean, max = mean} = line, gained = growth({at: [0, 1], mean: [before, after]})[1][1];
+    const place = at.find((one, i) => start + (one + 1) * part > stretch.to && min[i] <= after && after <= max[i]); // where it speaks again
+    if (gains.has(place)) gains.set(place, Math.max(0, Number((gains.get(place) - gained).toFixed(6))));
+  }
+  for (const [place, grown] of gains) {
     const time = start + place * part, first = isDaily ? midnight(time) : time;
     if (!bars.has(first)) bars.set(first, {from: first, to: isDaily ? midnight(time, 1) : time + part, amount: 0});
     bars.get(first).amount += grown;
   }
   return [...bars.values()].filter(bar => bar.to > from && bar.from < to).map(bar => ({...bar, amount: Number(bar.amount.toPrecision(9))}));
+}
+
+/** The stretches that notes leave out, in the order of time. Those that overlap are one. */
+function leftOut(notes = []) {
+  const stretches = [];
+  for (const note of notes.filter(one => one.exclude)) {
+    const [from, to] = [note.from, note.to].map(Date.parse), last = stretches.at(-1);
+    if (last && from <= last.to) last.to = Math.max(last.to, to);
+    else stretches.push({from, to});
+  }
+  return stretches;
+}
+
+/** Where a counter stood at its reading that is nearest to `edge` on the way to `limit`; null if there is none. */
+async function nearest(id, quantity, edge, limit) {
+  const isBefore = limit < edge, [from, to] = isBefore ? [limit, edge] : [edge, limit];
+  if (to - from < 1000) return null;
+  const answer = await ask('history', {sensor: id, quantity, from: new Date(from).toISOString(), to: new Date(to).toISOString(), points: 500});
+  const {at = [], mean, min = mean, max = mean} = answer.sensors[0]?.lines[quantity] ?? {};
+  return !at.length ? null : isBefore ? max.at(-1) : min[0];
 }
 
 /** When the record of these sensors begins. */

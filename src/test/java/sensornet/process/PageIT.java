@@ -284,6 +284,16 @@ class PageIT {
         browser.awaitText("figure .legend", "^freezer-1-80.1 to -58.6");
         browser.press("#done", "Undo");
         browser.awaitText("#chart-notes", "left out");
+
+        browser.evaluate("import('/state.js').then(m => m.change({range: '30d', sensors: ['rain'], quantities: null}))");
+        browser.awaitText("[data-kind=counter]", LabMonth.RAIN_MM + " in these bars");
+        browser.press("#history", "Note");
+        browser.fill("text", "tried with a hose");
+        browser.fill("from", local(browser, -27 * 24 * 60 - 200));
+        browser.fill("to", local(browser, -12 * 24 * 60 - 200));
+        browser.evaluate("document.querySelector('dialog [name=exclude]').click()");
+        browser.press("dialog", "Add");
+        browser.awaitText("[data-kind=counter]", "rain(\\d|[1-3]\\d)(\\.5)? in these bars");
     }
 
     /** So many minutes from now, as a field for a time takes it. */
