@@ -1,7 +1,7 @@
 // Care of the record: the menu of a tile, names, and hidden sensors. Rows never change, so all of it can be undone.
 
 import {recall, remember} from './access.js';
-import {board, snooze} from './alarms.js';
+import {snooze} from './alarms.js';
 import {act, check, commit, field, form, menu} from './dialog.js';
 import {$, button, make, refill, say} from './dom.js';
 import {addNote} from './notes.js';
@@ -12,9 +12,6 @@ import {change, MOST_CHARTED, state, toggled} from './state.js';
 
 const EVERY_MS = 20_000, MOST_DECLINED = 50;
 let catalog = {hidden: [], suggestions: []}, askedAt = 0, askedAfter = 0;
-
-/** For sensors of other hosts that have never given a value. The peer itself leaves out all others. */
-export const isHidden = id => catalog.hidden.some(({pattern}) => pattern === id);
 
 export function showMenu(id) {
   const name = nameOf(id), ids = sensorOf(id)?.ids ?? [id], charted = state.sensors ?? [];
@@ -30,9 +27,7 @@ export function showMenu(id) {
 
 function rename(id, ids, before) {
   const isOne = ids.length === 1, hadName = !isOne || before !== id, sensor = isOne ? id : before;
-  const bound = board.rules.filter(rule => hadName && rule.sensor === before).map(rule => rule.rule);
   form({title: 'Rename ' + before, action: 'Rename',
-    about: bound.length ? `These rules use the present name, and must be added again with the new one: ${bound.join('; ')}` : '',
     fields: [field('Name', make('input', {name: 'name', maxlength: 100, autocomplete: 'off', value: hadName ? before : ''}),
       'Two sensors with one name become one. Without a name, the id is shown.')],
     send(values) {

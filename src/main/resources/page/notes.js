@@ -5,7 +5,7 @@ import {$, button, make, refill} from './dom.js';
 import {allSensors, nameOf} from './sensors.js';
 import {now, Refusal} from './server.js';
 import {state} from './state.js';
-import {moment, plain} from './units.js';
+import {moment, plain, zoneId} from './units.js';
 
 const MOST_LISTED = 50;
 
@@ -14,8 +14,8 @@ export function showNotes(notes) {
   const distinct = [...new Map(notes.map(note => [JSON.stringify([note.sensor, note.from, note.to, note.text]), note])).values()] // one with a * comes for each sensor
     .sort((a, b) => Date.parse(b.from) - Date.parse(a.from)).slice(0, MOST_LISTED);
   refill($('chart-notes'), JSON.stringify([distinct, distinct.map(note => nameOf(note.sensor))]), () => distinct.map(({sensor, from, to, text, exclude, by}) => {
-    const [start, end] = [from, to].map(Date.parse), note = {sensor, text, from, to};
-    return make('li', {}, make('p', {}, text, make('small', {}, `${nameOf(sensor)}, ${moment(start, now())}${end > start ? ' to ' + moment(end, start) : ''}`
+    const [start, end] = [from, to].map(Date.parse), note = {sensor, text, from, to, answer_zone: zoneId};
+    return make('li', {}, make('p', {}, text, make('small', {}, `${sensor === '*' ? 'All sensors' : nameOf(sensor)}, ${moment(start, now())}${end > start ? ' to ' + moment(end, start) : ''}`
       + `${exclude ? ', left out of charts and means' : ''}. By ${by}.`)),
     button('Remove', () => act('Remove the note', 'note', {...note, undo: true}, ['note', {...note, exclude}]), {'aria-label': 'Remove the note ' + text}));
   }));
@@ -32,7 +32,7 @@ export function addNote(id = state.sensors?.[0]) {
       check('exclude', 'Leave these readings out of charts and means. They stay in the record.')],
     send({sensor, text, from, to, exclude}) {
       if (to ? to < from || exclude && to === from : exclude) throw new Refusal('A stretch needs an end that is after its beginning.');
-      const note = {sensor, text, from: iso(from), to: iso(to || from)};
+      const note = {sensor, text, from: iso(from), to: iso(to || from), answer_zone: zoneId};
       return commit('note', {...note, exclude: Boolean(exclude)}, ['note', {...note, undo: true}]);
     }});
 }

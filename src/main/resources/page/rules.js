@@ -33,10 +33,10 @@ const line = (text, small, action) => make('li', {}, make('p', {}, text, small ?
 
 export function showRules() {
   const {rules, snoozes, channels} = board, ended = past.filter(alarm => alarm.until).slice(0, PAST_LISTED);
-  refill($('rules'), JSON.stringify([rules, snoozes, snoozes.map(one => nameOf(one.sensor))]), () => [
+  refill($('rules'), JSON.stringify([rules, snoozes]), () => [
     ...rules.map(rule => line(rule.text, rule.sensor_count === 0 ? 'No sensor matches it now.' : rule.rule,
       button('Remove', () => removeRule(rule), {'aria-label': 'Remove the rule ' + rule.rule}))),
-    ...snoozes.map(one => line(`${nameOf(one.sensor)} is snoozed until ${at(one.until)}.`, 'by ' + one.by, button('End snooze', () => endSnooze(one.sensor)))),
+    ...snoozes.map(one => line(`${one.name} is snoozed until ${at(one.until)}.`, 'by ' + one.by, button('End snooze', () => endSnooze(one.sensor)))),
     ...rules.length ? [] : [line('There is no rule yet, so no value raises an alarm.')]]);
   refill($('channels'), JSON.stringify(channels), () => channels.length ? channels.map(channel)
     : [line('No host sends messages, so an alarm shows only here.', 'Start the hosts with --notify to be told on your phone.')]);

@@ -1,7 +1,7 @@
 // The newest values: a tile for each sensor, with its last day as a small line.
 
 import {alarmed, alarmsOf} from './alarms.js';
-import {isHidden, showMenu} from './care.js';
+import {showMenu} from './care.js';
 import {colorOf} from './charts.js';
 import {$, button, isPhone, make, refill, say} from './dom.js';
 import {beginning, lines} from './history.js';
@@ -36,7 +36,7 @@ export async function refresh(hosts, shared = []) {
   await countToday([...new Set([...answer.sensors.map(s => s.id), ...state.sensors ?? []])]);
 
   const never = state.page ? [] : hosts.flatMap(host => (host.silent_sensors ?? []).map(sensor => ({...sensor, host: host.id})))
-    .filter(sensor => !isHidden(sensor.id) && sensor.id.toLowerCase().includes(state.match.toLowerCase()));
+    .filter(sensor => sensor.id.toLowerCase().includes(state.match.toLowerCase()));
   const mock = new Set(hosts.flatMap(host => host.mock_sensors ?? []));
   showPages(answer.matching);
   refill($('tiles'), JSON.stringify([answer.sensors.map(s => s.id), never]), () => {

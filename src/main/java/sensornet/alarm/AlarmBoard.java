@@ -13,8 +13,11 @@ import java.util.Set;
 public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> snoozes, List<QuietSensor> quiet, Set<String> retired,
         List<String> troubles) {
 
-    /** @param sensors how many sensors it watches now; -1 for a rule about hosts */
-    public record Listed(Rule rule, String author, long added, int sensors) {
+    /**
+     * @param sensors how many sensors it watches now; -1 for a rule about hosts
+     * @param name what its sensor is called now; for a pattern or a host, the rule's own word
+     */
+    public record Listed(Rule rule, String author, long added, int sensors, String name) {
     }
 
     /**
@@ -30,8 +33,11 @@ public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> sno
     public record Acknowledgement(String author, long time, String comment) {
     }
 
-    /** @param subject a sensor, a host or a pattern */
-    public record Snooze(String subject, long until, String author) {
+    /**
+     * @param subject a sensor's id, a host or a pattern
+     * @param name what people call it
+     */
+    public record Snooze(String subject, long until, String author, String name) {
     }
 
     /** A watched sensor that has missed three readings, whether or not that is an alarm yet. */

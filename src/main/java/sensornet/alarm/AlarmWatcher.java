@@ -200,7 +200,13 @@ public final class AlarmWatcher {
     private List<AlarmBoard.Listed> rules() {
         Map<String, Integer> counts = tracker.counts();
         return book.rules.all().stream().map(rule -> new AlarmBoard.Listed(rule.value(), rule.event().author(), rule.event().timeMs(),
-                rule.value().isAboutHosts() ? -1 : counts.getOrDefault(rule.value().text(), 0))).toList();
+                rule.value().isAboutHosts() ? -1 : counts.getOrDefault(rule.value().text(), 0), presentName(rule.value()))).toList();
+    }
+
+    private String presentName(Rule rule) {
+        Selector subject = rule.subject();
+        SensorNames names = lookback.names();
+        return subject.bearer().isEmpty() ? subject.text() : names.name(names.isName(subject.text()) ? subject.text() : subject.bearer());
     }
 
     private AlarmBoard.Open listed(Alarm alarm, Assessment result, long flapping) {
@@ -215,7 +221,7 @@ public final class AlarmWatcher {
 
     private List<AlarmBoard.Snooze> snoozes(Now now) {
         return book.snoozes.all().stream().map(s -> new AlarmBoard.Snooze(s.event().key(), now.toWall(s.at(now) + s.value()),
-                s.event().author()))
+                s.event().author(), lookback.names().name(s.event().key())))
                 .filter(snooze -> snooze.until() > now.wall()).toList();
     }
 

@@ -1,13 +1,24 @@
 package sensornet.alarm;
 
+import java.text.Normalizer;
+
 /**
  * Chooses sensors or hosts: an id, a name, or a pattern in which {@code *} stands for any text.
  *
  * @param bearer the id that had this name when a rule was added, or empty. Renaming a sensor must not leave it unwatched
  */
 public record Selector(String text, String bearer) {
+    public Selector {
+        text = composed(text);
+    }
+
     public Selector(String text) {
         this(text, "");
+    }
+
+    /** Names are kept with composed accents, and a Mac may send a letter and its accent apart. ASCII does not load the tables. */
+    public static String composed(String text) {
+        return text.chars().allMatch(c -> c < 0x80) ? text : Normalizer.normalize(text, Normalizer.Form.NFC);
     }
 
     public boolean isPattern() {

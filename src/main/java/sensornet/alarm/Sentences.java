@@ -29,7 +29,11 @@ public final class Sentences {
 
     /** Such as "Alarm when freezer is above -15 °C for 20 min." */
     public static String describe(Rule rule) {
-        String subject = rule.subject().text();
+        return describe(rule, rule.subject().text());
+    }
+
+    /** The same with another word for its sensor. */
+    public static String describe(Rule rule, String subject) {
         String lasting = rule.forMs() == 0 ? "" : " for " + Spans.words(rule.forMs());
         String who = rule.isAboutHosts() ? (rule.subject().isPattern() ? "a host that matches " : "host ") + subject
                 : subject(rule.subject().isPattern() ? "a sensor that matches " + subject : subject, rule.quantity());

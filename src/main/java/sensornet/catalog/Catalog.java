@@ -46,6 +46,20 @@ public final class Catalog {
                 logbook.all(Note.KIND).stream().map(Note::of).flatMap(Optional::stream).toList());
     }
 
+    /** As it will be when these ids have that name; with null, when they have none. */
+    Catalog named(List<String> ids, String name) {
+        Map<String, String> next = new LinkedHashMap<>(names);
+        ids.forEach(id -> next.compute(id, (same, old) -> name));
+        return new Catalog(next, hidings, notes);
+    }
+
+    /** As it will be when these patterns are hidden too. */
+    Catalog hiding(List<String> patterns, boolean stopRecording) {
+        List<Hiding> next = new ArrayList<>(hidings);
+        patterns.forEach(pattern -> next.add(new Hiding(new Selector(pattern), stopRecording, "", 0)));
+        return new Catalog(names, next, notes);
+    }
+
     /** What people call the sensor: its id, unless it has a name. */
     public String name(String id) {
         return names.getOrDefault(id, id);
@@ -71,7 +85,7 @@ public final class Catalog {
         if (recorded.contains(nameOrId) || names.containsKey(nameOrId)) {
             return ids(nameOrId);
         }
-        return List.copyOf(idsByName.getOrDefault(nameOrId, List.of()));
+        return List.copyOf(idsByName.getOrDefault(Selector.composed(nameOrId), List.of()));
     }
 
     public List<Hiding> hidings() {

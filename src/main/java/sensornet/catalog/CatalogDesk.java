@@ -2,12 +2,16 @@ package sensornet.catalog;
 
 import java.text.Normalizer;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import sensornet.alarm.Nearest;
+import sensornet.alarm.Rule;
 import sensornet.alarm.Selector;
 import sensornet.logbook.Edit;
 
@@ -27,9 +31,21 @@ public final class CatalogDesk {
 
     private final Catalog catalog;
     private final Set<String> recorded;
+    private final List<Rule> rules;
+    private final ZoneId zone;
 
     /** @param recorded the ids in the record */
     public CatalogDesk(Catalog catalog, Set<String> recorded) {
+        this(catalog, recorded, List.of(), ZoneOffset.UTC);
+    }
+
+    /**
+     * @param rules the answer warns if one of them loses a sensor
+     * @param zone of the times in answers
+     */
+    public CatalogDesk(Catalog catalog, Set<String> recorded, List<Rule> rules, ZoneId zone) {
+        this.rules = rules;
+        this.zone = zone;
         this.catalog = catalog;
         this.recorded = recorded;
     }
@@ -50,14 +66,16 @@ public final class CatalogDesk {
         }
         List<String> others = Stream.concat(catalog.resolve(name, Set.of()).stream(), all.stream()).distinct()
                 .filter(id -> !ids.contains(id)).toList();
-        return new Decision(listed(ids) + " is now called " + name + (others.isEmpty() ? "" : ", and is one sensor with " + listed(others)),
+        return new Decision(listed(ids) + " is now called " + name + (others.isEmpty() ? "" : ", and is one sensor with " + listed(others))
+                + warnings(catalog.named(all, name)),
                 all.stream().map(id -> Edit.put(Catalog.NAME, id, Map.of(Catalog.NAME, name, Edit.SUMMARY, id + " is called " + name)))
                         .toList());
     }
 
     public Decision removeName(String sensor) {
         List<String> ids = idsMeantBy(sensor).stream().filter(catalog.names()::containsKey).toList();
-        return new Decision(ids.isEmpty() ? sensor + " has no name" : listed(ids) + " is no longer called " + catalog.name(ids.get(0)),
+        return new Decision(ids.isEmpty() ? sensor + " has no name" : listed(ids) + " is no longer called " + catalog.name(ids.get(0))
+                + warnings(catalog.named(ids, null)),
                 ids.stream().map(id -> Edit.remove(Catalog.NAME, id, Map.of(Edit.SUMMARY, id + " is no longer called " + catalog.name(id))))
                         .toList());
     }
@@ -68,13 +86,26 @@ public final class CatalogDesk {
         if (stopRecording && pattern.text().matches("\\*+")) {
             throw new IllegalArgumentException("'" + pattern.text() + "' would stop every sensor: give a narrower pattern");
         }
-        List<String> keys = pattern.isPattern() ? List.of(pattern.text()) : existing(pattern.text());
+        List<String> keys = pattern.isPattern() ? List.of(pattern.text()) : catalog.resolve(pattern.text(), recorded);
+        if (keys.isEmpty()) {
+            throw new IllegalArgumentException(unknown(pattern.text()).getMessage().replaceFirst("(?<!\\?)$", ".")
+                    + " To hide one without readings, write '" + pattern.text() + "*'");
+        }
         List<String> matching = recorded.stream().filter(id -> keys.stream().anyMatch(key -> catalog.matches(new Selector(key), id)))
                 .map(catalog::name).distinct().sorted().toList();
-        String what = stopRecording ? "hidden and no longer recorded" : "hidden";
-        return new Decision(pattern.text() + " is " + what + (!pattern.isPattern() ? "" : matching.isEmpty() ? "; it matches no sensor yet"
-                : ": " + listed(matching)), keys.stream().map(key -> Edit.put(Hiding.KIND, key,
+        String what = stopRecording ? "hidden and no longer recorded" : isStopped(keys) ? "hidden, and recorded again" : "hidden";
+        String which = !pattern.isPattern() ? "" : matching.isEmpty() ? "; it matches no sensor yet" : ": " + listed(matching);
+        return new Decision(pattern.text() + " is " + what + which + warnings(catalog.hiding(keys, stopRecording)),
+                keys.stream().map(key -> Edit.put(Hiding.KIND, key,
                         Map.of(Hiding.STOPS, Boolean.toString(stopRecording), Edit.SUMMARY, key + " is " + what))).toList());
+    }
+
+    private boolean isStopped(List<String> keys) {
+        return catalog.hidings().stream().anyMatch(hiding -> hiding.stopsRecording() && keys.contains(hiding.pattern().text()));
+    }
+
+    private String warnings(Catalog after) {
+        return RuleWarnings.of(rules, recorded, catalog, after);
     }
 
     public Decision show(String typed) {
@@ -88,7 +119,8 @@ public final class CatalogDesk {
             throw new IllegalArgumentException(!wider.isEmpty() ? pattern + " is hidden by the pattern " + listed(wider) + ": undo that"
                     : pattern + " is not hidden; " + (all.isEmpty() ? "nothing is" : "these are: " + listed(all)));
         }
-        return new Decision(wider.isEmpty() ? pattern + " is shown and recorded again" : pattern + " is still hidden by " + listed(wider),
+        return new Decision(pattern + (!wider.isEmpty() ? " is still hidden by " + listed(wider)
+                : isStopped(keys) ? " is shown and recorded again" : " is shown again"),
                 keys.stream().map(key -> Edit.remove(Hiding.KIND, key, Map.of(Edit.SUMMARY, key + " is no longer hidden"))).toList());
     }
 
@@ -140,8 +172,8 @@ public final class CatalogDesk {
                 : " from " + shown(note.from()) + " to " + shown(note.to())) + ": " + note.text();
     }
 
-    private static String shown(long millis) {
-        return Instant.ofEpochMilli(millis).toString();
+    private String shown(long millis) {
+        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(Instant.ofEpochMilli(millis).atZone(zone));
     }
 
     private List<String> idsMeantBy(String sensor) {
@@ -177,7 +209,7 @@ public final class CatalogDesk {
         return text;
     }
 
-    private static String listed(List<String> all) {
+    static String listed(List<String> all) {
         return String.join(", ", all.subList(0, Math.min(MAX_LISTED, all.size())))
                 + (all.size() > MAX_LISTED ? " and " + (all.size() - MAX_LISTED) + " more" : "");
     }

@@ -30,7 +30,7 @@ final class AlarmJson {
         board.alarms().forEach(open -> open(json, open));
         json.endArray().name("snoozes").beginArray();
         board.snoozes().forEach(snooze -> json.beginObject().member("sensor", snooze.subject()).member("until", time(snooze.until()))
-                .member("by", snooze.author()).endObject());
+                .member("by", snooze.author()).member("name", snooze.name()).endObject());
         json.endArray().member("quiet_count", board.quiet().size()).name("quiet").beginArray();
         board.quiet().stream().limit(mostQuiet).forEach(quiet -> json.beginObject().member("sensor", quiet.id())
                 .member("name", quiet.name()).member("since", time(quiet.since())).endObject());
@@ -47,7 +47,7 @@ final class AlarmJson {
 
     private static void rule(JsonWriter json, int number, AlarmBoard.Listed listed) {
         Rule rule = listed.rule();
-        json.beginObject().member("rule", rule.text()).member("number", number).member("text", Sentences.describe(rule))
+        json.beginObject().member("rule", rule.text()).member("number", number).member("text", Sentences.describe(rule, listed.name()))
                 .member(rule.isAboutHosts() ? "host" : "sensor", rule.subject().text()).member("quantity", orNull(rule.quantity()));
         if (rule.condition() instanceof Condition.Limits limits) {
             json.member("low", finite(limits.low())).member("high", finite(limits.high()));
@@ -55,7 +55,7 @@ final class AlarmJson {
         json.member("for_seconds", rule.forMs() / 1000.0).member("during", rule.during() == null ? null : rule.during().toString())
                 .member("to", rule.channel()).member("by", listed.author()).member("added", time(listed.added()));
         if (!rule.isAboutHosts()) {
-            json.member("sensor_count", listed.sensors());
+            json.member("sensor_count", listed.sensors()).member("name", listed.name());
         }
         json.endObject();
     }

@@ -2,10 +2,14 @@ package sensornet.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import sensornet.alarm.AlarmRecords;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.CatalogDesk;
 import sensornet.catalog.Hiding;
@@ -57,12 +61,21 @@ public final class CatalogRoutes {
         return text == null ? null : Moments.parse(name, text).toEpochMilli();
     }
 
+    /** Only for the wording of the answer, so a zone that is newer than this Java does not stop the change. */
+    private static ZoneId zone(ChangeRequest request) throws ChangeRefused {
+        try {
+            return ZoneId.of(request.text("answer_zone", "UTC"));
+        } catch (DateTimeException e) {
+            return ZoneOffset.UTC;
+        }
+    }
+
     private String change(ChangeRequest request, Request what) throws ChangeRefused {
         LogbookChanges.awaitCatchUp(logbook);
         CatalogDesk.Decision decision;
         try {
             decision = what.put(new CatalogDesk(catalog.get(), sensors.sensors().stream().map(SensorTable.Last::id)
-                    .collect(Collectors.toSet())));
+                    .collect(Collectors.toSet()), AlarmRecords.rules(logbook), zone(request)));
         } catch (IllegalArgumentException e) {
             throw new ChangeRefused(400, e.getMessage());
         }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import sensornet.catalog.Catalog;
 import sensornet.group.Phase;
 import sensornet.model.Member;
 import sensornet.query.SensorTable.Last;
@@ -33,8 +34,10 @@ final class Metrics implements Supplier<List<MetricSnapshot>> {
     private final Supplier<Snapshot> snapshots;
     private final Supplier<List<Last>> sensors;
     private final TimedDisk disk;
+    private final Supplier<Catalog> catalog;
 
-    Metrics(Supplier<Snapshot> snapshots, Supplier<List<Last>> sensors, TimedDisk disk) {
+    Metrics(Supplier<Snapshot> snapshots, Supplier<List<Last>> sensors, TimedDisk disk, Supplier<Catalog> catalog) {
+        this.catalog = catalog;
         this.snapshots = snapshots;
         this.sensors = sensors;
         this.disk = disk;
@@ -44,6 +47,7 @@ final class Metrics implements Supplier<List<MetricSnapshot>> {
     public List<MetricSnapshot> get() {
         Snapshot s = snapshots.get();
         List<Last> last = sensors.get();
+        Catalog names = catalog.get();
         List<MetricSnapshot> all = new ArrayList<>();
         all.add(gauge("sensornet_first_sequence", "Sequence number of the first reading that is held.", s.first()));
         all.add(gauge("sensornet_log_sequence", "Highest sequence number in this peer's journal.", s.last()));
@@ -80,8 +84,8 @@ final class Metrics implements Supplier<List<MetricSnapshot>> {
         all.add(gauge("sensornet_time_seconds", "What the clock of this host says, since the epoch.", Instant.now().toEpochMilli() / 1e3));
         all.add(gauge("sensornet_sensors", "Sensors with readings.", last.size()));
         all.add(each("sensornet_sensor_silent", "1 for each sensor of this peer that has never given a value.", "sensor_id",
-                s.silent().stream().map(sensor -> sensor.id()).toList()));
-        new SensorMetrics(last).addTo(all);
+                s.silent().stream().map(sensor -> sensor.id()).filter(id -> !names.isHidden(id)).toList()));
+        new SensorMetrics(last, names).addTo(all);
         return all;
     }
 

@@ -86,7 +86,7 @@ public final class PeerPages {
         front.serve("/neighbours", x -> Answers.json(x, pages.neighbours.json()));
         front.serve("/healthz", x -> Answers.text(x, 200, "alive\n"));
         front.serve("/readyz", pages::ready);
-        Metrics metrics = new Metrics(status::snapshot, sensors::sensors, disk);
+        Metrics metrics = new Metrics(status::snapshot, sensors::sensors, disk, sources.catalog());
         front.serve("/metrics", new MetricsText(alarms == null ? metrics : AlarmMetrics.addedTo(metrics, alarms)));
         if (alarms != null) {
             AlarmRoutes.serve(front, alarms);

@@ -6,6 +6,9 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import sensornet.catalog.Catalog;
 import sensornet.csvfile.SensorFile;
 import sensornet.query.SensorTable.Last;
 import sensornet.status.StatusJson;
@@ -31,13 +34,15 @@ final class SensorMetrics {
             "1 if nothing has come for more than three of the sensor's usual intervals.");
     private int values;
 
-    SensorMetrics(List<Last> sensors) {
+    SensorMetrics(List<Last> sensors, Catalog catalog) {
         Instant now = Instant.now();
+        // Nobody wants an alert for a hidden sensor, or for the id that one had with its last battery.
+        Set<String> expected = catalog.listed(sensors, false).stream().map(Last::id).collect(Collectors.toSet());
         for (Last l : sensors.subList(0, Math.min(MOST_SENSORS, sensors.size()))) {
             l.forEach((name, value) -> quantity(l.id(), name, StatusJson.number(value)));
             long at = SensorFile.millis(l.timestamp());
             add(heard, at == SensorFile.NO_TIME ? Double.NaN : at / 1e3, "sensor_id", l.id());
-            add(quiet, l.quietSince(now) == null ? 0 : 1, "sensor_id", l.id());
+            add(quiet, l.quietSince(now) == null || !expected.contains(l.id()) ? 0 : 1, "sensor_id", l.id());
         }
     }
 

@@ -49,7 +49,7 @@ public final class StatusJson {
         json.member("mock", !s.mock().isEmpty());
         strings(json, "mock_sensors", s.mock().stream().limit(MOST_MOCK).toList());
         json.name("silent_sensors");
-        silent(json, s.silent());
+        silent(json, s.silent().stream().filter(sensor -> !catalog.isHidden(sensor.id())).toList());
         SharedSensorsJson.write(json.name("shared_sensors"), shared);
         json.name("log").beginObject().member("first", s.first()).member("last", s.last()).member("durable", s.durable())
                 .member("committed", s.committed()).member("delivered", s.delivered()).endObject();

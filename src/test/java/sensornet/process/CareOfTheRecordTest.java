@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,10 @@ class CareOfTheRecordTest {
 
     /** Its exit code and what it prints. */
     private String run(String... words) {
+        return runAt(dir, words);
+    }
+
+    private static String runAt(Path dir, String... words) {
         List<String> args = new ArrayList<>(List.of(words));
         args.addAll(List.of("--data-dir", dir.resolve("data").toString()));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -61,7 +66,7 @@ class CareOfTheRecordTest {
         assertEquals("2026-03-01T00:00:00Z,3,43,10,99", day("temperature_c"));
 
         assertTrue(run("note", "Freezer <1>", "on the bench", "--from", "2026-03-01T11:00Z", "--to", "2026-03-01T12:00Z", "--exclude")
-                .startsWith("0 Noted on Freezer <1> from 2026-03-01T11:00:00Z"));
+                .startsWith("0 Noted on Freezer <1> from 2026-03-0"));
         assertEquals("2026-03-01T00:00:00Z,2,15,10,20", day("temperature_c"));
         assertEquals("2026-03-01T00:00:00Z,1,9.26,9.26,9.26", day("dew_point_c"));
         assertTrue(peer.get("/history?sensor=new" + DAY).contains("\"text\":\"on the bench\",\"exclude\":true"));
@@ -83,5 +88,77 @@ class CareOfTheRecordTest {
         assertFalse(peer.get("/readings").contains("other"));
         assertTrue(run("hide", "o*", "--undo").startsWith("0 "));
         assertTrue(peer.get("/sensors").contains("\"old\""));
+    }
+
+    @Test
+    void aChangeThatLeavesASensorUnwatchedSaysSo() {
+        run("name", "new", "Freezer 1");
+        assertTrue(run("alarm", "add", "Freezer* above 30").startsWith("0 "));
+        assertEquals("0 new is now called Freezer 2", run("name", "new", "Freezer 2"));
+        assertEquals("0 new is now called Seeds\nThe rule 'Freezer* above 30' no longer watches Seeds.", run("name", "new", "Seeds"));
+        run("name", "new", "Freezer 2");
+        assertTrue(run("hide", "n*").endsWith("\nThe rule 'Freezer* above 30' no longer watches Freezer 2."));
+        run("hide", "n*", "--undo");
+        assertTrue(run("name", "new", "--undo").endsWith("no longer watches new."));
+
+        run("alarm", "add", "new below 0");
+        assertTrue(run("hide", "new", "--stop-recording").endsWith("\nThe rule 'new below 0' will report new as silent: remove it."));
+        assertEquals("0 new is hidden, and recorded again", run("hide", "new"));
+        assertEquals("0 new is shown again", run("hide", "new", "--undo"));
+    }
+
+    @Test
+    void aRuleIsShownWithThePresentNameOfItsSensor() {
+        run("name", "new", "Freezer 1");
+        run("alarm", "add", "\"Freezer 1\" above 30");
+        run("name", "new", "Seeds");
+        run("alarm", "add", "new below 0");
+        run("alarm", "snooze", "Seeds", "1h");
+        String board = peer.get("/alarms");
+        assertTrue(board.contains("Alarm when Seeds is above 30") && board.contains("Alarm when Seeds is below 0"), board);
+        String list = run("alarm", "list", "--peer", "127.0.0.1:" + peer.httpPort());
+        assertTrue(list.matches("(?s).*\"Freezer 1\" above 30 +Seeds .*snoozed: Seeds .*"), list);
+    }
+
+    @Test
+    void aNameMayBeginWithAMinusAndAMisspeltOptionIsNoName() {
+        assertEquals("0 new is now called -80 freezer", run("name", "new", "-80 freezer"));
+        assertTrue(run("note", "-80 freezer", "-60 after defrost").endsWith(": -60 after defrost"));
+        assertTrue(run("alarm", "add", "-80*", "outside", "-85..90").startsWith("0 "));
+        assertTrue(run("alarm", "snooze", "-80 freezer", "1h").startsWith("0 "));
+        assertTrue(run("hide", "-80 freezer").startsWith("0 "));
+        assertTrue(run("name", "-80 freezer", "--udno").startsWith("2 "));
+        assertTrue(run("name", "new", "-u").startsWith("2 "));
+    }
+
+    @Test
+    void anAccentMayBeTypedInEitherForm() {
+        run("name", "new", "Ku\u0308hler");
+        assertTrue(run("alarm", "add", "\"Ku\u0308hler\" above 30").startsWith("0 "));
+        assertTrue(run("alarm", "snooze", "Ku\u0308hler", "1h").startsWith("0 "));
+        String table = peer.get("/export?format=csv&sensor=Ku%CC%88hler");
+        assertTrue(table.startsWith("200 "), table);
+    }
+
+    @Test
+    void aHiddenSensorAndAnIdThatWasReplacedAreNotQuietForPrometheus() throws IOException {
+        peer.record(List.of("old,2026-03-01T11:01:00Z,9,,", "old,2026-03-01T11:02:00Z,9,,"));
+        Await.until("it is quiet", () -> peer.get("/metrics").contains("sensornet_sensor_quiet{sensor_id=\"old\"} 1"));
+        run("hide", "old");
+        assertTrue(peer.get("/metrics").contains("sensornet_sensor_quiet{sensor_id=\"old\"} 0"));
+        run("hide", "old", "--undo");
+        run("name", "new", "old");
+        assertTrue(peer.get("/metrics").contains("sensornet_sensor_quiet{sensor_id=\"old\"} 0"));
+    }
+
+    @Test
+    void aSensorThatNeverGaveAValueCanBeHiddenToo() throws IOException {
+        try (InProcessPeer other = InProcessPeer.ready(Files.createDirectory(dir.resolve("other")), "--sensor", "junk=exec:false")) {
+            Await.until("it is silent", () -> other.get("/status").contains("\"silent_sensors\":[{"));
+            assertTrue(runAt(dir.resolve("other"), "hide", "junk").contains("write 'junk*'"));
+            assertTrue(runAt(dir.resolve("other"), "hide", "junk*").startsWith("0 "));
+            assertTrue(other.get("/status").contains("\"silent_sensors\":[]"));
+            assertFalse(other.get("/metrics").contains("sensor_id=\"junk\""));
+        }
     }
 }

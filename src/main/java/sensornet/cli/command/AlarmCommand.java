@@ -61,7 +61,7 @@ public final class AlarmCommand implements Subcommand {
     }
 
     private static CommandSpec changing(String name, String purpose) {
-        CommandSpec spec = CommandSpec.create().name(name);
+        CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name(name));
         spec.usageMessage().header(purpose);
         ChangeOptions.addTo(spec);
         return spec;

@@ -38,10 +38,16 @@ final class AlarmTables {
 
     static String list(Map<?, ?> board) {
         Table rules = new Table(">", "rule", ">sensors", "added by");
-        objects(board, "rules").forEach(rule -> rules.row(rule.get("number"), rule.get("rule"), rule.get("sensor_count"), rule.get("by")));
+        objects(board, "rules").forEach(rule -> rules.row(rule.get("number"), rule.get("rule"), watched(rule), rule.get("by")));
         return (objects(board, "rules").isEmpty() ? "The group has no rules. Add one, such as: alarm add 'freezer above -15 for 20m'\n"
                 : rules)
                 + "\n" + (objects(board, "alarms").isEmpty() ? "No alarm is open.\n" : "") + state(board, Integer.MAX_VALUE);
+    }
+
+    /** A rule keeps the word that it was written with, so the list gives the sensor's name if that is another. */
+    private static Object watched(Map<?, ?> rule) {
+        boolean isRenamed = rule.get("name") != null && !rule.get("name").equals(rule.get("sensor"));
+        return isRenamed && ((Number) rule.get("sensor_count")).intValue() == 1 ? rule.get("name") : rule.get("sensor_count");
     }
 
     private static String state(Map<?, ?> board, int most) {
@@ -67,7 +73,7 @@ final class AlarmTables {
             line(text, "watched and quiet: " + quiet.stream().limit(MOST_QUIET).map(sensor -> String.valueOf(sensor.get("name")))
                     .collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : ""), false);
         }
-        objects(board, "snoozes").forEach(s -> line(text, "snoozed: " + s.get("sensor") + " until " + time(s.get("until")), false));
+        objects(board, "snoozes").forEach(s -> line(text, "snoozed: " + s.get("name") + " until " + time(s.get("until")), false));
         objects(board, "troubles").forEach(t -> line(text, String.valueOf(t.get("text")), Boolean.TRUE.equals(t.get("serious"))));
         return text.toString();
     }

@@ -16,7 +16,7 @@ import sensornet.query.Moments;
 public final class NoteCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
-        CommandSpec spec = CommandSpec.create().name("note");
+        CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name("note"));
         spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "An id, a name, or a pattern with *, in quotes."));
         spec.addPositional(NameCommand.optional("TEXT", "What happened."));
         spec.addOption(OptionSpec.builder("--from").type(String.class).paramLabel("T")
@@ -37,6 +37,7 @@ public final class NoteCommand implements Subcommand {
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
         return AlarmCommand.change(line, "/note", new JsonWriter().beginObject().member("sensor", NameCommand.text(line, 0))
                 .member("text", NameCommand.text(line, 1)).member("from", time(line, "--from")).member("to", time(line, "--to"))
+                .member("answer_zone", ZoneId.systemDefault().getId())
                 .member("exclude", line.hasMatchedOption("--exclude")).member("undo", line.hasMatchedOption("--undo")), out);
     }
 
