@@ -116,7 +116,7 @@ final class DeviceRoutes {
         }
         Map<String, String> values = fields;
         values.keySet().removeIf(name -> DeviceToken.isParameter(name) || name.equals("_"));
-        if (!isForm && values.values().stream().anyMatch(Numbers::isNumber)) {
+        if (!isForm && !values.isEmpty() && values.values().stream().anyMatch(Numbers::isNumber)) {
             throw new Rejection(400, "both the URL and the body have values: send them in one place");
         }
         Upload upload = record(() -> isForm ? parser.values(sensor, values) : parser.text(sensor, body));

@@ -51,7 +51,7 @@ final class PlainLines {
             return null; // JSON, which needs none of the buffers
         }
         PlainLines lines = new PlainLines(sensor);
-        Upload upload = new Upload();
+        Upload upload = new Upload(body.length + body.length / 4);
         for (int from = 0, end; from < body.length; from = end + 1) {
             end = Scan.indexOf(body, from, body.length, (byte) '\n');
             int length = lines.convert(body, from, end > from && body[end - 1] == '\r' ? end - 1 : end);

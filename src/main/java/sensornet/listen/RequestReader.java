@@ -146,7 +146,8 @@ final class RequestReader {
         }
         InputStream framed = new FramedBody(length);
         IntConsumer growing = length > SMALL_BODY ? bytes -> { } : reserve;
-        byte[] body = isPacked && length != 0 ? unpacked(framed, growing) : all(framed, growing);
+        byte[] body = isPacked && length != 0 ? unpacked(framed, growing)
+                : length < 0 ? all(framed, growing) : exactly(framed, (int) length);
         checkNothingFollows(head);
         hasUnreadBody = false;
         return body;
@@ -159,10 +160,19 @@ final class RequestReader {
         if (chunks.equalsIgnoreCase("chunked") && !head.headers().containsKey("content-length")) {
             return -1;
         }
-        if (!chunks.isEmpty() || length.isEmpty() || length.length() > 18 || !length.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (!chunks.isEmpty() || length.isEmpty() || length.length() > 18 || !isDigits(length)) {
             throw new Rejection(400, "the length of the body is not clear: send one Content-Length, or Transfer-Encoding: chunked");
         }
         return checked(Long.parseLong(length));
+    }
+
+    private static boolean isDigits(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static long checked(long size) {
@@ -182,6 +192,14 @@ final class RequestReader {
         } catch (ZipException | EOFException e) {
             throw new Rejection(400, "the body is not whole gzip: nothing of it is recorded");
         }
+    }
+
+    private static byte[] exactly(InputStream framed, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        if (framed.readNBytes(bytes, 0, length) < length) {
+            throw cutOff();
+        }
+        return bytes;
     }
 
     private static byte[] all(InputStream from, IntConsumer reserve) throws IOException {

@@ -15,13 +15,22 @@ final class Upload {
 
     private static final int ID_START = "DATA|".length();
 
-    private byte[] bytes = new byte[128];
+    private byte[] bytes;
     private int[] starts = new int[2];
     private long[] times = new long[1];
     private int size;
     private long latest = NO_OWN_TIME;
     private boolean isSentOnce;
     private String remark;
+
+    Upload() {
+        this(128);
+    }
+
+    /** @param expected about how many bytes the payloads will have */
+    Upload(int expected) {
+        bytes = new byte[Math.min(MAX_BYTES, expected)];
+    }
 
     /** Adds the valid payload {@code from[start..end)}. */
     void add(byte[] from, int start, int end, boolean hasOwnTime) {

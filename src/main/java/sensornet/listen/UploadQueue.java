@@ -67,7 +67,8 @@ final class UploadQueue implements AutoCloseable {
         void add(Ticket owner, int index) {
             int end = length + owner.upload.length(index);
             if (end >= payloads.length) {
-                payloads = Arrays.copyOf(payloads, 4 * end);
+                int expected = Math.min(BATCH_BYTES + Payload.MAX_LENGTH, 2 * length + owner.weight);
+                payloads = Arrays.copyOf(payloads, Math.max(end + 1, expected));
             }
             owner.upload.copy(index, payloads, length);
             payloads[end] = Payload.SEPARATOR;

@@ -55,6 +55,9 @@ public final class Gate {
         String temperature = nothing ? "" : pass(r, Quantity.TEMPERATURE);
         String humidity = nothing ? "" : pass(r, Quantity.HUMIDITY);
         String pressure = pass(r, Quantity.PRESSURE);
+        if (temperature.equals(r.temperature()) && humidity.equals(r.humidity()) && pressure.equals(r.pressure())) {
+            return r;
+        }
         return temperature.isEmpty() && humidity.isEmpty() && pressure.isEmpty() && r.further().isEmpty() ? null
                 : new Reading(r.sensor(), r.timestamp(), temperature, humidity, pressure, r.further());
     }
@@ -101,6 +104,9 @@ public final class Gate {
     }
 
     private static BigDecimal parse(String text) {
+        if (text.isEmpty()) {
+            return null; // an exception would cost more than the rest of the reading
+        }
         try {
             BigDecimal value = new BigDecimal(text);
             return Math.abs((long) value.scale()) <= MAX_SCALE ? value : null;

@@ -19,7 +19,7 @@ public final class FieldNames {
      * column that every file has.
      */
     public static String of(String text) {
-        if (QuantityNames.isName(text)) {
+        if (QuantityNames.isName(text) || QuantityNames.COLUMNS.contains(text)) {
             return text;
         }
         // A degree sign that was converted to UTF-8 twice has a letter in front.

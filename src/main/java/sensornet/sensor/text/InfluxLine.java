@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.payload.QuantityNames;
 
@@ -13,17 +12,14 @@ import sensornet.payload.QuantityNames;
  * measurement and its tags name the sensor, unless there is a tag {@code sensor_id}, as in lines from peers.
  */
 final class InfluxLine {
-    /** A name, or the value of a tag. Each character that would end it has a backslash before it. */
-    private static final String WORD = "(?:[^\\s,=\\\\]++|\\\\.)++";
-    private static final String VALUE = "(?:\"(?:\\\\.|[^\"\\\\])*+\"|[^\\s,=\"\\\\]++)";
-    private static final Pattern LINE = Pattern.compile("((?:[^\\s,\\\\]++|\\\\.)++)((?:," + WORD + "=" + WORD + ")*+) +(" + WORD + "=" + VALUE
-            + "(?:," + WORD + "=" + VALUE + ")*+)(?: +(-?\\d++))?");
-    private static final Pattern TAG = Pattern.compile("(" + WORD + ")=(" + WORD + ")");
-    private static final Pattern PAIR = Pattern.compile("(" + WORD + ")=(" + VALUE + ")");
     private static final Pattern WHOLE = Pattern.compile("^([-+]?\\d+)[iu]$");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");
 
-    private InfluxLine() {
+    private final String line;
+    private int at;
+
+    private InfluxLine(String line) {
+        this.line = line;
     }
 
     /**
@@ -32,39 +28,108 @@ final class InfluxLine {
      * @param precision the unit of its time; null if the sender has not said it
      */
     static List<Field> fields(String line, TimeUnit precision) {
-        Matcher parts = line.indexOf('=') < 0 ? null : LINE.matcher(line);
-        if (parts == null || !parts.matches()) {
+        return line.indexOf('=') < 0 ? null : new InfluxLine(line).read(precision);
+    }
+
+    private List<Field> read(TimeUnit precision) {
+        String measurement = word(',');
+        List<Field> fields = new ArrayList<>();
+        if (measurement == null || !readTags(measurement, fields) || !skipBlanks()) {
             return null;
         }
-        List<Field> fields = new ArrayList<>();
-        boolean ofPeer = parts.group(1).equals("sensornet");
-        List<Map.Entry<String, String>> tags = new ArrayList<>();
-        for (Matcher tag = TAG.matcher(parts.group(2)); tag.find(); ) {
-            if (tag.group(1).equals(Meaning.SENSOR_ID)) {
-                fields.add(Field.of(Meaning.SENSOR_ID, plain(tag.group(2))));
+        boolean ofPeer = measurement.equals("sensornet");
+        do {
+            String name = word('=');
+            if (name == null || !skip('=') || !readValue(ofPeer && !QuantityNames.COLUMNS.contains(name) ? Meaning.FURTHER + name : name, fields)) {
+                return null;
             }
-            tags.add(Map.entry(plain(tag.group(1)), plain(tag.group(2))));
-        }
-        if (fields.isEmpty()) {
-            fields.add(new Series(plain(parts.group(1)), tags).field());
-        }
-        for (Matcher field = PAIR.matcher(parts.group(3)); field.find(); ) {
-            String name = plain(field.group(1));
-            String path = ofPeer && !QuantityNames.COLUMNS.contains(name) ? Meaning.FURTHER + name : name;
-            String value = field.group(2);
-            boolean quoted = value.startsWith("\"");
-            String text = quoted ? value.substring(1, value.length() - 1) : withoutType(value);
-            fields.add(new Field(path, path, text.equalsIgnoreCase("t") ? "1" : text.equalsIgnoreCase("f") ? "0" : text, quoted));
-        }
-        if (parts.group(4) != null) {
+        } while (skip(','));
+        if (at < line.length()) {
+            String time = skipBlanks() ? time() : null;
+            if (time == null) {
+                return null;
+            }
             // Peers put what tells readings of one millisecond apart behind it.
-            fields.add(Field.of("timestamp", InfluxTime.iso(parts.group(4), precision, ofPeer)));
+            fields.add(Field.of("timestamp", InfluxTime.iso(time, precision, ofPeer)));
         }
         return fields;
     }
 
+    /** Adds the field that names the sensor. */
+    private boolean readTags(String measurement, List<Field> fields) {
+        List<Map.Entry<String, String>> tags = new ArrayList<>();
+        while (skip(',')) {
+            String key = word('=');
+            String value = key != null && skip('=') ? word('=') : null;
+            if (value == null) {
+                return false;
+            }
+            if (key.equals(Meaning.SENSOR_ID)) {
+                fields.add(Field.of(Meaning.SENSOR_ID, value));
+            }
+            tags.add(Map.entry(key, value));
+        }
+        if (fields.isEmpty()) {
+            fields.add(new Series(measurement, tags).field());
+        }
+        return true;
+    }
+
+    private boolean readValue(String path, List<Field> fields) {
+        boolean quoted = skip('"');
+        int from = at;
+        while (at < line.length() && line.charAt(at) != '"' && (quoted || !ends(line.charAt(at), '=') && line.charAt(at) != '\\')) {
+            at += line.charAt(at) == '\\' ? 2 : 1;
+        }
+        int to = at;
+        if (quoted ? !skip('"') : to == from) {
+            return false;
+        }
+        String text = quoted ? line.substring(from, to) : withoutType(line.substring(from, to));
+        fields.add(new Field(path, path, text.equalsIgnoreCase("t") ? "1" : text.equalsIgnoreCase("f") ? "0" : text, quoted));
+        return true;
+    }
+
+    /** A name, or the value of a tag; null if there is none. Each character that would end it has a backslash before it. */
+    private String word(char end) {
+        int from = at;
+        while (at < line.length() && !ends(line.charAt(at), end)) {
+            at += line.charAt(at) == '\\' ? 2 : 1;
+        }
+        return at == from || at > line.length() ? null : plain(line.substring(from, at));
+    }
+
+    private static boolean ends(char c, char end) {
+        return c == end || c == ',' || c == ' ' || c >= '\t' && c <= '\r';
+    }
+
+    /** The rest of the line if it is a whole number, otherwise null. */
+    private String time() {
+        int from = at;
+        skip('-');
+        int digits = at;
+        while (at < line.length() && line.charAt(at) >= '0' && line.charAt(at) <= '9') {
+            at++;
+        }
+        return at > digits && at == line.length() ? line.substring(from) : null;
+    }
+
+    private boolean skip(char c) {
+        boolean isThere = at < line.length() && line.charAt(at) == c;
+        at += isThere ? 1 : 0;
+        return isThere;
+    }
+
+    private boolean skipBlanks() {
+        int from = at;
+        while (at < line.length() && line.charAt(at) == ' ') {
+            at++;
+        }
+        return at > from;
+    }
+
     private static String withoutType(String value) {
-        return value.indexOf('i') < 0 && value.indexOf('u') < 0 ? value : WHOLE.matcher(value).replaceFirst("$1");
+        return value.endsWith("i") || value.endsWith("u") ? WHOLE.matcher(value).replaceFirst("$1") : value;
     }
 
     private static String plain(String word) {

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -34,6 +33,8 @@ final class NamedIds {
     private static final Set<String> PLACES = Set.of("room", "location", "probe", "sensor", "raum", "standort");
     /** Beside a part of the id, a number in one of these is a value. All others name a device, whatever they hold. */
     private static final Set<String> MAYBE = Set.of("room", "location", "probe", "sensor", "raum", "standort", "station", "node");
+    /** Parts of an id that name nothing by themselves. */
+    private static final Set<String> NUMBERS = Set.of("id", "rid", "channel");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     private final String own;
@@ -93,12 +94,21 @@ final class NamedIds {
         StringBuilder id = new StringBuilder(whole == null ? joined(parts) : whole);
         others.forEach(each -> id.append('-').append(each.text()));
         String present = of(id.toString());
-        Series series = fields.stream().map(each -> each.field().series()).filter(Objects::nonNull).findFirst().orElse(null);
+        Series series = series(fields);
         if (series != null && whole == null && series.field().text().equals(parts.get("name"))) {
             parts.put("name", series.name());
             return continued.ofSeries(present, checked(joined(parts)));
         }
         return parts.containsKey("model") ? continued.ofRadio(present, id.toString(), parts) : present;
+    }
+
+    private static Series series(List<NamedField> fields) {
+        for (NamedField each : fields) {
+            if (each.field().series() != null) {
+                return each.field().series();
+            }
+        }
+        return null;
     }
 
     private void noteRowNumber(String id) {
@@ -171,7 +181,7 @@ final class NamedIds {
         if (isNumbered && parts.containsKey("model")) {
             parts.remove("topic"); // all sensors of a receiver share this topic
         }
-        boolean isNamed = !Set.of("id", "rid", "channel").containsAll(parts.keySet());
+        boolean isNamed = !NUMBERS.containsAll(parts.keySet());
         StringBuilder id = new StringBuilder(isNamed || needsId ? "" : own);
         for (String name : Meaning.ID_PARTS) {
             String part = parts.get(name);

@@ -51,6 +51,9 @@ public final class TextReadings {
      * @param sensor a valid id for all readings, whatever the text says; null to let the text decide
      */
     public Result lines(String sensor, String text) {
+        if (!text.isEmpty() && text.indexOf('\n') < 0 && text.indexOf('\r') < 0) {
+            return read(sensor, List.of(text), parser::reading); // as most requests are; a stream of lines costs more than the line
+        }
         String first = text.stripLeading().lines().findFirst().orElse("").strip();
         boolean isObject = first.startsWith("{") && !first.endsWith("}") && text.stripTrailing().endsWith("}");
         return read(sensor, isObject ? List.of(text) : text.lines()::iterator, parser::reading);
