@@ -13,10 +13,13 @@ import java.util.stream.Stream;
 
 /**
  * Three peers, of which one that does not lead takes readings over HTTP: single ones of many devices, and batches beside the same lines on
- * its standard input. Everything runs twice, and the second time counts.
+ * its standard input. Batches run twice, and the second time counts. Single readings are measured in peers that have just started, where
+ * Java mostly compiles, and again after a fixed number of requests.
  */
 final class Devices {
     private static final int DEVICES = 100;
+    /** Java's optimising compiler takes up a method after some 15,000 calls. */
+    private static final int WARM_UP_REQUESTS = 40_000;
     private static final int BATCH_LINES = 5_000;
     private static final int SENDERS = 4;
     private static final int SENSORS_OF_A_SENDER = 5;
@@ -50,8 +53,11 @@ final class Devices {
             group.start(2);
             group.awaitView();
             Devices devices = new Devices(group, port);
-            devices.singles(results, "single, own time", true, isQuick ? 1 : 3);
-            devices.singles(results, "single, no time", false, isQuick ? 1 : 2);
+            int seconds = isQuick ? 1 : 3;
+            results.put("devices", "single, own time, fresh", "over HTTP", "/s", devices.singles(true, seconds, Long.MAX_VALUE));
+            devices.singles(true, LIMIT_SECONDS, WARM_UP_REQUESTS / DEVICES / (isQuick ? 10 : 1));
+            results.put("devices", "single, own time", "over HTTP", "/s", devices.singles(true, seconds, Long.MAX_VALUE));
+            results.put("devices", "single, no time", "over HTTP", "/s", devices.singles(false, seconds, Long.MAX_VALUE));
             devices.batches(results, "batches, CSV", "/in", isQuick ? 10 : 50,
                     (sensor, second) -> sensor + ',' + Instant.ofEpochSecond(second) + ",21.5,46.1,1013.2\n");
             devices.batches(results, "batches, InfluxDB", "/write?precision=s", isQuick ? 1 : 4,
@@ -59,23 +65,21 @@ final class Devices {
         }
     }
 
-    private void singles(Results results, String row, boolean hasTime, int seconds) throws Exception {
-        double rate = 0;
-        for (int pass = 0; pass < 2; pass++) {
-            String name = "pass" + ++passes + '-';
-            long began = System.nanoTime();
-            long answers = together(DEVICES, (device, client) -> {
-                long sent = 0;
-                for (; sent == 0 || System.nanoTime() - began < seconds * 1_000_000_000L; sent++) {
-                    String time = hasTime ? "\"time\":\"" + Instant.ofEpochSecond(FIRST_SECOND + sent) + "\"," : "";
-                    client.post("/in/" + name + device, ("{" + time + "\"temp\":21.5,\"hum\":46}").getBytes(StandardCharsets.US_ASCII));
-                }
-                return sent;
-            });
-            rate = answers / secondsSince(began);
-            verify(name, DEVICES, answers);
-        }
-        results.put("devices", row, "over HTTP", "/s", rate);
+    /** Answers a second, until the time is up or each device has sent {@code most}. Connecting and making the sensors' files count. */
+    private double singles(boolean hasTime, int seconds, long most) throws Exception {
+        String name = "pass" + ++passes + '-';
+        long began = System.nanoTime();
+        long answers = together(DEVICES, (device, client) -> {
+            long sent = 0;
+            for (; sent == 0 || sent < most && System.nanoTime() - began < seconds * 1_000_000_000L; sent++) {
+                String time = hasTime ? "\"time\":\"" + Instant.ofEpochSecond(FIRST_SECOND + sent) + "\"," : "";
+                client.post("/in/" + name + device, ("{" + time + "\"temp\":21.5,\"hum\":46}").getBytes(StandardCharsets.US_ASCII));
+            }
+            return sent;
+        });
+        double rate = answers / secondsSince(began);
+        verify(name, DEVICES, answers);
+        return rate;
     }
 
     private void batches(Results results, String row, String target, int each, LineForm form) throws Exception {

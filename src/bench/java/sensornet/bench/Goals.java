@@ -160,6 +160,7 @@ final class Goals {
     private void devices() {
         section = "devices";
         add(new Goal("answers to 100 devices that post single readings", get("single, own time", "over HTTP"), 2_000, false, "/s", ""));
+        add(new Goal("... without their own time", get("single, no time", "over HTTP"), 2_000, false, "/s", ""));
         atLeast(0.5, get("batches, CSV", "ratio"), "batches over HTTP: ratio to stdin, CSV");
         atLeast(0.5, get("batches, InfluxDB", "ratio"), "... InfluxDB's lines");
     }
