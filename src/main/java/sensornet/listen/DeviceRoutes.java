@@ -3,10 +3,12 @@ package sensornet.listen;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
@@ -25,12 +27,18 @@ final class DeviceRoutes {
         byte[] read(Rejection ifLarge) throws IOException;
     }
 
+    private record Refused(String line, long nanos) {
+    }
+
+    private static final Duration TROUBLE_LASTS = Duration.ofHours(1);
     private static final Logger LOG = LoggerFactory.getLogger(DeviceRoutes.class);
     private static final String IN = "/in/";
     private static final Set<String> INFLUX_WRITES = Set.of("/write", "/api/v2/write");
     /** The paths without an id. The last three are preset in weather stations. */
     private static final Set<String> UNNAMED = Set.of("", "/in", "/data/report", "/weatherstation/updateweatherstation.php",
             "/weatherstation/updateweatherstation.asp");
+    private static final Set<String> IDS = Set.of("id", "sensor", "sensor_id", "name", "device");
+    private static final Pattern DAY = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
     private static final Map<String, TimeUnit> PRECISIONS = Map.of("n", TimeUnit.NANOSECONDS, "ns", TimeUnit.NANOSECONDS,
             "u", TimeUnit.MICROSECONDS, "us", TimeUnit.MICROSECONDS, "ms", TimeUnit.MILLISECONDS, "s", TimeUnit.SECONDS,
             "m", TimeUnit.MINUTES, "h", TimeUnit.HOURS);
@@ -41,6 +49,8 @@ final class DeviceRoutes {
     private final Duration patience;
     private final Counters counters;
     private final RateLimitedLog log = new RateLimitedLog(LOG, 3, Duration.ofMinutes(10));
+    private volatile boolean hasRecorded;
+    private volatile Refused refused;
 
     /** @param patience how long the group may take */
     DeviceRoutes(ListenSettings settings, UploadParser parser, UploadQueue queue, Duration patience, Counters counters) {
@@ -116,11 +126,21 @@ final class DeviceRoutes {
         }
         Map<String, String> values = fields;
         values.keySet().removeIf(name -> DeviceToken.isParameter(name) || name.equals("_"));
-        if (!isForm && !values.isEmpty() && values.values().stream().anyMatch(Numbers::isNumber)) {
-            throw new Rejection(400, "both the URL and the body have values: send them in one place");
+        if (!isForm) {
+            values.forEach((name, value) -> checkBesideBody(name, value, sensor));
         }
         Upload upload = record(() -> isForm ? parser.values(sensor, values) : parser.text(sensor, body));
         return DeviceAnswer.text(200, "ok" + (upload.remark() == null ? "" : ", but " + upload.remark()));
+    }
+
+    /** A parameter beside JSON or lines is not read, so it must be nothing that belongs to the reading. */
+    private static void checkBesideBody(String name, String value, String sensor) {
+        if (Numbers.isNumber(value) || DAY.matcher(value).lookingAt()) {
+            throw new Rejection(400, "both the URL and the body have values: send them in one place");
+        }
+        if (sensor == null && IDS.contains(name.toLowerCase(Locale.ROOT))) {
+            throw new Rejection(400, "the parameter " + name + " does not name the sensor of a body: send it to /in/SENSOR");
+        }
     }
 
     private static void checkId(String sensor) {
@@ -159,11 +179,25 @@ final class DeviceRoutes {
         try {
             Upload upload = parse.get();
             queue.record(upload, System.nanoTime() + patience.toNanos()); // from now: a slow host must get through a large batch too
+            if (upload.size() > 0) {
+                hasRecorded = true;
+            }
             return upload;
         } catch (RuntimeException e) {
             parser.forgetRepeats();
             throw e;
         }
+    }
+
+    /**
+     * Why the last request with content was refused, if this port has never recorded any; otherwise null. A port that gets no requests
+     * is in order: it may be the spare one for devices that send to another host.
+     *
+     * @param now as {@link System#nanoTime}
+     */
+    String trouble(long now) {
+        Refused last = refused;
+        return hasRecorded || last == null || now - last.nanos() > TROUBLE_LASTS.toNanos() ? null : last.line();
     }
 
     /**
@@ -174,8 +208,11 @@ final class DeviceRoutes {
     DeviceAnswer rejected(RequestHead head, Rejection why, String client) {
         String message = settings.masked(why.getMessage()); // only for the log: in an answer, a mask would confirm a guess
         counters.count("device_requests_" + why.status());
-        log.warn(Integer.toString(why.status()), "Sensor " + settings.sensor() + ": a request of " + client + " got " + why.status() + ": "
-                + message);
+        String line = "a request of " + client + " got " + why.status() + ": " + message;
+        log.warn(Integer.toString(why.status()), "Sensor " + settings.sensor() + ": " + line);
+        if (head != null && why.status() != 404 && (head.hasBody() || !head.query().isEmpty())) {
+            refused = new Refused(line, System.nanoTime());
+        }
         if (head == null || !INFLUX_WRITES.contains(head.path())) {
             return DeviceAnswer.text(why.status(), why.getMessage());
         }

@@ -16,6 +16,8 @@ final class FormFields {
     /** A Shelly appends {@code ?hum=46} also to a URL that has a query. */
     private static final Pattern BETWEEN = Pattern.compile("[&?]");
     private static final Pattern PAIRS = Pattern.compile("&?[^\\s=&,;|:{\\[]++=(?:[^=&\\n]*+|[^&\\n]*+&[^\\n]*+)");
+    /** The line of a sketch with one value, such as {@code T=22.75C}. It has nothing that a form would have encoded. */
+    private static final Pattern WITH_UNIT = Pattern.compile("(?!(?i:token|password|passkey)=)\\p{L}\\w*+=-?[\\d.]++ ?[\\p{L}%\\u00b0]++");
     /** A time whose plus was not encoded, and so became a blank. */
     private static final Pattern LOST_PLUS = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:[\\d:.]+) (\\d\\d:?\\d\\d)");
 
@@ -24,7 +26,7 @@ final class FormFields {
 
     /** The content decides: {@code curl -d} calls everything a form, and sketches call a form anything. */
     static boolean isForm(String body) {
-        return body.indexOf('=') >= 0 && PAIRS.matcher(body.strip()).matches();
+        return body.indexOf('=') >= 0 && PAIRS.matcher(body.strip()).matches() && !WITH_UNIT.matcher(body.strip()).matches();
     }
 
     /** The fields in their order. A name may be repeated only with the same value. */

@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
 import sensornet.feed.RecordFeed;
 import sensornet.sensor.SensorSpec;
+import sensornet.sensor.SilentSensor;
+import sensornet.sensor.guard.BuildTime;
+import sensornet.sensor.guard.ClockCheck;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.RecordedIds;
 import sensornet.submit.Submitter;
@@ -25,8 +28,11 @@ public final class Listeners implements AutoCloseable {
     /** Many HTTP clients of small devices give up after five seconds. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
+    private record Started(String sensor, int port, UploadParser parser, DeviceRoutes routes) {
+    }
+
     private final Map<ListenSettings, DeviceServer> servers = new LinkedHashMap<>();
-    private final List<UploadParser> parsers = new CopyOnWriteArrayList<>();
+    private final List<Started> started = new CopyOnWriteArrayList<>();
     private UploadQueue queue;
 
     private Listeners() {
@@ -57,15 +63,18 @@ public final class Listeners implements AutoCloseable {
             return;
         }
         queue = new UploadQueue(submitter, new LatestTimes(feed.past(), new JournalTail(feed)));
+        Clock clock = Clock.systemUTC();
+        ClockCheck check = new ClockCheck((payloads, count) -> { }, clock, BuildTime.get(), LOG::warn, LOG::info);
         for (Map.Entry<ListenSettings, DeviceServer> each : servers.entrySet()) {
             ListenSettings settings = each.getKey();
             if (settings.token() != null && settings.token().isShort()) {
                 LOG.warn("Sensor {}: a token of less than 16 characters can be guessed: make one with openssl rand -hex 12",
                         settings.sensor());
             }
-            UploadParser parser = new UploadParser(settings, Clock.systemUTC(), new FormerIds(new RecordedIds(directory)::has, null));
-            parsers.add(parser);
-            each.getValue().start(new DeviceRoutes(settings, parser, queue, PATIENCE, counters));
+            UploadParser parser = new UploadParser(settings, clock, new FormerIds(new RecordedIds(directory)::has, null), check::note);
+            DeviceRoutes routes = new DeviceRoutes(settings, parser, queue, PATIENCE, counters);
+            started.add(new Started(settings.sensor(), each.getValue().port(), parser, routes));
+            each.getValue().start(routes);
         }
     }
 
@@ -76,7 +85,14 @@ public final class Listeners implements AutoCloseable {
 
     /** How many values came and were not recorded although their request was. */
     public long omitted() {
-        return parsers.stream().mapToLong(UploadParser::omitted).sum();
+        return started.stream().mapToLong(each -> each.parser().omitted()).sum();
+    }
+
+    /** The ports to which devices send, and which have refused all of it. */
+    public List<SilentSensor> silent() {
+        long now = System.nanoTime();
+        return started.stream().map(each -> new SilentSensor(each.sensor(), "listen:" + each.port(), each.routes().trouble(now)))
+                .filter(each -> each.reason() != null).toList();
     }
 
     @Override

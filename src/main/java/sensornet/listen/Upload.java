@@ -19,6 +19,7 @@ final class Upload {
     private int[] starts = new int[2];
     private long[] times = new long[1];
     private int size;
+    private int withoutTime;
     private long latest = NO_OWN_TIME;
     private boolean isSentOnce;
     private String remark;
@@ -49,6 +50,7 @@ final class Upload {
         System.arraycopy(from, start, bytes, at, end - start);
         int time = Scan.indexOf(bytes, at + ID_START, next, Payload.BAR) + 1;
         times[size] = hasOwnTime ? Times.millis(bytes, time, Scan.indexOf(bytes, time, next, Payload.BAR)) : NO_OWN_TIME;
+        withoutTime += hasOwnTime ? 0 : 1;
         latest = Math.max(latest, times[size]);
         starts[++size] = next;
     }
@@ -87,6 +89,11 @@ final class Upload {
         return times[index];
     }
 
+    /** How many readings have {@link #NO_OWN_TIME}. */
+    int withoutTime() {
+        return withoutTime;
+    }
+
     /** The greatest {@link #ownTime}. */
     long latest() {
         return latest;
@@ -99,7 +106,7 @@ final class Upload {
 
     /** Whether its sender can make up for a 503. A reading without a time cannot be sent again as the same reading. */
     boolean canBeRepeated() {
-        return !isSentOnce && Arrays.stream(times, 0, size).noneMatch(time -> time == NO_OWN_TIME);
+        return !isSentOnce && withoutTime == 0;
     }
 
     /** What was left out, in one line; or null. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ final class UploadParser {
 
     private final ListenSettings settings;
     private final Clock clock;
+    private final IntConsumer stamped;
     private final SourceSetup setup;
     private final Spells spells;
     private final RateLimitedLog log = new RateLimitedLog(LOG, 50, Duration.ofMinutes(10));
@@ -49,6 +51,12 @@ final class UploadParser {
     private volatile long omitted;
 
     UploadParser(ListenSettings settings, Clock clock, FormerIds former) {
+        this(settings, clock, former, count -> { });
+    }
+
+    /** @param stamped told how many readings of a request have got their time from that clock, if any */
+    UploadParser(ListenSettings settings, Clock clock, FormerIds former, IntConsumer stamped) {
+        this.stamped = stamped;
         this.settings = settings;
         this.clock = clock;
         String sensor = settings.sensor();
@@ -137,6 +145,10 @@ final class UploadParser {
         }
         if (dropsRepeats) {
             made.markSentOnce(); // a copy that comes while this one waits is dropped
+        }
+        int withoutTime = made.withoutTime();
+        if (withoutTime > 0) {
+            stamped.accept(withoutTime);
         }
         return made;
     }

@@ -1,6 +1,7 @@
 package sensornet.listen;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.listen.ListenerRig.assertStatus;
 
@@ -9,12 +10,18 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.sensor.guard.ClockCheck;
+import sensornet.sensor.source.FormerIds;
 import sensornet.submit.MemoryRecord;
 
 /** What devices send, and what becomes of it. */
@@ -86,6 +93,8 @@ class DeviceRoutesTest {
             assertStatus(400, rig.post("/in/a", body));
         }
         assertStatus(400, rig.post("/in/a?hum=4", "{\"temp\":1}"));
+        assertStatus(400, rig.post("/in/a?time=2026-01-01T00:00:00Z", "{\"temp\":1}"));
+        assertStatus(400, rig.post("/in?sensor=attic", "{\"temp\":1}"));
         assertStatus(405, rig.raw("HEAD /in/a?temp=1 HTTP/1.1\r\n\r\n"));
         assertStatus(404, rig.get("/status"));
         assertEquals(List.of(), rig.rows());
@@ -108,6 +117,55 @@ class DeviceRoutesTest {
         assertStatus(200, rig.get("/ping?verbose=true"));
         assertTrue(rig.get("/health").contains("\"status\":\"pass\""));
         assertTrue(rig.post("/query", "q=CREATE+DATABASE+x").endsWith("{\"results\":[{\"statement_id\":0}]}\n"));
+    }
+
+    @Test
+    void anInfluxValueThatIsNoneIsABadLine() throws IOException {
+        for (String line : List.of("m temp=abc", "m temp=1,state=open", "m temp=21.5C", "m n=1.5i", "m temp=21.5.1 1767225600")) {
+            String answer = rig.post("/write", "m temp=2\n" + line);
+            assertStatus(400, answer);
+            assertTrue(answer.contains("line 2: "), answer);
+        }
+        assertEquals(List.of(), rig.rows());
+        // A sketch prints nan for a probe that fails, and its other values count.
+        assertStatus(204, rig.post("/write", "m temp=nan,hum=40,a=-Inf,b=TRUE,c=f,d=3u,e=.5,g=1.,h=-1.5E+3,i=\"open\""));
+        assertEquals(List.of("m now humidity_pct=40 b=1 c=0 d=3 e=0.5 g=1 h=-1.5E+3"), rig.rows());
+    }
+
+    @Test
+    void oneValueWithItsUnitIsALineAndNoForm() throws IOException {
+        for (String body : List.of("T=22.75C", "H=41.5%\r\n", "temp=-3+%C2%B0C", "depth=3 fathoms")) {
+            assertStatus(200, rig.post("/in/a", body));
+        }
+        assertEquals(List.of("a now temperature_c=22.75", "a now humidity_pct=41.5", "a now temperature_c=-3", "a now depth_fathoms=3"),
+                rig.rows());
+    }
+
+    @Test
+    void aPortThatHasOnlyRefusedReadingsSaysWhy() throws IOException {
+        try (ListenerRig locked = new ListenerRig(dir, new MemoryRecord(), "1234+5678")) {
+            assertStatus(401, locked.get("/"));
+            assertStatus(404, locked.get("/favicon.ico?v=1"));
+            assertNull(locked.routes().trouble(System.nanoTime()), "a spare port that somebody has looked at is in order");
+            assertStatus(401, locked.get("/in/a?temp=1"));
+            String trouble = locked.routes().trouble(System.nanoTime());
+            assertTrue(trouble.contains("got 401: the token is missing or wrong"), trouble);
+            assertNull(locked.routes().trouble(System.nanoTime() + TimeUnit.HOURS.toNanos(2)));
+            assertStatus(200, locked.get("/in/a?temp=1&token=1234+5678"));
+            assertStatus(401, locked.get("/in/a?temp=1"));
+            assertNull(locked.routes().trouble(System.nanoTime()));
+        }
+    }
+
+    @Test
+    void readingsThatGetTheTimeOfThisHostHaveItsClockChecked() {
+        List<String> log = new ArrayList<>();
+        ClockCheck check = new ClockCheck((payloads, count) -> { }, ListenerRig.CLOCK, Instant.MAX, log::add, log::add);
+        UploadParser parser = new UploadParser(ListenerRig.settings(null), ListenerRig.CLOCK, FormerIds.NONE, check::note);
+        parser.values("a", Map.of("temp", "1", "time", "2026-01-01T00:00:00Z"));
+        assertEquals(List.of(), log);
+        parser.values("a", Map.of("temp", "1"));
+        assertTrue(log.toString().contains("The clock of this host is not set"), log::toString);
     }
 
     @Test

@@ -42,6 +42,7 @@ class ListenSettingsTest {
         assertRefused("token-file=none", List.of("listen:8086"));
         assertRefused("must end in a port", List.of("listen:0.0.0.0:80"));
         assertRefused("must end in a port", List.of("listen:65536"));
+        assertRefused("its own time is recorded once", List.of("listen:1"), "shared=true");
         assertRefused("twice", List.of("listen:1", "listen:1"), "token-file=none");
         assertRefused("names no listen: source", List.of("a=listen:1"), "b:token-file=none");
         assertRefused("does not exist", List.of("listen:1"), "token-file=" + dir.resolve("missing"));

@@ -38,6 +38,7 @@ final class ListenerRig implements AutoCloseable {
     private final UploadParser parser;
     private final ListenSettings settings;
     private DeviceServer server;
+    private DeviceRoutes routes;
 
     /** @param token null for none */
     ListenerRig(Path empty, MemoryRecord record, String token, String... options) throws IOException {
@@ -81,7 +82,12 @@ final class ListenerRig implements AutoCloseable {
             server.close();
         }
         server = new DeviceServer("own", InetAddress.getLoopbackAddress(), 0, bounds, memory);
-        server.start(new DeviceRoutes(settings, parser, queue, patience, new Counters()));
+        routes = new DeviceRoutes(settings, parser, queue, patience, new Counters());
+        server.start(routes);
+    }
+
+    DeviceRoutes routes() {
+        return routes;
     }
 
     DeviceServer server() {

@@ -47,11 +47,12 @@ public final class ClockCheck implements ReadingSink {
 
     @Override
     public void put(byte[] payloads, int count) throws InterruptedException {
-        check(count);
+        note(count);
         sink.put(payloads, count);
     }
 
-    private synchronized void check(int count) {
+    /** So many readings have been taken now. For a source that does not pass them through here. */
+    public synchronized void note(int count) {
         Instant now = clock.instant();
         long nowNanos = nanos.getAsLong();
         Duration leap = Duration.between(lastTime, now).minusNanos(nowNanos - lastNanos);

@@ -5,14 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import sensornet.payload.Numbers;
 import sensornet.payload.QuantityNames;
+import sensornet.sensor.source.Texts;
 
 /**
  * Reads a line of InfluxDB's protocol: {@code weather,place=attic temperature=21.5,co2=612i 1704366331000000000}. The
  * measurement and its tags name the sensor, unless there is a tag {@code sensor_id}, as in lines from peers.
  */
 final class InfluxLine {
-    private static final Pattern WHOLE = Pattern.compile("^([-+]?\\d+)[iu]$");
+    private static final Pattern WHOLE = Pattern.compile("^([-+]?\\d+)[iu.]$");
+    private static final Pattern OTHER_VALUE = Pattern.compile("(?i)true|false|null|none|ovf|[-+]?(?:nan|inf(?:inity)?|(?:\\d++\\.?\\d*+|\\.\\d++)(?:e[-+]?\\d++)?)");
+    /** The fields that are made of a tag and of the time. */
+    private static final List<String> OF_THE_LINE = List.of(Meaning.SENSOR_ID, "timestamp");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");
 
     private final String line;
@@ -29,6 +34,22 @@ final class InfluxLine {
      */
     static List<Field> fields(String line, TimeUnit precision) {
         return line.indexOf('=') < 0 ? null : new InfluxLine(line).read(precision);
+    }
+
+    /**
+     * For a sender that is answered, and would delete its copy: a value without quotes is a number, a truth value or the word that a
+     * sketch prints for a failed probe.
+     *
+     * @param fields from {@link #fields}
+     * @throws IllegalArgumentException with one line
+     */
+    static void checkValues(List<Field> fields) {
+        for (Field field : fields) {
+            boolean isValue = !field.quoted() && field.series() == null && !OF_THE_LINE.contains(field.path());
+            if (isValue && !Numbers.isNumber(field.text()) && !OTHER_VALUE.matcher(field.text()).matches()) {
+                throw new IllegalArgumentException("the value " + Texts.shown(field.text()) + " is no number, true or false, and text needs quotes");
+            }
+        }
     }
 
     private List<Field> read(TimeUnit precision) {
@@ -129,7 +150,7 @@ final class InfluxLine {
     }
 
     private static String withoutType(String value) {
-        return value.endsWith("i") || value.endsWith("u") ? WHOLE.matcher(value).replaceFirst("$1") : value;
+        return value.endsWith("i") || value.endsWith("u") || value.endsWith(".") ? WHOLE.matcher(value).replaceFirst("$1") : value;
     }
 
     private static String plain(String word) {

@@ -269,6 +269,7 @@ final class StdinParser implements LinePump.Lines {
         if (influx == null) {
             throw new IllegalArgumentException("not MEASUREMENT[,TAG=VALUE...] FIELD=VALUE[,...] [TIME]: " + Texts.shown(text));
         }
+        InfluxLine.checkValues(influx);
         return fields.live(influx, text);
     }
 
