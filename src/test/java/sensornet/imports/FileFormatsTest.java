@@ -20,7 +20,11 @@ import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.imports.file.FileLimits;
+import sensornet.imports.file.InputFile;
 import sensornet.imports.file.UnreadableFile;
+import sensornet.imports.plan.FilePlanner;
+import sensornet.imports.plan.ImportOptions;
+import sensornet.imports.send.RowSpool;
 
 /** Workbooks, archives and the limits of a file. */
 class FileFormatsTest {
@@ -44,6 +48,16 @@ class FileFormatsTest {
     private static void assertRefused(Path file, String part) {
         String message = assertThrows(UnreadableFile.class, () -> Imported.of(file, List.of())).getMessage();
         assertTrue(message.contains(part), message);
+    }
+
+    @Test
+    void theProgressOfReadingReachesItsEnd() throws Exception {
+        Path file = Files.writeString(directory.resolve("s.csv"), "time,temp\n" + "2025-01-01T00:00Z,1\n".repeat(3));
+        long[] left = {1};
+        try (InputFile input = new InputFile(file, (done, all) -> left[0] = all - done); RowSpool spool = new RowSpool()) {
+            new FilePlanner(ImportOptions.NONE, spool, Imported.NOW).convert("s.csv", input.sheets());
+        }
+        assertTrue(left[0] <= 0, left[0] + " bytes left");
     }
 
     @Test

@@ -23,6 +23,7 @@ import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
 import sensornet.export.table.RequestOptions;
+import sensornet.sensor.source.Texts;
 
 /** What {@code export} and {@code report} share: their options become a query, and a peer's answer goes to a file or to stdout. */
 final class Download {
@@ -33,6 +34,7 @@ final class Download {
     private static final int ROUNDS_WHILE_BUSY = 6;
     private static final long PAUSE_MS = 2_000;
     private static final int BUFFER = 64 * 1_024;
+    private static final String OTHER_FORMATS = "(?is).*\\.(?:pdf|xlsx?|ods|docx?|json|gz|zip)";
 
     private final ParseResult line;
     private final Map<String, List<String>> values = new LinkedHashMap<>();
@@ -58,6 +60,10 @@ final class Download {
         output = file.equals("-") ? null : PathText.of("--output " + file, file);
         formats.stream().filter(format -> file.toLowerCase(Locale.ROOT).endsWith("." + format))
                 .forEach(format -> values.putIfAbsent("format", List.of(format)));
+        if (!values.containsKey("format") && file.matches(OTHER_FORMATS)) {
+            throw new UsageException("--output " + Texts.shown(file) + " would not be what its name says: end it in ."
+                    + String.join(" or .", formats) + (formats.contains("html") ? ". For a PDF, print the page from a browser" : ""));
+        }
     }
 
     /** Adds the options that choose sensors and quantities. */

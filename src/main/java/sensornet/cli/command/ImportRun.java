@@ -33,6 +33,7 @@ final class ImportRun implements Closeable {
     private final PrintStream err;
     private final List<InputFile> files = new ArrayList<>();
     private final StringBuilder plans = new StringBuilder();
+    private final ProgressBar reading;
     private RowSpool spool = new RowSpool();
     private Transfer transfer;
 
@@ -41,12 +42,13 @@ final class ImportRun implements Closeable {
         this.clock = clock;
         this.out = out;
         this.err = err;
+        reading = new ProgressBar(err);
     }
 
     /** An answer holds for all files, so they are read again after each. */
     void plan(ImportOptions given, ImportPrompt prompt) throws UsageException, IOException {
         for (String name : names) {
-            files.add(new InputFile(name.equals(STDIN) ? null : PathText.of(name, name)));
+            files.add(new InputFile(name.equals(STDIN) ? null : PathText.of(name, name), reading::show));
         }
         ImportOptions options = given;
         FilePlanner planner = new FilePlanner(options, spool, clock.instant());
@@ -81,6 +83,7 @@ final class ImportRun implements Closeable {
         } catch (FileSystemException e) {
             throw new IOException(Table.printable(Texts.reason(e)), e);
         } finally {
+            reading.clear();
             file.release();
         }
     }

@@ -34,6 +34,7 @@ final class ProgressBar {
         if (shown) {
             err.print("\r" + " ".repeat(WIDTH + 8) + "\r");
             err.flush();
+            shown = false;
         }
     }
 }

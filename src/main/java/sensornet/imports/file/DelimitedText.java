@@ -32,12 +32,13 @@ final class DelimitedText {
         long number = 0;
         for (String line = next(lines); line != null; line = next(lines)) {
             long first = ++number;
-            if (hasOddQuotes(line)) {
+            List<String> cells = separator == BLANKS ? null : usual(line);
+            if (cells == null && hasOddQuotes(line)) {
                 List<String> rest = opening.matcher(line).find() ? restOfRecord(lines, line.length()) : List.of();
                 number += rest.size();
                 line = rest.isEmpty() ? line.replace("\"", "") : line + ' ' + String.join(" ", rest);
             }
-            sink.accept(TextRecord.of(first, split(line)));
+            sink.accept(TextRecord.of(first, cells != null ? cells : split(line)));
         }
     }
 
@@ -74,22 +75,38 @@ final class DelimitedText {
     }
 
     private List<String> split(String line) throws IOException {
-        if (line.indexOf('"') >= 0) {
+        if (separator != BLANKS || line.indexOf('"') >= 0) {
             List<String> cells = quoted(line);
             // A spreadsheet that took the whole line for one cell saves it in quotes.
             boolean isWrapped = cells.size() == 1 && separator != BLANKS && !hasOddQuotes(cells.get(0));
             return isWrapped ? quoted(cells.get(0)) : cells;
         }
-        if (separator == BLANKS) {
-            return Arrays.asList(GAP.split(line.startsWith("# ") ? '#' + line.substring(1).strip() : line.strip()));
-        }
+        return Arrays.asList(GAP.split(line.startsWith("# ") ? '#' + line.substring(1).strip() : line.strip()));
+    }
+
+    /** The short way for a line whose quotes, if any, only stand around whole cells; null for any other. */
+    private List<String> usual(String line) {
         List<String> cells = new ArrayList<>();
-        int from = 0;
-        for (int to = line.indexOf(separator); to >= 0; to = line.indexOf(separator, from)) {
-            cells.add(line.substring(from, to));
-            from = to + 1;
+        int quote = line.indexOf('"');
+        int to = -1;
+        while (to < line.length()) {
+            int from = to + 1;
+            if (from == quote) {
+                to = line.indexOf('"', from + 1) + 1;
+                if (to == 0 || (to < line.length() ? line.charAt(to) != separator : from == 0)) {
+                    return null;
+                }
+                cells.add(line.substring(from + 1, to - 1));
+                quote = line.indexOf('"', to);
+            } else {
+                int next = line.indexOf(separator, from);
+                to = next < 0 ? line.length() : next;
+                if (quote >= 0 && quote < to) {
+                    return null;
+                }
+                cells.add(line.substring(from, to));
+            }
         }
-        cells.add(line.substring(from));
         return cells;
     }
 

@@ -2,6 +2,7 @@ package sensornet.imports.file;
 
 import java.io.Closeable;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,14 +22,29 @@ public final class InputFile implements Closeable {
         ScratchFile get() throws IOException;
     }
 
+    /** Told while a text is read. */
+    @FunctionalInterface
+    public interface Progress {
+        /** @param all an estimate, which {@code done} may pass or never reach */
+        void at(long done, long all);
+    }
+
     private final Path path;
+    private final Progress progress;
+    private long bytesRead;
+    private long bytesExpected;
     private ScratchFile cells;
     /** What came through a pipe, which cannot be read twice. */
     private ScratchFile copy;
 
     /** @param path null for the standard input */
     public InputFile(Path path) {
+        this(path, (done, all) -> { });
+    }
+
+    public InputFile(Path path, Progress progress) {
         this.path = path;
+        this.progress = progress;
     }
 
     /** They can be read until {@link #release}. */
@@ -42,6 +58,9 @@ public final class InputFile implements Closeable {
         try (InputStream in = bytes()) {
             magic = new String(in.readNBytes(4), StandardCharsets.ISO_8859_1);
         }
+        boolean isPacked = magic.startsWith("\u001f\u008b");
+        bytesRead = 0;
+        bytesExpected = (isPacked ? 3 : 2) * size; // to plan, to convert, and to check an archive
         if (magic.equals("PK\3\4")) {
             if (copy != null) {
                 throw new UnreadableFile("a workbook cannot come through a pipe: name its file");
@@ -54,7 +73,7 @@ public final class InputFile implements Closeable {
         if (magic.equals("%PDF")) {
             throw new UnreadableFile("it is a PDF: export the readings as CSV or XLSX with the logger's own program");
         }
-        return List.of(TextFormat.open(magic.startsWith("\u001f\u008b") ? unpacked(size) : new TextFile(this::bytes), this::scratch));
+        return List.of(TextFormat.open(isPacked ? unpacked(size) : new TextFile(this::bytes), this::scratch));
     }
 
     private TextFile unpacked(long size) throws IOException {
@@ -67,7 +86,15 @@ public final class InputFile implements Closeable {
     }
 
     private InputStream bytes() throws IOException {
-        return copy != null ? copy.from(0) : Files.newInputStream(path);
+        return new FilterInputStream(copy != null ? copy.from(0) : Files.newInputStream(path)) {
+            @Override
+            public int read(byte[] bytes, int from, int length) throws IOException {
+                progress.at(bytesRead, Math.max(1, bytesExpected));
+                int n = in.read(bytes, from, length);
+                bytesRead += Math.max(0, n);
+                return n;
+            }
+        };
     }
 
     private long copy() throws IOException {

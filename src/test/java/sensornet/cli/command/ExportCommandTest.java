@@ -143,6 +143,11 @@ class ExportCommandTest {
     }
 
     @Test
+    void aFileNameThatPromisesAnotherFormatIsRefused() {
+        assertTrue(refusal("--output", dir.resolve("old.XLS").toString()).contains("end it in .csv or .xlsx"));
+    }
+
+    @Test
     void tooManyRowsForExcelAreRefusedAndTheOldFileStays() throws IOException {
         record.add("f", "2026-01-01T00:00:00Z", Duration.ofSeconds(9_000), 120, i -> "1");
         Path file = Files.writeString(dir.resolve("out.xlsx"), "before");
