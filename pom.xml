@@ -41,7 +41,10 @@
     <quick.processTests>${project.basedir}/config/quick-process-tests.txt</quick.processTests>
     <test.forks>3</test.forks>
     <sim.from>1</sim.from>
-    <sim.seeds>300</sim.seeds>
+    <sim.seeds>200</sim.seeds>
+    <longTests>**/DefectsTest.java, **/ExplorerTest.java, **/ForgedWordsTest.java, **/FuzzTest.java, **/HeardModelTest.java,
+      **/HistoryCheckerTest.java, **/MakeCertsTest.java, **/PoisonTest.java, **/PolledModelTest.java, **/StoreCrashTest.java,
+      **/TlsLinksTest.java</longTests>
     <full.longTests>none</full.longTests>
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <git.commit.time>unknown</git.commit.time>
@@ -331,11 +334,8 @@
           <forkCount>${test.forks}</forkCount>
           <excludes>
             <!-- These take long. mvn verify runs the sweep, and -Pfull all of them. -->
-            <exclude>**/DefectsTest.java</exclude>
-            <exclude>**/FuzzTest.java</exclude>
-            <exclude>**/MakeCertsTest.java</exclude>
             <exclude>**/SimulationSweepTest.java</exclude>
-            <exclude>**/TlsLinksTest.java</exclude>
+            <exclude>${longTests}</exclude>
           </excludes>
           <systemPropertyVariables>
             <!-- The tests write hundreds of keystores, whose passwords need not resist guessing. -->
@@ -681,7 +681,7 @@
       <id>full</id>
       <properties>
         <sim.seeds>800</sim.seeds>
-        <full.longTests>**/DefectsTest.java, **/FuzzTest.java, **/MakeCertsTest.java, **/TlsLinksTest.java</full.longTests>
+        <full.longTests>${longTests}</full.longTests>
       </properties>
       <dependencies>
         <dependency>
@@ -734,8 +734,8 @@
       <!-- mvn verify -Pfull,after-quick: only what full adds, for .ci/run, which has just run mvn verify. -->
       <id>after-quick</id>
       <properties>
-        <sim.from>301</sim.from>
-        <sim.seeds>500</sim.seeds>
+        <sim.from>201</sim.from>
+        <sim.seeds>600</sim.seeds>
         <checkstyle.skip>true</checkstyle.skip>
       </properties>
       <build>
