@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class Devices {
     private static final int DEVICES = 100;
-    /** Java's optimising compiler takes up a method after some 15,000 calls. */
+    /** Of each of the two kinds. Java's optimising compiler takes up a method after some 15,000 calls. */
     private static final int WARM_UP_REQUESTS = 40_000;
     private static final int BATCH_LINES = 5_000;
     private static final int SENDERS = 4;
@@ -55,7 +55,9 @@ final class Devices {
             Devices devices = new Devices(group, port);
             int seconds = isQuick ? 1 : 3;
             results.put("devices", "single, own time, fresh", "over HTTP", "/s", devices.singles(true, seconds, Long.MAX_VALUE));
-            devices.singles(true, LIMIT_SECONDS, WARM_UP_REQUESTS / DEVICES / (isQuick ? 10 : 1));
+            int warmUp = WARM_UP_REQUESTS / DEVICES / (isQuick ? 10 : 1);
+            devices.singles(true, LIMIT_SECONDS, warmUp);
+            devices.singles(false, LIMIT_SECONDS, warmUp);
             results.put("devices", "single, own time", "over HTTP", "/s", devices.singles(true, seconds, Long.MAX_VALUE));
             results.put("devices", "single, no time", "over HTTP", "/s", devices.singles(false, seconds, Long.MAX_VALUE));
             devices.batches(results, "batches, CSV", "/in", isQuick ? 10 : 50,
