@@ -2,12 +2,14 @@ package sensornet.sensor.program;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.Ranges;
 import sensornet.sensor.guard.Spells;
+import sensornet.sensor.source.PayloadBuffer;
 import sensornet.sensor.source.ReadingSink;
 import sensornet.sensor.source.SensorSource;
 import sensornet.sensor.source.SourceSetup;
@@ -79,7 +81,7 @@ public final class SerialSource implements SensorSource {
         }
         LOG.debug("Sensor {}: opening {} at {} baud", sensor, port.device(), port.baud());
         // A line without its end was cut off by the unplugging, although cat may end with 0.
-        LinePump pump = new LinePump("Sensor " + sensor, new FromSecondLine(program.stdout(), System::nanoTime), lines, () -> false);
+        LinePump pump = new LinePump("Sensor " + sensor, new FromSecondLine(program.stdout(), System::nanoTime), this::parse, () -> false);
         count(pump);
         Thread watch = silence == null ? null : FollowSource.watch(sensor, port.device(), silence, program, pump);
         try {
@@ -94,6 +96,16 @@ public final class SerialSource implements SensorSource {
             }
         }
         return pump.lines() > 0;
+    }
+
+    /** A bad line is quoted: unlike a file or a program, the port cannot be read a second time to see it. */
+    private boolean parse(byte[] line, int from, int to, PayloadBuffer out) {
+        try {
+            return lines.parse(line, from, to, out);
+        } catch (IllegalArgumentException e) {
+            String shown = Texts.shown(new String(line, from, to - from, StandardCharsets.UTF_8));
+            throw e.getMessage().contains(shown) ? e : new IllegalArgumentException(shown + ": " + e.getMessage(), e);
+        }
     }
 
     /** The same trouble counts once, however long it lasts. */

@@ -25,7 +25,7 @@ public final class LinePump {
     private static final Logger LOG = LoggerFactory.getLogger(LinePump.class);
 
     /** Parses lines. */
-    interface Lines {
+    public interface Lines {
 
         /**
          * Adds the line's reading to {@code out}, which has room for it.

@@ -28,8 +28,9 @@ class SerialSourceTest {
         try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("serial:" + port + "@115200"))) {
             log.await("is not there");
             try (Pty device = new Pty(port)) {
-                device.send("emp:9.5\r\ntemp:-79.5\r\ntemp:-7");
+                device.send("emp:9.5\r\nFailed to read from DHT sensor!\r\ntemp:-79.5\r\ntemp:-7");
                 measuring.await("p|-79.5||");
+                assertEquals(1, log.count("skipped: 'Failed to read from DHT sensor!': "), log.lines()::toString);
             }
             log.await("its end is missing");
             try (Pty device = new Pty(port)) {
