@@ -77,10 +77,13 @@ export function showOffline(refusal) {
 }
 
 function showHosts(s, hosts) {
+  // /status misses only hosts that failed since this one started. An alarm also knows those that were shut down, or went earlier.
+  const gone = board.alarms.filter(({host}) => host && !hosts.some(({id}) => id === host)).map(({host, since}) => [host, since]);
+  const missing = {...Object.fromEntries(gone), ...s.missing_since};
   const rows = [
     ...hosts.map(host => ({...host, ...state(s, host)})),
-    ...Object.entries(s.missing_since).map(([id, since]) => ({id, level: 'bad', state: 'missing for ' + length((now() - Date.parse(since)) / 1000), isMissing: true})),
-    ...board.retired.filter(id => !hosts.some(host => host.id === id) && !Object.hasOwn(s.missing_since, id)).map(id => ({id, level: 'plain', state: 'retired'})),
+    ...Object.entries(missing).map(([id, since]) => ({id, level: 'bad', state: 'missing for ' + length((now() - Date.parse(since)) / 1000), isMissing: true})),
+    ...board.retired.filter(id => !hosts.some(host => host.id === id) && !Object.hasOwn(missing, id)).map(id => ({id, level: 'plain', state: 'retired'})),
   ];
   refill($('hosts'), JSON.stringify([rows.map(row => [row.id, plainLinkTo(row.id), row.isMissing]), board.retired]), () => rows.map(row => make('tr', {'data-host': row.id},
     make('th', {scope: 'row'}, plainLinkTo(row.id) ? link(row.id) : row.id, row.isSelf ? make('small', {}, ' this one') : null),

@@ -195,15 +195,20 @@ public final class CatalogDesk {
                         .map(near -> ": did you mean '" + near + "'?").orElse(": the record has no readings yet"));
     }
 
-    /** One spelling for what looks the same: a Mac and a phone may compose an accent differently. */
+    /**
+     * One spelling for what looks the same: a Mac and a phone may compose an accent differently. Marks that set the direction go, since
+     * they would reverse the value that follows a name in a table or a message.
+     */
     private static String normal(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFC).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ").strip();
+        return Normalizer.normalize(text, Normalizer.Form.NFC).replaceAll("[\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]", "")
+                .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ").strip();
     }
 
     private static String text(String what, String typed, int limit) {
         String text = normal(typed);
-        if (text.isEmpty() || text.length() > limit) {
-            throw new IllegalArgumentException(what + (text.isEmpty() ? " is empty: give one, or use --undo"
+        boolean isInvisible = text.matches("[\\p{Cf}\\p{Z}]*");
+        if (isInvisible || text.length() > limit) {
+            throw new IllegalArgumentException(what + (isInvisible ? " is empty: give one, or use --undo"
                     : " has " + text.length() + " characters: shorten it to " + limit));
         }
         return text;

@@ -107,4 +107,10 @@ class CatalogTest {
         assertEquals(3.17 * 0.4, Derived.VPD.of(25, 60), 0.015);
         assertTrue(Double.isNaN(Derived.DEW_POINT.of(20, 0)) && Double.isNaN(Derived.VPD.of(20, Double.NaN)));
     }
+
+    @Test
+    void aNameCanBeSeenAndDoesNotReverseWhatFollowsIt() {
+        assertEquals("probe is now called Tank", ask(desk -> desk.name("probe", "\u202eTank")));
+        assertTrue(refusal(desk -> desk.name("probe", "\u200b\u00a0")).contains("is empty"));
+    }
 }

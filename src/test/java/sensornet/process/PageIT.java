@@ -363,6 +363,10 @@ class PageIT {
                     + " color: '--line0'}]}, {}).prepare({times: [], limits: [], lines: {late: {pressure_hpa: {least: 1013.25, greatest: 1013.25}}}}))");
             assertEquals("rain_mm,energy_kwh,gas_m3", browser.evaluate("import('/kinds.js').then(m => ['rain_mm', 'rain_mm_h', 'energy_kwh', 'rain',"
                     + " 'total_power_w', 'gas_m3', 'pm25_ug_m3'].filter(name => m.isCounter('x', name)).join())"));
+            assertEquals("Retire", browser.evaluate("Promise.all([import('/alarms.js'), import('/group.js'), fetch('status').then(r => r.json())])"
+                    + ".then(([a, g, s]) => { a.board.alarms.push({host: 'off', kind: 'host', text: 'gone', since: s.peer.time});"
+                    + " g.showGroup(s, g.hostsOf(s, [])); a.board.alarms.pop();"
+                    + " return document.querySelector('[data-host=off] button')?.textContent ?? 'no row'; })"), "a host that only an alarm misses");
             assertEquals("1,2,3", growth(browser, "[5, 7, 10], max: [6, 8, 11]"));
             assertEquals("1,3,2", growth(browser, "[50, 1, 2], max: [51, 53, 3]"), "a reset inside a part");
             assertEquals("1,2,1", growth(browser, "[50, 0, 2], max: [51, 2, 3]"), "a reset between two parts");
