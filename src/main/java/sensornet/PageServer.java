@@ -53,9 +53,9 @@ final class PageServer implements AutoCloseable {
         return http == null ? "" : http.address();
     }
 
-    /** For people; empty without a page. */
+    /** For the links in messages; empty without a page. */
     String browserAddress() {
-        return http == null ? "" : http.browserAddress();
+        return http == null ? "" : http.linkAddress();
     }
 
     /** A page whose address stays is not touched: its port is in use, and perhaps fixed. */

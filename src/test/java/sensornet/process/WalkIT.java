@@ -68,6 +68,7 @@ class WalkIT {
                 Peers.without(hosts, hosts.get(doomed)).get(0).feed(List.of("{\"sensor\":\"lab1\",\"temperature\":-5}"));
                 assertTrue(typed(lan, "peer alarm add '\"Freezer 1\" above -10'").contains("Freezer 1"));
                 Await.until("the phone rings", () -> phone(lan).contains("Freezer 1 is at -5"));
+                assertTrue(phone(lan).contains("http://" + NAME + ":8080/"), "the phone has its token for that name only");
 
                 type(lan, "peer report");
                 String report = Files.readString(peers.dir().resolve("report.html"));
