@@ -233,7 +233,7 @@ public final class Peer {
 
     private List<SilentSensor> silent() {
         Sensors started = sensors;
-        return started == null ? List.of() : started.silent();
+        return started == null ? List.of() : Stream.concat(started.silent().stream(), listeners.silent().stream()).toList();
     }
 
     /** A peer whose disk hangs must not look alive to others (attack F18). */
