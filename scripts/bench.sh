@@ -2,7 +2,7 @@
 # The benchmark: compares the product with JGroups SEQUENCER and with bare sockets, in real processes on loopback.
 #   scripts/bench.sh [--quick] [--charts] [--only CONTENDER,...] [--minutes N] [SECTION...]
 # Sections: throughput latency failover alarms idle start delay fsync crowd growth history sensors join flood devices jmh; without any,
-# all of them: about 50 minutes, with --quick about ten. Prints a table and writes target/bench/results.json; --charts also writes
+# all of them: about an hour, with --quick about ten. Prints a table and writes target/bench/results.json; --charts also writes
 # docs/bench/*.svg. BENCH_DIR is the directory for the readings and the data of the peers (default target/bench/run).
 # See docs/benchmark.md.
 set -eu
