@@ -101,7 +101,7 @@ final class WebCall {
         connection.setInstanceFollowRedirects(false);
         connection.setRequestProperty("User-Agent", "Sensornet");
         connection.setRequestProperty("Accept", "*/*");
-        connection.setRequestProperty("Connection", "close");
+        // No "Connection: close": unless the server repeats it, Java keeps the connection and sends the next message into a closing one.
         headers.forEach(connection::setRequestProperty);
         if (body != null) {
             byte[] bytes = body.getBytes(UTF_8);

@@ -9,7 +9,9 @@ import static sensornet.notify.Notices.raised;
 import static sensornet.notify.Notices.saying;
 import static sensornet.notify.Notices.sender;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -136,6 +138,40 @@ class ChannelsTest {
             });
             WebCall call = new WebCall(URI.create("http://127.0.0.1:" + slow.getLocalPort() + "/"), "text/plain", "x");
             assertEquals(SendResult.failed(Problems.TIMEOUT), call.send(reply -> reply.result(""), 300));
+        }
+    }
+
+    @Test
+    void noMessageGoesIntoAConnectionThatTheServerWasAskedToClose() throws IOException {
+        try (ServerSocket late = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
+            Threads.start("closes-late", () -> {
+                for (int i = 0; i < 2; i++) {
+                    answerAndCloseLate(late);
+                }
+            });
+            WebCall call = new WebCall(URI.create("http://127.0.0.1:" + late.getLocalPort() + "/"), "text/plain", "x\n");
+            assertEquals(SendResult.SENT, call.send(reply -> reply.result("")));
+            assertEquals(SendResult.SENT, call.send(reply -> reply.result("")));
+        }
+    }
+
+    /** Obeys {@code Connection: close} without repeating it, and at the worst moment: when the next request has begun. */
+    private static void answerAndCloseLate(ServerSocket server) {
+        try (Socket socket = server.accept()) {
+            BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+            boolean close = false;
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                close |= line.equalsIgnoreCase("Connection: close");
+                if (line.equals("x")) {
+                    socket.getOutputStream().write("HTTP/1.1 204 No Content\r\n\r\n".getBytes(UTF_8));
+                    if (close) {
+                        in.read();
+                        return;
+                    }
+                }
+            }
+        } catch (IOException e) {
+            // The test is over.
         }
     }
 
