@@ -624,9 +624,10 @@ class LinksTest {
         void reset() throws Exception {
             synchronized (sockets) {
                 for (Socket s : sockets) {
-                    if (!s.isClosed()) {
+                    try (s) {
                         s.setSoLinger(true, 0);
-                        s.close();
+                    } catch (java.net.SocketException e) {
+                        // Closed already: the end of one socket ends its partner, on another thread.
                     }
                 }
                 sockets.clear();
