@@ -37,15 +37,15 @@
     <jazzer.version>0.30.0</jazzer.version>
     <!-- Few test JVMs run long enough for the optimising compiler to pay; .mvn/jvm.config does the same for Maven.
          It also turns off parallel streams, with which CycloneDX hands each small block of a jar to other threads. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m</argLine>
     <quick.processTests>${project.basedir}/config/quick-process-tests.txt</quick.processTests>
+    <maven.test.skip>false</maven.test.skip>
+    <skipTests>${maven.test.skip}</skipTests>
     <test.forks>3</test.forks>
-    <sim.from>1</sim.from>
-    <sim.seeds>200</sim.seeds>
     <longTests>**/DefectsTest.java, **/ExplorerTest.java, **/ForgedWordsTest.java, **/FuzzTest.java, **/HeardModelTest.java,
       **/HistoryCheckerTest.java, **/MakeCertsTest.java, **/PoisonTest.java, **/PolledModelTest.java, **/StoreCrashTest.java,
       **/TlsLinksTest.java</longTests>
-    <full.longTests>none</full.longTests>
+    <longTests.skip>true</longTests.skip>
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <git.commit.time>unknown</git.commit.time>
   </properties>
@@ -333,8 +333,7 @@
           <!-- Tests of links and of sensor programs mostly wait. -->
           <forkCount>${test.forks}</forkCount>
           <excludes>
-            <!-- These take long. mvn verify runs the sweep, and -Pfull all of them. -->
-            <exclude>**/SimulationSweepTest.java</exclude>
+            <!-- -Pfull runs these. -->
             <exclude>${longTests}</exclude>
           </excludes>
           <systemPropertyVariables>
@@ -642,32 +641,59 @@
       </properties>
     </profile>
     <profile>
-      <!-- The seeds of mvn verify, unless -Dtest names the tests. -->
-      <id>sweep</id>
+      <!-- Unless -Dtest names the tests. -->
+      <id>all-tests</id>
       <activation><property><name>!test</name></property></activation>
       <build>
         <plugins>
+          <plugin>
+            <!-- Compiling uses one core, so Checkstyle fills its cache of clean files on the other. This only saves time: the verdict is
+                 that of the check above. Offline, so that two Mavens never download the same file. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>checkstyle-ahead</id>
+                <phase>process-resources</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <async>true</async>
+                  <executable>${maven.home}/bin/mvn</executable>
+                  <arguments>
+                    <argument>--offline</argument>
+                    <argument>--fail-never</argument>
+                    <argument>--log-file=${project.build.directory}/checkstyle-ahead.log</argument>
+                    <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
+                    <argument>-Dcheckstyle.output.file=${project.build.directory}/checkstyle-ahead.xml</argument>
+                    <argument>checkstyle:check</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
               <execution>
+                <!-- What -Pfull adds to the unit tests. -->
                 <id>long-tests</id>
                 <phase>integration-test</phase>
                 <goals><goal>test</goal></goals>
                 <configuration>
-                  <!-- A core for each: the fuzzer works for a fixed time, and would try less with less. -->
+                  <skip>${longTests.skip}</skip>
                   <forkCount>2</forkCount>
-                  <!-- These do run long enough for the optimising compiler. -->
-                  <argLine>-XX:+UseParallelGC</argLine>
+                  <!-- These do run long enough for the optimising compiler, if it inlines little. -->
+                  <argLine>-XX:+UseParallelGC -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500</argLine>
                   <excludes combine.self="override"/>
                   <includes>
                     <include>**/SimulationSweepTest.java</include>
-                    <include>${full.longTests}</include>
+                    <include>${longTests}</include>
                   </includes>
                   <systemPropertyVariables>
-                    <sim.from>${sim.from}</sim.from>
-                    <sim.seeds>${sim.seeds}</sim.seeds>
+                    <sim.from>201</sim.from>
+                    <sim.seeds>600</sim.seeds>
                   </systemPropertyVariables>
                 </configuration>
               </execution>
@@ -680,8 +706,7 @@
       <!-- mvn verify -Pfull: also all other process tests, more seeds, fuzzing, the planted defects and SpotBugs. -->
       <id>full</id>
       <properties>
-        <sim.seeds>800</sim.seeds>
-        <full.longTests>${longTests}</full.longTests>
+        <longTests.skip>false</longTests.skip>
       </properties>
       <dependencies>
         <dependency>
@@ -731,25 +756,10 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Pfull,after-quick: only what full adds, for .ci/run, which has just run mvn verify. -->
+      <!-- -Pfull,after-quick leaves out the process tests of the quick tier, which .ci/run has just run. -->
       <id>after-quick</id>
-      <properties>
-        <sim.from>201</sim.from>
-        <sim.seeds>600</sim.seeds>
-        <checkstyle.skip>true</checkstyle.skip>
-      </properties>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>

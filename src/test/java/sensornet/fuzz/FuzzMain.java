@@ -29,7 +29,7 @@ final class FuzzMain {
             long seconds = Math.max(1, (long) (minutes * 60 / targets.size()));
             System.out.println(target.label() + ": " + seconds + " s");
             Jazzer.Outcome outcome = Jazzer.run(target, Path.of("target/fuzz", target.label()),
-                    Path.of("src/test/resources/fuzz", target.label()), seconds);
+                    Path.of("src/test/resources/fuzz", target.label()), Jazzer.Limit.ofSeconds(seconds));
             found |= outcome.exit() != 0;
             System.out.println(outcome.exit() == 0 ? last(outcome.output()) : "FOUND, exit code " + outcome.exit() + "\n"
                     + outcome.output());

@@ -1,6 +1,7 @@
 package sensornet.fuzz;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.nio.file.Files;
@@ -9,9 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every target on all seeds and earlier findings, and a few seconds of new inputs; {@code scripts/fuzz.sh} for more. */
+/** Every target on all seeds and earlier findings, and some new inputs; {@code scripts/fuzz.sh} for more. */
 class FuzzTest {
-    private static final long SECONDS = Long.getLong("fuzz.seconds", 3);
+    private static final int INPUTS = Integer.getInteger("fuzz.inputs", 1_000);
 
     @TempDir
     Path directory;
@@ -38,9 +39,10 @@ class FuzzTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFewSecondsOfNewInputsFindNothing(FuzzTarget target) throws Exception {
-        Jazzer.Outcome outcome = Jazzer.run(target, directory, directory.resolve("found"), SECONDS);
+    void newInputsFindNothing(FuzzTarget target) throws Exception {
+        Jazzer.Outcome outcome = Jazzer.run(target, directory, directory.resolve("found"), Jazzer.Limit.ofInputs(INPUTS));
         assumeFalse(outcome.isUnavailable(), "Jazzer does not run on this system: " + outcome.output());
         assertEquals(0, outcome.exit(), outcome.output());
+        assertTrue(outcome.output().contains("Done " + INPUTS + " runs"), outcome.output());
     }
 }

@@ -1,9 +1,11 @@
 package sensornet.process;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -25,11 +27,13 @@ final class ClassArchive {
 
     private static List<String> make() {
         Path jar = Path.of("target", "peer.jar");
-        try {
+        // The test JVMs all come here at once, and one archive is enough.
+        try (FileChannel turn = FileChannel.open(Path.of(FILE + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            turn.lock();
             if (!Files.exists(FILE) || Files.getLastModifiedTime(FILE).compareTo(Files.getLastModifiedTime(jar)) < 0) {
                 Path work = Files.createTempDirectory(Path.of("target"), "practice");
                 Process peer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:ArchiveClassesAtExit=" + work.resolve("classes"), "-jar", jar.toString(), "--peer-id", "practice",
+                        "-XX:TieredStopAtLevel=1", "-XX:ArchiveClassesAtExit=" + work.resolve("classes"), "-jar", jar.toString(), "--peer-id", "practice",
                         "--group", "practice-" + ProcessHandle.current().pid(), "--join-timeout", "100ms", "--sensor-interval", "100ms",
                         "--data-dir", work.toString(), "--log-dir", work.toString())
                         .redirectErrorStream(true).redirectOutput(work.resolve("out").toFile()).start();
