@@ -684,6 +684,8 @@
                 <configuration>
                   <skip>${longTests.skip}</skip>
                   <forkCount>2</forkCount>
+                  <!-- The slowest, FuzzTest, starts early. -->
+                  <runOrder>alphabetical</runOrder>
                   <!-- These do run long enough for the optimising compiler, if it inlines little. -->
                   <argLine>-XX:+UseParallelGC -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500</argLine>
                   <excludes combine.self="override"/>

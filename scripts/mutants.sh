@@ -24,7 +24,7 @@ out=target/mutants
 if [ ! -f "$out/classpath" ] || [ -n "$(find src pom.xml -newer "$out/classpath" -type f ! -name accepted.tsv | head -1)" ]; then
     rm -rf "$out"
     mkdir -p "$out/classes"
-    mvn -q -B -Pmutants test-compile dependency:build-classpath -Dmdep.outputFile="$out/new" -Dmdep.includeScope=test \
+    mvn -q -B -Pmutants -DskipTests test-compile dependency:build-classpath -Dmdep.outputFile="$out/new" -Dmdep.includeScope=test \
         >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }
     javac --release 17 -d "$out/classes" -cp "target/classes:target/test-classes:$(cat "$out/new")" src/mutants/java/sensornet/mutants/*.java
     printf 'Premain-Class: org.pitest.boot.HotSwapAgent\nCan-Redefine-Classes: true\n' >"$out/manifest"
