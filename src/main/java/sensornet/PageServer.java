@@ -54,7 +54,7 @@ final class PageServer implements AutoCloseable {
     }
 
     /** For the links in messages; empty without a page. */
-    String browserAddress() {
+    String linkAddress() {
         return http == null ? "" : http.linkAddress();
     }
 

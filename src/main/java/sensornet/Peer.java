@@ -150,7 +150,7 @@ public final class Peer {
         storeThread = new StoreThread(store, protocol);
         space = new DiskSpace(config.peerDir(), this::held, config.keepFor());
         services = new PeerServices(config, protocol, storeThread, logbookFile.start(protocol),
-                new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), page::browserAddress);
+                new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), page::linkAddress);
         services.start();
         rates = new Rates(storeThread::deliveredUpTo);
         space.start();

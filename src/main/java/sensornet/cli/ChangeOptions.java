@@ -72,8 +72,13 @@ public final class ChangeOptions {
 
     /** A peer of a group with a key whose directory can be read. Whoever may change things through it may look, too. */
     static Optional<ChangeAccess> keyedPeer(ParseResult line) throws UsageException {
+        return localPeer(line).filter(access -> !access.viewToken().isEmpty());
+    }
+
+    /** A running peer that fits the options, and whose directory can be read. */
+    static Optional<ChangeAccess> localPeer(ParseResult line) throws UsageException {
         try {
-            return Optional.of(local(line).access()).filter(access -> !access.viewToken().isEmpty());
+            return Optional.of(local(line).access());
         } catch (IOException none) {
             return Optional.empty();
         }
@@ -136,13 +141,14 @@ public final class ChangeOptions {
         List<Local> possible = running.stream()
                 .filter(p -> p.access().group().equals(group) || !PeerOptions.isGiven(line, Opt.GROUP))
                 .filter(p -> p.access().broadcastPort() == port || !PeerOptions.isGiven(line, Opt.BROADCAST_PORT)).toList();
-        boolean isOneGroup = possible.stream().map(ChangeOptions::optionsOf).distinct().count() == 1;
+        boolean isOneGroup = possible.stream().map(p -> optionsOf(p.access())).distinct().count() == 1;
         return possible.stream().filter(p -> isOneGroup || p.access().group().equals(group) && p.access().broadcastPort() == port)
                 .findFirst().orElseThrow(() -> new IOException("no peer of group " + group + " on UDP port " + port
-                        + " has its data there: those that do have " + running.stream().map(ChangeOptions::optionsOf).distinct().toList()));
+                        + " has its data there: those that do have "
+                        + running.stream().map(p -> optionsOf(p.access())).distinct().toList()));
     }
 
-    private static String optionsOf(Local peer) {
-        return "--group " + peer.access().group() + " --broadcast-port " + peer.access().broadcastPort();
+    static String optionsOf(ChangeAccess peer) {
+        return "--group " + peer.group() + " --broadcast-port " + peer.broadcastPort();
     }
 }

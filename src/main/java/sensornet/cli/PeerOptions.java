@@ -108,10 +108,13 @@ public final class PeerOptions {
         return text == null || text.isBlank() ? opt.byDefault : text;
     }
 
-    /** As {@link #find}; if no peer answers now, those of before. */
+    /**
+     * As {@link #find}; if no peer answers now, those of before. The group is never that of {@code --data-dir}: a command that follows the
+     * record must not go over to another group when that peer stops.
+     */
     public static List<String> findAgain(ParseResult line, List<String> before) throws UsageException, IOException {
         try {
-            return find(line);
+            return find(line, false);
         } catch (IOException e) {
             if (before.isEmpty()) {
                 throw e;
@@ -121,11 +124,15 @@ public final class PeerOptions {
     }
 
     /**
-     * The addresses of the peers' pages; never empty.
+     * The addresses of the peers' pages; never empty. A running peer with its data in {@code --data-dir} tells which group is meant.
      *
      * @throws IOException no peer answers
      */
     public static List<String> find(ParseResult line) throws UsageException, IOException {
+        return find(line, line.hasMatchedOption(Opt.DATA_DIR.flag));
+    }
+
+    private static List<String> find(ParseResult line, boolean byDirectory) throws UsageException, IOException {
         String peer = line.matchedOptionValue("--peer", null);
         if (peer != null) {
             if (!peer.matches("(https?://)?[A-Za-z0-9._\\[\\]:%-]+:\\d{1,5}/?")) {
@@ -134,8 +141,9 @@ public final class PeerOptions {
             }
             return List.of(peer.replaceFirst("^http://", "").replaceFirst("/$", ""));
         }
-        String group = group(line);
-        int port = broadcastPort(line);
+        Optional<ChangeAccess> named = byDirectory ? ChangeOptions.localPeer(line) : Optional.empty();
+        String group = named.isPresent() ? named.get().group() : group(line);
+        int port = named.isPresent() ? named.get().broadcastPort() : broadcastPort(line);
         if (!SensorIds.isValid(group)) {
             throw new UsageException(shown(line, Opt.GROUP, group) + " is not a valid group name");
         }
@@ -143,7 +151,7 @@ public final class PeerOptions {
         List<String> pages = found.stream().filter(f -> f.http() != null).map(Found::http).toList();
         if (pages.isEmpty()) {
             throw new IOException(found.isEmpty() ? "no peer of group " + group + " answers on UDP port " + port
-                    + ": is one running? It may have another --group or --broadcast-port, or be on another network (--peer HOST:PORT)"
+                    + ": " + advice(line, group, port)
                     : "the peers " + found.stream().map(f -> f.member().id()).toList()
                     + " have no page that this machine can reach: start them with --http-bind, or run this command on their machines");
         }
@@ -157,5 +165,11 @@ public final class PeerOptions {
                     + " --tls-password-file of any peer");
         }
         return pages;
+    }
+
+    private static String advice(ParseResult line, String group, int port) throws UsageException {
+        return ChangeOptions.localPeer(line).filter(here -> !here.group().equals(group) || here.broadcastPort() != port)
+                .map(here -> "for the one that runs on this host, add " + ChangeOptions.optionsOf(here))
+                .orElse("is one running? It may have another --group or --broadcast-port, or be on another network (--peer HOST:PORT)");
     }
 }

@@ -95,7 +95,7 @@ public final class TailCommand implements Subcommand {
         ResumeFile file = resume == null ? null : new ResumeFile(resumePath(resume));
         ReadingProgress progress = file == null ? new ReadingProgress() : file.load();
         HttpText asker = PeerOptions.client(line);
-        List<String> peers = PeerOptions.find(line);
+        List<String> peers = PeerOptions.findAgain(line, List.of());
         long first = progress.position() != null ? 0 : from.equals("end") ? end(asker, peers.get(0)) : Long.parseLong(from);
         ReadingFeed[] feed = {null};
         TailOutput output = new TailOutput(direct(out), format, first == 1 || identity,

@@ -1,0 +1,68 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.InProcessPeer;
+import sensornet.cli.PeerCommand;
+import sensornet.client.ChangeAccess;
+
+/** Commands that only look, beside a peer whose group and port are not the default. */
+class LookingCommandsTest {
+    @TempDir
+    Path dir;
+
+    /** Its exit code and what it prints. */
+    private String run(String... words) {
+        List<String> args = new ArrayList<>(List.of(words));
+        args.addAll(List.of("--data-dir", dir.resolve("data").toString()));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
+        return new PeerCommand(config -> 0, print, print).execute(args, Map.of()) + " " + out.toString(StandardCharsets.UTF_8);
+    }
+
+    private static void assertSays(String start, String part, String said) {
+        assertTrue(said.startsWith(start) && said.contains(part), said);
+    }
+
+    @Test
+    void theOptionThatAddsARuleAlsoListsIt() throws IOException {
+        try (InProcessPeer peer = InProcessPeer.ready(dir, "--group", "lab")) {
+            peer.record(List.of("freezer,2026-03-01T10:00:00Z,-20,,"));
+            assertSays("0 ", "freezer", run("alarm", "add", "freezer above -15"));
+            assertSays("", "freezer above -15", run("alarm", "list"));
+            assertSays("1 ", "no peer of group other", run("alarm", "list", "--group", "other"));
+        }
+    }
+
+    @Test
+    void aCommandThatFollowsTheRecordIsToldTheOptions() throws IOException {
+        try (InProcessPeer peer = InProcessPeer.ready(dir, "--group", "lab")) {
+            String port = "" + ChangeAccess.read(dir.resolve("data/a")).broadcastPort();
+            assertSays("1 ", "add --group lab --broadcast-port " + port, run("tail", "--broadcast-port", port));
+        }
+    }
+
+    @Test
+    void statusNamesAPortThatRefusesAllThatItGets() throws IOException {
+        int port = Peers.freeTcpPort();
+        try (InProcessPeer peer = InProcessPeer.ready(dir, "--sensor", "listen:" + port)) {
+            HttpURLConnection device = (HttpURLConnection) URI.create("http://127.0.0.1:" + port + "/in/a?temp=warm").toURL()
+                    .openConnection();
+            assertEquals(400, device.getResponseCode());
+            assertSays("3 ", "has never given a value", run("status"));
+        }
+    }
+}
