@@ -182,6 +182,14 @@ class DeviceRoutesTest {
     }
 
     @Test
+    void aStationsTimeNeedsNoLeadingZeros() throws IOException {
+        for (String time : List.of("2026-1-1+9%3A5%3A3", "2026-01-01+09:5:03")) {
+            assertStatus(200, rig.get("/weatherstation/updateweatherstation.php?ID=ROOF&PASSWORD=1&tempf=32&dateutc=" + time));
+        }
+        assertEquals(List.of("ROOF 2026-01-01T09:05:03Z temperature_c=0.00"), rig.rows());
+    }
+
+    @Test
     void stationsWithoutAnIdInThePathStayApart() throws IOException {
         assertTrue(rig.get("/weatherstation/updateweatherstation.php?ID=ROOF&PASSWORD=1234&dateutc=now&tempf=32&baromin=29.92"
                 + "&UV=-9999&softwaretype=WH2600 V2.2.8&indoortempf=68&action=updateraw").endsWith("\r\n\r\nsuccess\n"));

@@ -23,6 +23,7 @@ final class TimeForms {
     private static final Pattern MONTH_FIRST = Pattern.compile("(?:[A-Z]{3,9},? )?([A-Z]{3,9}) (\\d{1,2}),? (\\d{4}),?[T ]+(\\d{1,2})(:\\d\\d.*)");
     /** The command {@code date}, and C. */
     private static final Pattern YEAR_LAST = Pattern.compile("[A-Z]{3} ([A-Z]{3}) +(\\d{1,2}) (\\d\\d)(:\\d\\d:\\d\\d)( GMT| UTC)? (\\d{4})");
+    private static final Pattern CLOCK = Pattern.compile("(?<= )(\\d{1,2}):(\\d{1,2}):(\\d{1,2})(?!\\d)");
     private static final Pattern HALF_DAY = Pattern.compile("(?<=[T ])(\\d{1,2})(:\\d\\d(?::\\d\\d(?:[.,]\\d+)?)?)[ \u202f]?([AP])\\.?M\\b\\.?");
     /** The name of a zone beside its offset, as Java, Go and JavaScript print it. */
     private static final Pattern NAME = Pattern.compile("(?<=\\d(?:Z|[+-]\\d\\d:?\\d\\d| [+-]\\d{4}))(?:\\[[A-Z_/+-]+]| [A-Z]{3,5}| \\(.*\\))$");
@@ -39,7 +40,7 @@ final class TimeForms {
 
     /** The same time in a form of ISO 8601, or the text itself. It is in upper case. */
     static String iso(String text) {
-        String plain = NAME.matcher(NAME_IN_FRONT.matcher(ofWholeDay(text)).replaceFirst("")).replaceFirst("");
+        String plain = NAME.matcher(NAME_IN_FRONT.matcher(ofWholeDay(padded(text))).replaceFirst("")).replaceFirst("");
         if (USUAL.matcher(plain).lookingAt()) {
             return plain;
         }
@@ -66,6 +67,12 @@ final class TimeForms {
         }
         m = YEAR_LAST.matcher(plain);
         return m.matches() ? iso(m.group(6), month(m.group(1)), m.group(2), m.group(3), m.group(4) + (m.group(5) == null ? "" : "Z")) : plain;
+    }
+
+    /** {@code 21:2:5} as {@code 21:02:05}. Weather stations and sketches omit leading zeros; after a T, a missing digit is damage. */
+    private static String padded(String text) {
+        Matcher m = CLOCK.matcher(text);
+        return m.find() ? text.substring(0, m.end(1)) + ':' + two(m.group(2)) + ':' + two(m.group(3)) + text.substring(m.end()) : text;
     }
 
     /** {@code 1:05 PM} as {@code 13:05}. */

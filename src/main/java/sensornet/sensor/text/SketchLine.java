@@ -29,7 +29,8 @@ final class SketchLine {
     private static final Pattern PAIR = Pattern.compile("(?<name>\\p{L}[^:=,;|\\t\"{}]{0,59}+)[:=]\\s*+(?:(?<number>" + NUMBER
             + "|(?i:-?nan|-?inf|ovf))(?:(?: *+(?<unit>" + UNIT + ")| ++(?<word>" + LAST_WORD + "))?)"
             // The usual DHT example repeats each temperature in the other unit.
-            + "(?:[ /]++" + NUMBER + " ?(?:" + CELSIUS + "|" + FAHRENHEIT + ")(?![\\p{L}\\d]| *[:=]))?"
+            + "(?:(?:[ /]++" + NUMBER + " ?(?:" + CELSIUS + "|" + FAHRENHEIT + ")|\\s*+[|~,=]\\s++" + NUMBER + " ?(?:" + FAHRENHEIT + "))"
+            + "(?![\\p{L}\\d]| *[:=]))?"
             + "|(?<text>[\\p{L}\\d][\\p{L}\\d_-]{0,63}+|[-+.:\\dTZ]{10,40}+))" + END);
     private static final Pattern CLOCK = Pattern.compile(".*(?:\\s|\\dT)\\d\\d?:[0-5]\\d(?![\\d.]).*");
     private static final Pattern BARE = Pattern.compile("[-+]?\\d++(?:\\.\\d++)?(?:[eE][-+]?\\d++)?|(?i:nan)");

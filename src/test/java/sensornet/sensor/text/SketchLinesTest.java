@@ -24,6 +24,8 @@ class SketchLinesTest {
     void theExamplesOfLibraries() {
         reads("Humidity: 52.30%  Temperature: 19.40°C 66.92°F  Heat index: 18.76°C 65.77°F", "19.40|52.30||heat_index_c=18.76");
         reads("Temperature: 68 *F", "20.00||");
+        reads("Temperature: 19.52°C | 67.1°F", "19.52||");
+        reads("Humidity: 45.00%  |  Temperature: 19.54°C  ~  67.2°F", "19.54|45.00|");
         reads("Pressure = 101325.00 Pa", "||1013.2500");
         reads("Approx. Altitude = 112.5 m", "|||approx_altitude_m=112.5");
         reads("CO2: 612 ppm TVOC: 14 ppb", "|||co2_ppm=612|tvoc_ppb=14");
