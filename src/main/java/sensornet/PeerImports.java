@@ -2,6 +2,8 @@ package sensornet;
 
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import sensornet.catalog.Catalog;
 import sensornet.feed.ImportedRows;
 import sensornet.feed.RecordFeed;
 import sensornet.http.HttpFront;
@@ -25,10 +27,12 @@ final class PeerImports {
     private final ImportDesk desk;
 
     /** @param delivered the last sequence number in the CSV files */
-    PeerImports(PeerProtocol protocol, LongSupplier delivered, SensorLimit limit, RecordFeed feed, Logbook logbook) {
+    PeerImports(PeerProtocol protocol, LongSupplier delivered, SensorLimit limit, RecordFeed feed, Logbook logbook,
+            Supplier<Catalog> catalog) {
         submitter = new Submitter(new ProtocolOutbox(protocol, delivered), limit, new KnownReadings(feed.past()));
         spans = ImportedSpans.following(logbook);
-        desk = new ImportDesk(submitter, feed.past(), spans, protocol.group().settings().options().keepForMs(), PATIENCE);
+        desk = new ImportDesk(submitter, feed.past(), spans, () -> catalog.get().names(),
+                protocol.group().settings().options().keepForMs(), PATIENCE);
         feed.imported(spans);
     }
 

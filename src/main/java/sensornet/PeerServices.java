@@ -60,7 +60,7 @@ final class PeerServices implements AutoCloseable {
         store.onDelivered(feed::wake);
         limit = new SensorLimit(config.peerDir(), config.maxSensors(), new CaughtUp(() -> endOfRecord(group), delivered));
         catalog = LiveCatalog.following(logbook, limit::stopRecording); // before the alarms, whose listener asks it
-        imports = new PeerImports(protocol, delivered, limit, feed, logbook);
+        imports = new PeerImports(protocol, delivered, limit, feed, logbook, catalog);
         currentValues = config.httpPort() < 0 ? null : SensorTable.following(feed, history);
         alarms = new PeerAlarms(logbook, new Lookback(feed.past(), imports.rows(), catalog), host, config.notifySettings(),
                 () -> PageLink.of(page.get()));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import sensornet.cli.PathText;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
@@ -92,13 +93,13 @@ final class ImportRun implements Closeable {
         return name.equals(STDIN) ? "stdin" : String.valueOf(Path.of(name).getFileName());
     }
 
-    void showWithoutPeer(String why) throws IOException {
+    void showWithoutPeer(String why) throws UsageException, IOException {
         show(null);
         out.println("Dry run: nothing was recorded. Known rows could not be checked: " + why);
     }
 
     /** @param desk null if there is no peer */
-    void show(Transfer.Desk desk) throws IOException {
+    void show(Transfer.Desk desk) throws UsageException, IOException {
         out.print(plans);
         ProgressBar bar = new ProgressBar(err);
         try {
@@ -107,6 +108,10 @@ final class ImportRun implements Closeable {
             bar.clear();
         }
         out.print(ImportReport.of(transfer, desk != null));
+        Optional<String> mistake = transfer.nameTakenForId();
+        if (mistake.isPresent()) {
+            throw new UsageException(mistake.get());
+        }
     }
 
     void send(Transfer.Desk desk) throws IOException {

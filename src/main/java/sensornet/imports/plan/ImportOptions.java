@@ -57,7 +57,7 @@ public final class ImportOptions {
 
     private static void check(String option, String value) {
         switch (option) {
-            case SENSOR -> SensorIds.check(SENSOR, value);
+            case SENSOR -> checkSensor(value);
             case ZONE -> ZoneText.given(value);
             case MAP -> ColumnRule.parse(value);
             case UNIT -> require(value.matches("(?i)\u00b0?[CFK]|celsius|fahrenheit|kelvin"), option, value, "C, F or K");
@@ -69,6 +69,14 @@ public final class ImportOptions {
                         "a time such as 2025-03-01T12:00");
             }
             default -> { }
+        }
+    }
+
+    private static void checkSensor(String value) {
+        try {
+            SensorIds.check(SENSOR, value);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(e.getMessage() + "; for a sensor that has a name, give its id", e);
         }
     }
 

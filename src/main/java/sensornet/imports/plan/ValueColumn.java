@@ -44,12 +44,16 @@ final class ValueColumn {
     private String highest = "";
     private long leftOut;
 
-    /** @param unit that the cells or a remark have; empty if none does */
-    ValueColumn(ColumnSurvey column, ValueSurvey values, String unit, Optional<ColumnRule> rule) {
+    /**
+     * @param unit that the cells or a remark have; empty if none does
+     * @param prefix of the title, which says nothing about the quantity
+     */
+    ValueColumn(ColumnSurvey column, ValueSurvey values, String unit, Optional<ColumnRule> rule, String prefix) {
         this.column = column;
         this.values = values;
         this.rule = rule;
-        String bare = Title.withoutSerials(values.label().isEmpty() ? column.title().text() : values.label());
+        String own = column.title().text().startsWith(prefix) ? column.title().text().substring(prefix.length()) : column.title().text();
+        String bare = Title.withoutSerials(values.label().isEmpty() ? own : values.label());
         boolean hasIt = unit.isEmpty() || ('_' + FieldNames.of(bare)).endsWith('_' + FieldNames.of(unit));
         title = hasIt ? bare : (bare + " (" + unit + ")").strip();
         measure = Measure.of(bare, unit);

@@ -17,6 +17,7 @@ final class ValueColumns {
     static List<ValueColumn> plan(TableSurvey table, ColumnRoles roles, ImportOptions options, Findings findings) {
         List<ValueColumn> columns = new ArrayList<>();
         RemarkedUnits remarked = new RemarkedUnits(table.head().remarks());
+        String prefix = ExportedTable.prefix(table, options);
         for (ColumnSurvey column : table.columns()) {
             Optional<ColumnRule> rule = roles.rule(column);
             String unused = roles.has(column) ? "" : whyUnused(column, table, rule.isPresent() || roles.isOwnFile());
@@ -27,9 +28,8 @@ final class ValueColumns {
                 Optional<ColumnRule> own = (values.label().isEmpty() ? rule : roles.rule(values.label(), -1).or(() -> rule))
                         .or(roles::others);
                 if (own.map(ColumnRule::isValue).orElse(true)) {
-                    columns.add(new ValueColumn(column, values, values.unit().isEmpty() ? remarked.of(column.title().text())
-                            : values.unit(),
-                            own));
+                    String unit = values.unit().isEmpty() ? remarked.of(column.title().text()) : values.unit();
+                    columns.add(new ValueColumn(column, values, unit, own, prefix));
                 }
             }
         }

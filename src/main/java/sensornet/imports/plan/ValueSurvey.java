@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.NumberText.Mark;
 import sensornet.sensor.source.NoValueCodes;
@@ -20,6 +21,8 @@ final class ValueSurvey {
     private static final int MOST_SUSPECTS = 64;
     /** A DS18B20 beyond this may really measure 85 degrees. */
     private static final double WARM = 60;
+    /** A kettle or a ray of sun is far from all other values. */
+    private static final Pattern SPIKY = Pattern.compile("(?:.*_)?(?:w|watts?|power|lx|lux|illuminance)");
     private static final double NEAR = 3;
     private static final double FAR_DEGREES = 40;
 
@@ -101,6 +104,8 @@ final class ValueSurvey {
             boolean isCode;
             if (value == 85 || value == 185) {
                 isCode = count > 0 && (value == 85 ? scale.equals("c") && most < WARM : scale.equals("f") && most < WARM * 1.8 + 32);
+            } else if (value > 0 && value <= 9999 && value == Math.rint(value) && SPIKY.matcher(name).matches()) {
+                isCode = false;
             } else if (value > 0 && value < 999) {
                 isCode = count > 0 && isFar
                         && (!scale.isEmpty() || value > 100 || digits.contains(".") && !name.matches(".*(?:pct|hum).*"));

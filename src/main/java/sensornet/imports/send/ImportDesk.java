@@ -6,14 +6,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import sensornet.feed.PastReadings;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
+import sensornet.sensor.source.SensorIds;
 import sensornet.submit.KnownReadings;
 import sensornet.submit.ReadingBatch;
 import sensornet.submit.Submitted;
@@ -31,6 +34,7 @@ public final class ImportDesk {
     static final int MOST_BYTES = 512 << 10;
     private static final int MOST_SUMMARY = 500;
     private static final int MOST_LISTED = 50_000;
+    private static final int MOST_NAMES = 20_000;
     private static final String NOT_DONE = "{\"done\":false}";
 
     /** Work that may wait for the group. */
@@ -42,20 +46,24 @@ public final class ImportDesk {
     private final PastReadings past;
     private final KnownReadings known;
     private final ImportedSpans spans;
+    private final Supplier<Map<String, String>> names;
     private final long keepForMs;
     private final Duration patience;
     /** A batch takes some megabytes while it is compared. */
     private final Semaphore turn = new Semaphore(1, true);
 
     /**
+     * @param names those that people gave to sensors, by id
      * @param keepForMs 0 if nothing expires
      * @param patience how long a request waits for the group
      */
-    public ImportDesk(Submitter submitter, PastReadings past, ImportedSpans spans, long keepForMs, Duration patience) {
+    public ImportDesk(Submitter submitter, PastReadings past, ImportedSpans spans, Supplier<Map<String, String>> names, long keepForMs,
+            Duration patience) {
         this.submitter = submitter;
         this.past = past;
         this.known = new KnownReadings(past);
         this.spans = spans;
+        this.names = names;
         this.keepForMs = keepForMs;
         this.patience = patience;
     }
@@ -93,7 +101,7 @@ public final class ImportDesk {
         }
     }
 
-    /** One digit for each row: the ordinal of its match. Without rows, the sensors that the record has, unless they are too many. */
+    /** One digit for each row: the ordinal of its match. Without rows, the record's sensors and their names, unless they are too many. */
     private String check(ReadingBatch batch, Duration left) throws IOException, InterruptedException {
         if (!submitter.awaitRecord(left)) {
             return NOT_DONE;
@@ -106,6 +114,10 @@ public final class ImportDesk {
             List<String> sensors = past.sensors();
             if (sensors.size() <= MOST_LISTED) {
                 answer.member("sensors", String.join(" ", sensors));
+                answer.name("names").beginObject();
+                names.get().entrySet().stream().filter(each -> SensorIds.isValid(each.getValue())).limit(MOST_NAMES)
+                        .forEach(each -> answer.member(each.getKey(), each.getValue()));
+                answer.endObject();
             }
         }
         return answer.endObject().toString();

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -41,6 +42,8 @@ public final class Transfer {
     private final SortedMap<String, SensorTally> sensors = new TreeMap<>();
     /** By the place of a row among those that are no repeats. */
     private final BitSet known = new BitSet();
+    /** Of the names that look like an id, and are none. */
+    private final Map<String, String> idsByName = new HashMap<>();
     private long keepForMs;
     private long expiring;
     private int place;
@@ -64,6 +67,13 @@ public final class Transfer {
         keepForMs = number(record, "keep_for_ms");
         Predicate<String> mayBeKnown = record.get("sensors") instanceof String ids ? new HashSet<>(List.of(ids.split(" ")))::contains
                 : sensor -> true;
+        if (record.get("names") instanceof Map<?, ?> names) {
+            names.forEach((id, name) -> {
+                if (!mayBeKnown.test(name.toString())) {
+                    idsByName.merge(name.toString(), id.toString(), (first, next) -> first + " or " + next);
+                }
+            });
+        }
         try (RowBatcher batcher = new RowBatcher(mayBeKnown, (rows, payloads) -> {
             count(rows, payloads.isEmpty() ? Map.of() : ask(desk, ImportDesk.CHECK, payloads), now);
             progress.accept(place);
@@ -102,6 +112,12 @@ public final class Transfer {
 
     public SortedMap<String, SensorTally> sensors() {
         return Collections.unmodifiableSortedMap(sensors);
+    }
+
+    /** One line, if rows would begin a second sensor beside one that has their id as its name. */
+    public Optional<String> nameTakenForId() {
+        return sensors.keySet().stream().filter(idsByName::containsKey).findFirst().map(name -> name + " is the name of a sensor, and"
+                + " rows are recorded by id: give --sensor " + idsByName.get(name) + ", or first rename that sensor if this is another");
     }
 
     /** The group's {@code --keep-for}; 0 without. */

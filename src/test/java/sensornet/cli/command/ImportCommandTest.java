@@ -19,7 +19,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -51,6 +53,7 @@ class ImportCommandTest {
     Path directory;
     private final MemoryRecord record = new MemoryRecord();
     private final List<String> requests = new ArrayList<>();
+    private final Map<String, String> names = new TreeMap<>();
     private ImportedSpans spans;
     private SensorLimit limit;
     private ImportDesk desk;
@@ -97,7 +100,7 @@ class ImportCommandTest {
         spans = ImportedSpans.following(new Confirming(new MemoryLogbooks(() -> 0).host("a")));
         limit = new SensorLimit(Files.createDirectory(directory.resolve("data")), 100, () -> true);
         KnownReadings known = new KnownReadings(record);
-        desk = new ImportDesk(new Submitter(record, limit, known), record, spans, KEEP_FOR, Duration.ofMillis(20));
+        desk = new ImportDesk(new Submitter(record, limit, known), record, spans, () -> names, KEEP_FOR, Duration.ofMillis(20));
     }
 
     private String file(String name, String text) throws IOException {
@@ -131,6 +134,31 @@ class ImportCommandTest {
 
     private static void assertHas(String text, String part) {
         assertTrue(text.contains(part), text);
+    }
+
+    @Test
+    void aNameInPlaceOfAnIdBeginsNoSecondSensor() throws UsageException, IOException {
+        run(minutes("probe.csv", 0, 3));
+        names.put("probe", "Kitchen");
+        assertHas(assertThrows(UsageException.class, () -> run(minutes("Kitchen.csv", 0, 4))).getMessage(), "give --sensor probe");
+        assertHas(run(minutes("Kitchen.csv", 0, 4), "--sensor", "probe"), "Recorded 1 row on every member; skipped 3");
+    }
+
+    @Test
+    void anExportedTableHasNoNewRows() throws UsageException, IOException {
+        String row = "\n2026-01-01T10:00:00Z,21.5,612,87\n";
+        run(file("office.csv", "time,temperature_c,co2_ppm,battery_pct" + row));
+        String titles = "time,Room 1 temperature (°C),Room 1 co2 (ppm),Room 1 battery (%)";
+        assertHas(run(file("export.csv", titles + row), "--sensor", "office"), "Recorded 0 rows; skipped 1");
+        run(file("meter.csv", "time,power_w\n2026-01-01T10:00:00Z,60\n"));
+        assertHas(run(file("export.csv", "time,meter power (W)\n2026-01-01T10:00:00Z,60\n"), "--sensor", "meter"), "skipped 1");
+    }
+
+    @Test
+    void aPeakOfPowerIsNoCode() throws UsageException, IOException {
+        String rows = "\n2026-01-01T10:00:00Z,60\n2026-01-01T10:01:00Z,999\n2026-01-01T10:02:00Z,61\n";
+        assertHas(run(file("kettle.csv", "time,Power (W)" + rows)), "Recorded 3 rows");
+        assertHas(run(file("mast.csv", "time,Wind (km/h)" + rows)), "Recorded 2 rows");
     }
 
     @Test

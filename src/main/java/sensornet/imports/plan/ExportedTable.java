@@ -1,0 +1,25 @@
+package sensornet.imports.plan;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A table of {@code peer export} for one sensor. Each title begins with the sensor's name, which is no part of the quantity's. */
+final class ExportedTable {
+    private static final Pattern MAIN = Pattern.compile("(.+ )(?:temperature \\(\u00b0C\\)|humidity \\(%\\)|pressure \\(hPa\\))");
+
+    private ExportedTable() {
+    }
+
+    /** That name and a blank; empty for any other table. */
+    static String prefix(TableSurvey table, ImportOptions options) {
+        List<String> titles = table.columns().stream().map(column -> column.title().text()).toList();
+        if (!titles.get(0).equals("time")) {
+            return "";
+        }
+        Stream<String> named = titles.stream().map(MAIN::matcher).filter(Matcher::matches).map(main -> main.group(1));
+        return Stream.concat(options.sensor().map(id -> id + ' ').stream(), named)
+                .filter(prefix -> titles.stream().skip(1).allMatch(title -> title.startsWith(prefix))).findFirst().orElse("");
+    }
+}
