@@ -99,15 +99,21 @@ public final class RuleParser {
             quantity = Rule.TEMPERATURE;
         }
         condition = switch (word) {
-            case "above" -> limits(Double.NEGATIVE_INFINITY, number(words.take("a number"), ""));
-            case "below" -> limits(number(words.take("a number"), ""), Double.POSITIVE_INFINITY);
-            case "outside" -> range(words.take("a range, such as 2..8"));
+            case "above" -> limits(Double.NEGATIVE_INFINITY, number(amount("a number"), ""));
+            case "below" -> limits(number(amount("a number"), ""), Double.POSITIVE_INFINITY);
+            case "outside" -> range(amount("a range, such as 2..8"));
             case "unchanged" -> new Condition.Unchanged();
             case "silent" -> new Condition.Silent();
             default -> throw noCondition(word);
         };
         forMs = word.equals("unchanged") ? UNCHANGED_MS : 0;
         return sensor;
+    }
+
+    /** Its unit may stand apart, as messages print it: {@code -15 °C}. */
+    private String amount(String expected) throws RuleException {
+        String number = words.take(expected);
+        return words.peek(0).matches("\u00b0?[cf]|%") ? number + words.take("") : number;
     }
 
     private RuleException noCondition(String word) {
@@ -163,7 +169,7 @@ public final class RuleParser {
         }
         switch (clause) {
             case "for" -> forMs = Spans.parse(words.take("a duration, such as 20m"));
-            case "until" -> until(words.take("a number"));
+            case "until" -> until(amount("a number"));
             case "during" -> during = window(words.take("hours and a zone, such as 22:00-06:00 Europe/Berlin"));
             case "to" -> channel = words.take("the name of a channel");
             default -> throw new RuleException("\"" + clause + "\" does not belong there: after the condition come for D, until N, "

@@ -22,6 +22,8 @@ class RuleParserTest {
         “Cold room” above 38F for 1h30m | Cold room is above 3.33 °C for 1 h 30 min.
         a humidity above 80% during 22:00-6:00 UTC | a (humidity) is above 80 %, between 22:00 and 06:00 (UTC).
         a pressure below −1.5 to x for 90s | a (pressure) is below -1.5 hPa for 1 min 30 s; tell only x.
+        a above -15 °C until -1 F for 1m | a is above -15 °C for 1 min, until it is back at -18.33 °C or below.
+        a humidity outside 40..60 % | a (humidity) is below 40 % or above 60 %.
         a unchanged | a is unchanged for 1 h.
         a co2_ppm silent for 2d | a (co2) is silent for 2 days.
         host above 60 | host is above 60 °C.

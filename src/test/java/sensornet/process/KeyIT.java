@@ -20,7 +20,7 @@ class KeyIT {
 
     private String key(String name) {
         String file = peers.dir().resolve(name).toString();
-        assertEquals(0, Jar.run("key", "--output", file).code());
+        assertEquals(0, Jar.run("key", "--output", file, "--group", "any").code());
         return file;
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -22,6 +23,10 @@ public final class KeyCommand implements Subcommand {
         CommandSpec spec = CommandSpec.create().name("key");
         spec.addOption(OptionSpec.builder("--output").type(String.class).paramLabel("FILE")
                 .description("The new file. Only its owner can read it.").build());
+        // It needs no group, but a script may give every command the same options.
+        for (String ignored : List.of("--group", "--broadcast-port", "--peer", "--data-dir")) {
+            spec.addOption(OptionSpec.builder(ignored).type(String.class).hidden(true).build());
+        }
         spec.usageMessage().header("Makes the key that protects a group.", "", "  java -jar peer.jar key --output group.key",
                 "      copy the file to every host, and start each peer with --key-file group.key", "");
         return spec;
