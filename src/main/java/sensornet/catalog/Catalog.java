@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleBinaryOperator;
+import java.util.stream.Stream;
 import sensornet.alarm.Selector;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
@@ -70,10 +71,13 @@ public final class Catalog {
         return Collections.unmodifiableMap(names);
     }
 
-    /** All ids of the sensor that has this one, in the order in which they got its name. */
+    /** All ids of the sensor that has this one, in the order in which they got its name. A new id that is a name continues that sensor. */
     public List<String> ids(String id) {
         String name = names.get(id);
-        return name == null ? List.of(id) : List.copyOf(idsByName.get(name));
+        if (name != null) {
+            return List.copyOf(idsByName.get(name));
+        }
+        return idsByName.containsKey(id) ? Stream.concat(idsByName.get(id).stream(), Stream.of(id)).toList() : List.of(id);
     }
 
     /**
@@ -141,11 +145,11 @@ public final class Catalog {
         }
         Map<String, Last> newest = new HashMap<>();
         for (Last last : all) {
-            if (names.containsKey(last.id())) {
+            if (idsByName.containsKey(name(last.id()))) {
                 newest.merge(name(last.id()), last, (a, b) -> b.pace().heard() >= a.pace().heard() ? b : a);
             }
         }
-        return all.stream().filter(last -> !names.containsKey(last.id()) || newest.get(name(last.id())).id().equals(last.id()))
+        return all.stream().filter(last -> newest.getOrDefault(name(last.id()), last).id().equals(last.id()))
                 .filter(last -> withHidden || !isHidden(last.id()))
                 .sorted(Comparator.comparing(last -> name(last.id()), NaturalOrder::compare)).toList();
     }

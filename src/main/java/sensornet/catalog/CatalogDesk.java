@@ -66,7 +66,7 @@ public final class CatalogDesk {
         }
         List<String> others = Stream.concat(catalog.resolve(name, Set.of()).stream(), all.stream()).distinct()
                 .filter(id -> !ids.contains(id)).toList();
-        return new Decision(listed(ids) + " is now called " + name + (others.isEmpty() ? "" : ", and is one sensor with " + listed(others))
+        return new Decision(theyAre(ids) + " now called " + name + (others.isEmpty() ? "" : ", and is one sensor with " + listed(others))
                 + warnings(catalog.named(all, name)),
                 all.stream().map(id -> Edit.put(Catalog.NAME, id, Map.of(Catalog.NAME, name, Edit.SUMMARY, id + " is called " + name)))
                         .toList());
@@ -74,10 +74,14 @@ public final class CatalogDesk {
 
     public Decision removeName(String sensor) {
         List<String> ids = idsMeantBy(sensor).stream().filter(catalog.names()::containsKey).toList();
-        return new Decision(ids.isEmpty() ? sensor + " has no name" : listed(ids) + " is no longer called " + catalog.name(ids.get(0))
+        return new Decision(ids.isEmpty() ? sensor + " has no name" : theyAre(ids) + " no longer called " + catalog.name(ids.get(0))
                 + warnings(catalog.named(ids, null)),
                 ids.stream().map(id -> Edit.remove(Catalog.NAME, id, Map.of(Edit.SUMMARY, id + " is no longer called " + catalog.name(id))))
                         .toList());
+    }
+
+    private static String theyAre(List<String> ids) {
+        return ids.size() == 1 ? ids.get(0) + " is" : "The sensor with the ids " + listed(ids) + " is";
     }
 
     /** A pattern may be meant for sensors that are yet to come. A single sensor is hidden by its ids, which outlast its name. */

@@ -132,6 +132,17 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    void aNewIdThatIsANameContinuesThatSensor() throws IOException {
+        run("name", "old", "fridge");
+        peer.record(List.of("fridge,2026-03-01T13:00:00Z,5,,"));
+        Await.until("it is listed", () -> peer.get("/sensors?match=fridge").contains("\"id\":\"fridge\""));
+        assertTrue(peer.get("/sensors?match=fridge").startsWith("200 {\"matching\":1,"));
+        String table = peer.get("/export?format=csv");
+        assertEquals(1, table.split("fridge temperature", -1).length - 1, table);
+        assertTrue(table.contains("T10:00:00.000Z,10") && table.contains("T13:00:00.000Z,5"), table);
+    }
+
+    @Test
     void anAccentMayBeTypedInEitherForm() {
         run("name", "new", "Ku\u0308hler");
         assertTrue(run("alarm", "add", "\"Ku\u0308hler\" above 30").startsWith("0 "));
