@@ -23,6 +23,11 @@ final class AlarmBook {
     final Register<Alarm> raised = new Register<>(RAISED, Alarm::of);
     /** The alarms that have cleared lately, by id: they hold back a flapping sensor's next messages. */
     final Register<Alarm> cleared = new Register<>(CLEARED, Alarm::of);
+    /**
+     * The ids of ended alarms whose cause may be found again, when a name or a hiding is undone. With the same id, the new alarm's message
+     * would count as sent.
+     */
+    final Register<String> spent = new Register<>("alarm.spent", e -> Optional.of(e.key()));
     /** The number of the last reminder, by alarm. */
     final Register<Long> reminders = new Register<>(REMINDER, e -> Optional.of(Alarm.whole(e, "number")));
     /** The comment, by alarm. */
@@ -51,7 +56,7 @@ final class AlarmBook {
     }
 
     void read(Logbook logbook, Now now, boolean isWitness) {
-        for (Register<?> register : List.of(rules, raised, cleared, reminders, acks, snoozes, permanent, gone, retired, disks)) {
+        for (Register<?> register : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks)) {
             register.read(logbook, now, isWitness);
         }
     }

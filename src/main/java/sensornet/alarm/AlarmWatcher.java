@@ -141,11 +141,9 @@ public final class AlarmWatcher {
     /** A rule that only a later release can read is not a removed one. */
     private void endIfUnwatched(Stamped<Alarm> open, Assessment result) {
         Alarm.Source source = open.value().source();
-        Stamped<Rule> rule = book.rules.get(source.rule());
         if (source.kind().hasRule() && logbook.get(AlarmBook.RULE, source.rule()).isEmpty()) {
             result.unwatched(open, "its rule was removed");
-        } else if (source.kind().hasRule() && rule != null && !source.sensor().isEmpty()
-                && !lookback.names().selects(rule.value().subject(), source.sensor())) {
+        } else if (result.hasLeftItsRule(source)) {
             result.unwatched(open, "its rule does not name it any more");
         }
     }

@@ -121,7 +121,7 @@ final class Assessment {
     Alarm alarm(Alarm.Source source, String cause, long since, Alarm.Evidence evidence, String text) {
         Topic topic = Topic.of(source, names);
         String id = Notice.digest(String.join("\n", source.kind().word(), topic.rule(), source.sensor(), source.host(), cause));
-        while (book.cleared.has(id)) { // ended by hand, and now wanted again: an id has one life
+        while (book.cleared.has(id) || book.spent.has(id)) { // ended by hand, and now wanted again: an id has one life
             id = Notice.digest(id);
         }
         return new Alarm(id, source, wall(since, evidence), now.steady() - since, evidence, text);
@@ -133,7 +133,16 @@ final class Assessment {
     }
 
     void found(Alarm alarm, boolean isInForce) {
-        findings.putIfAbsent(topic(alarm), new Finding(alarm, isInForce));
+        if (!hasLeftItsRule(alarm.source())) { // else it would be raised and ended in turn, without a pause
+            findings.putIfAbsent(topic(alarm), new Finding(alarm, isInForce));
+        }
+    }
+
+    /** Whether its rule does not name its sensor any more. */
+    boolean hasLeftItsRule(Alarm.Source source) {
+        Stamped<Rule> rule = book.rules.get(source.rule());
+        return source.kind().hasRule() && rule != null && !source.sensor().isEmpty()
+                && !names.selects(rule.value().subject(), source.sensor());
     }
 
     /** When an open alarm began, in steady time. */

@@ -14,6 +14,9 @@ import sensornet.logbook.Edit;
  */
 final class Decisions {
     static final long REMINDER_MS = Spans.HOUR;
+    /** Longer than a message is kept for a channel that fails. */
+    private static final long SPENT_MS = 8 * Spans.DAY;
+    private static final int MAX_SPENT = 500;
 
     private final Assessment result;
     private final AlarmBook book;
@@ -64,6 +67,9 @@ final class Decisions {
             Map<String, String> fields = alarm.fields();
             fields.put("open", Long.toString(now.steady() - open.at(now)));
             fields.put("recovered", Boolean.toString(ending.isRecovery()));
+            if (!ending.isRecovery() || result.names.ids(alarm.source().sensor()).size() > 1) {
+                edits.add(book.spent.put(id, Map.of()));
+            }
             edits.add(book.cleared.put(id, fields));
             edits.add(book.raised.forget(open.event().key()));
         }
@@ -107,6 +113,12 @@ final class Decisions {
                 if (!current.contains(value.event().key()) && result.isDue(value.at(now) + Assessment.FLAPPING_MS)) {
                     edits.add(register.forget(value.event().key()));
                 }
+            }
+        }
+        int surplus = book.spent.keys().size() - MAX_SPENT;
+        for (Stamped<String> spent : book.spent.all()) {
+            if (surplus-- > 0 || result.isDue(spent.at(now) + SPENT_MS)) {
+                edits.add(book.spent.forget(spent.value()));
             }
         }
         for (Stamped<Long> snooze : book.snoozes.all()) {

@@ -106,8 +106,11 @@ final class Tracker {
             for (int i = 0; i < rules.size(); i++) {
                 own.set(i, names.selects(rules.get(i).subject(), id));
             }
-            sensor = own.isEmpty() ? UNWATCHED : before != null ? before : new WatchedSensor(name, id);
+            // If an id has left the sensor, its values and timers go with it, and those of the others are read from the record.
+            boolean goesOn = before != null && names.ids(id).containsAll(before.ids);
+            sensor = own.isEmpty() ? UNWATCHED : goesOn ? before : new WatchedSensor(name, id);
             if (sensor != UNWATCHED) {
+                sensor.ids = names.ids(id);
                 equip(sensor, sharedSets.computeIfAbsent(own, this::byQuantity), upTo, now);
                 sensor.origin = origins.getOrDefault(sensor.id, sensor.origin);
                 byName.put(name, sensor);

@@ -5,6 +5,8 @@ import java.util.List;
 /** A sensor that at least one rule names, with all its ids. */
 final class WatchedSensor {
     final String name;
+    /** All that it had when the names last changed. */
+    List<String> ids = List.of();
     /** The id that reported last. */
     String id;
     /** The start of the peer that took its last reading; empty while all came from the files, which do not say. */

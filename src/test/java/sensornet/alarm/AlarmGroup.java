@@ -144,7 +144,7 @@ final class AlarmGroup {
     }
 
     void settle() {
-        for (int round = 0; round < 10_000; round++) {
+        for (int round = 0; round < 300; round++) {
             logbooks.settle();
             List<String> due = running.keySet().stream().filter(id -> member(id).dueAt() <= member(id).now().steady()).toList();
             if (due.isEmpty()) {
