@@ -15,7 +15,7 @@ final class ExportedTable {
     /** That name and a blank; empty for any other table. */
     static String prefix(TableSurvey table, ImportOptions options) {
         List<String> titles = table.columns().stream().map(column -> column.title().text()).toList();
-        if (!titles.get(0).equals("time")) {
+        if (titles.indexOf("time") != 0) {
             return "";
         }
         Stream<String> named = titles.stream().map(MAIN::matcher).filter(Matcher::matches).map(main -> main.group(1));
