@@ -71,6 +71,7 @@ public final class ImportCommand implements Subcommand {
                 .addOption(texts(ImportOptions.MAP, "TITLE:NAME", "What a column is: temperature, humidity, pressure, time, sensor, a name"
                         + " such as co2_ppm, or - to leave it out. TITLE may be the column's number. SENSOR/NAME makes it a sensor of its"
                         + " own. Repeatable."))
+                .addOption(flag(ImportOptions.CHANNELS, "Each probe of a logger with several is a sensor, named after its column."))
                 .addOption(text(ImportOptions.UNIT, "C|F|K", "For temperatures without a unit."))
                 .addOption(text(ImportOptions.DECIMAL, "point|comma", "The decimal mark, if no number shows it."))
                 .addOption(texts(ImportOptions.NO_VALUE, "N", "A further number that stands for \"no value\". With none, numbers such as"
@@ -137,6 +138,7 @@ public final class ImportCommand implements Subcommand {
                     options = options.with(name, value);
                 }
             }
+            options = line.hasMatchedOption(ImportOptions.CHANNELS) ? options.with(ImportOptions.CHANNELS, "") : options;
             for (DateOrder order : DateOrder.values()) {
                 options = line.hasMatchedOption(order.option()) ? options.with(order.option(), "") : options;
             }

@@ -22,6 +22,7 @@ public record Title(String text, List<String> words) {
             + "|epoch|unix|year|jahr|yy|yyyy(?:mmdd\\w*)?|created|changed|updated|observed|recorded|measured"
             + "|\u65f6\u95f4|\u65e5\u671f|\u65e5\u6642|\u65e5\u4ed8|\u6642\u523b|\u0432\u0440\u0435\u043c\u044f|\u0434\u0430\u0442\u0430");
     private static final Pattern ABOUT_TIME = Pattern.compile("zone|format|offset");
+    private static final Pattern ZONE_OF_PLACE = Pattern.compile("(?:local|site|station|device|logger)timezone");
     /** Longer ones are sentences. */
     private static final int LONGEST = 300;
 
@@ -56,6 +57,6 @@ public record Title(String text, List<String> words) {
     }
 
     public boolean namesTime() {
-        return has(TIME) && (!has(ABOUT_TIME) || words.size() > 2) || words.equals(List.of("data"));
+        return has(TIME) && (!has(ABOUT_TIME) || words.size() > 2 && !is(ZONE_OF_PLACE)) || words.equals(List.of("data"));
     }
 }

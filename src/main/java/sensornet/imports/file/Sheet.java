@@ -38,6 +38,20 @@ public final class Sheet {
         return new Sheet(name, format, records, null);
     }
 
+    /** The same sheet with only the columns {@code from..to} of that table, without {@code to}. They keep their numbers. */
+    public Sheet columns(TableHead table, int from, int to) {
+        return searched(name, () -> format() + ", columns " + (from + 1) + " to " + to, sink -> records.read(record -> {
+            // Remarks hold for all columns. A wide line just above the titles has their units.
+            boolean isRemark = record.line() < table.line() - (2 * record.width() > table.titles().size() ? 1 : 0);
+            sink.accept(isRemark ? record : record.only(from, to));
+        }));
+    }
+
+    /** The same sheet, where a date in that column also holds for the later times of day below it. */
+    public Sheet withDatesFilledDown(int column) {
+        return searched(name, () -> format() + ", each date written once", sink -> records.read(new DateFiller(column, sink)));
+    }
+
     /** Empty for a text file. */
     public String name() {
         return name;

@@ -1,5 +1,7 @@
 package sensornet.imports.file;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -40,6 +42,13 @@ public record TextRecord(long line, List<String> cells) {
     /** Empty if the record is shorter. */
     public String cell(int column) {
         return column >= 0 && column < cells.size() ? cells.get(column) : "";
+    }
+
+    /** With the cells outside {@code from..to} empty, {@code to} among them. */
+    TextRecord only(int from, int to) throws UnreadableFile {
+        List<String> some = new ArrayList<>(cells.subList(0, Math.min(to, cells.size())));
+        Collections.fill(some.subList(0, Math.min(from, some.size())), "");
+        return of(line, some);
     }
 
     public int width() {

@@ -52,8 +52,16 @@ public final class FilePlanner {
         String sensor = options.sensor()
                 .orElseGet(() -> SensorNaming.ofFile(name.replaceFirst("(?i)(?<=.)(?:\\.[a-z]\\w{1,5})?(?:\\.gz)?$", "")));
         List<TablePlan> plans = new ArrayList<>();
+        boolean isTimeChosen = options.rules().stream().anyMatch(rule -> rule.name().equals(ColumnRule.TIME));
         for (SheetSurvey survey : surveys) {
-            plans.addAll(convert(survey, surveys.size() == 1 ? sensor : SensorNaming.ofFile(sensor + '-' + survey.sheet().name())));
+            String own = surveys.size() == 1 ? sensor : SensorNaming.ofFile(sensor + '-' + survey.sheet().name());
+            List<Sheet> series = isTimeChosen ? List.of() : SideBySide.split(survey);
+            if (series.isEmpty()) {
+                plans.addAll(convert(survey, own));
+            }
+            for (int i = 0; i < series.size(); i++) {
+                plans.addAll(convert(choose(List.of(series.get(i))).get(0), SensorNaming.ofFile(own + '-' + (i + 1))));
+            }
         }
         return plans;
     }

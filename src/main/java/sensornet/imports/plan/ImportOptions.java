@@ -28,6 +28,7 @@ public final class ImportOptions {
     /** Its value is in ISO 8601 here. */
     public static final String EVERY = "--every";
     public static final String SHEET = "--sheet";
+    public static final String CHANNELS = "--channels";
     public static final ImportOptions NONE = new ImportOptions(Map.of());
     private static final String NO_CODES = "none";
 
@@ -100,6 +101,10 @@ public final class ImportOptions {
 
     Optional<String> sheet() {
         return last(SHEET);
+    }
+
+    boolean hasChannels() {
+        return given.containsKey(CHANNELS);
     }
 
     Optional<ZoneId> zone() {

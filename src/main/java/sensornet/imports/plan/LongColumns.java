@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import sensornet.base.BoundedMap;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Title;
 import sensornet.imports.cell.UnitText;
@@ -12,6 +13,8 @@ import sensornet.imports.file.TextRecord;
 
 /** The columns that say, row by row, which quantity or unit another column has. */
 final class LongColumns {
+    private static final int MOST_ENTITIES = 100;
+
     private final List<Title> titles;
     private final List<TextRecord> sample;
     /** The column of units for a column of values. */
@@ -19,6 +22,9 @@ final class LongColumns {
     private final int valueColumn;
     private final int labelColumn;
     private final int systemColumn;
+    /** Home Assistant's history has no units, and says the quantity only at the end of each id. */
+    private final int entityColumn;
+    private final Map<String, String> entityLabels = BoundedMap.of(MOST_ENTITIES);
 
     /** @param sample the first rows */
     LongColumns(List<String> texts, List<TextRecord> sample) {
@@ -29,6 +35,7 @@ final class LongColumns {
         labelColumn = field >= 0 ? field : first(this::isLabel);
         systemColumn = texts.indexOf(Vocabulary.UNIT_SYSTEM);
         int[] unitColumns = where(this::isUnits).toArray();
+        entityColumn = labelColumn < 0 && unitColumns.length == 0 ? first(i -> titles.get(i).is(Vocabulary.ENTITY)) : -1;
         for (int column : unitColumns) {
             targets(column, unitColumns.length == 1).forEach(target -> units.put(target, column));
         }
@@ -95,7 +102,10 @@ final class LongColumns {
 
     /** What the value in that column is in this row; empty if its title says so. */
     String label(int column, TextRecord row) {
-        return column == valueColumn ? row.cell(labelColumn) : "";
+        if (column != valueColumn) {
+            return "";
+        }
+        return entityColumn < 0 ? row.cell(labelColumn) : entityLabels.computeIfAbsent(row.cell(entityColumn), Vocabulary::ofEntity);
     }
 
     /** The unit behind the number, or else in the row; empty if there is none. */

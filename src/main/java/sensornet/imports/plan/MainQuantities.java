@@ -44,6 +44,7 @@ final class MainQuantities {
     }
 
     void choose() {
+        Channels.readLetters(columns);
         for (Quantity quantity : Quantity.values()) {
             List<ValueColumn> mapped = columns.stream()
                     .filter(column -> column.rule().flatMap(ColumnRule::quantity).equals(Optional.of(quantity))).toList();
@@ -56,22 +57,31 @@ final class MainQuantities {
         }
     }
 
-    /** Several only if they are one measurement in several units. */
+    /** Several only if they are channels, or one measurement in several units. */
     private List<ValueColumn> best(Quantity quantity) {
         List<ValueColumn> candidates = columns.stream().filter(column -> column.rule().isEmpty() && isCandidate(column, quantity)).toList();
+        if (options.hasChannels()) {
+            Channels.separate(candidates);
+            return candidates;
+        }
         int top = candidates.stream().mapToInt(column -> rank(column, candidates)).max().orElse(0);
         List<ValueColumn> best = candidates.stream().filter(column -> rank(column, candidates) == top).toList();
         boolean isOne = best.stream().map(column -> column.measure().qualifiers()).distinct().count() <= 1
                 && (best.stream().map(column -> column.measure().unit()).distinct().count() == best.size()
                         || best.stream().map(column -> column.handle()).distinct().count() == 1);
         if (!isOne && quantity == Quantity.TEMPERATURE) {
-            findings.ask(OpenQuestion.choice("there are several temperatures ("
-                    + best.stream().limit(6).map(column -> Texts.shown(column.title())).collect(Collectors.joining(", ")) + ")",
-                    "choose the sensor's own with --map TITLE:temperature, or make each a sensor with --map TITLE:SENSOR/temperature",
-                    best.stream().map(column -> new OpenQuestion.Choice(column.title() + " is the temperature; the others keep their names",
-                            ImportOptions.MAP, column.handle() + ":temperature")).toList()));
+            askWhich(best);
         }
         return isOne ? best : List.of();
+    }
+
+    private void askWhich(List<ValueColumn> temperatures) {
+        Stream<OpenQuestion.Choice> one = temperatures.stream().map(column -> new OpenQuestion.Choice(
+                column.title() + " is the temperature; the others keep their names", ImportOptions.MAP, column.handle() + ":temperature"));
+        findings.ask(OpenQuestion.choice("there are several temperatures ("
+                + temperatures.stream().limit(6).map(column -> Texts.shown(column.title())).collect(Collectors.joining(", ")) + ")",
+                "choose the sensor's own with --map TITLE:temperature, or make each a sensor with " + ImportOptions.CHANNELS,
+                Stream.concat(one, Stream.of(new OpenQuestion.Choice("each is a sensor", ImportOptions.CHANNELS, ""))).toList()));
     }
 
     private boolean isCandidate(ValueColumn column, Quantity quantity) {
@@ -92,14 +102,12 @@ final class MainQuantities {
 
     private int rank(ValueColumn column, List<ValueColumn> all) {
         Measure measure = column.measure();
-        boolean isLettered = Title.of(column.title()).words().contains("c") && all.stream().anyMatch(other -> other.measure()
-                .qualifiers().equals(List.of("b"))); // Temp A, Temp B, Temp C
         if (measure.quantity() == Quantity.HUMIDITY && !place.isEmpty() && measure.qualifiers().equals(place)) {
             return 7;
         }
         boolean isBesideSetPoint = isThermostat && measure.says(Vocabulary.OF_ROOM) && all.stream()
                 .anyMatch(other -> other.measure().qualifiers().isEmpty() && other.column().changes() < column.column().changes());
-        int rank = isLettered ? 1 : measure.says(Vocabulary.MEASURED) || isBesideSetPoint ? 6 : measure.qualifiers().isEmpty() ? 5
+        int rank = measure.says(Vocabulary.MEASURED) || isBesideSetPoint ? 6 : measure.qualifiers().isEmpty() ? 5
                 : measure.saysOnly(Vocabulary.AVERAGE) ? 4 : isWeather && measure.saysOnly(Vocabulary.OUTDOOR) ? 3
                 : measure.quantity() == Quantity.PRESSURE && measure.says(Vocabulary.AT_STATION) ? 2 : 1;
         boolean isAside = measure.says(Vocabulary.OF_LOGGER) || isWeather && measure.says(Vocabulary.ASIDE)

@@ -81,6 +81,11 @@ record Measure(Quantity quantity, String unit, List<String> qualifiers, boolean 
         return new Measure(quantity, unit, qualifiers, !isOther, names(title, stem));
     }
 
+    /** With another word in place of one of its qualifiers. */
+    Measure renamed(String word, String other) {
+        return new Measure(quantity, unit, qualifiers.stream().map(each -> each.equals(word) ? other : each).toList(), isMeasured, isNamed);
+    }
+
     boolean says(Pattern word) {
         return qualifiers.stream().anyMatch(each -> word.matcher(each).matches());
     }

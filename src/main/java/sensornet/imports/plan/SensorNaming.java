@@ -29,6 +29,7 @@ final class SensorNaming {
     private final String fallback;
     private final List<ColumnSurvey> columns;
     private final Map<String, String> ids = new HashMap<>();
+    private final Map<String, String> channelIds = new HashMap<>();
 
     /** @param fallback for rows that name none */
     SensorNaming(TableSurvey table, ColumnRoles roles, RowTime time, String fallback, ImportOptions options, Findings findings) {
@@ -180,6 +181,14 @@ final class SensorNaming {
         }
         // Channel 1 of this logger is not channel 1 of the next.
         return ids.computeIfAbsent(key, text -> id(text.matches("\\d{1,3}|.") && rank(columns.get(0)) < 3 ? fallback + '-' + text : text));
+    }
+
+    /** @param channel empty for the sensor itself */
+    String ofChannel(String sensor, String channel) throws UnreadableFile {
+        if (channelIds.size() > ColumnSurvey.MOST_IDS) {
+            throw new UnreadableFile("it has more than " + ColumnSurvey.MOST_IDS + " channels: leave out " + ImportOptions.CHANNELS);
+        }
+        return channel.isEmpty() ? sensor : channelIds.computeIfAbsent(sensor + '-' + channel, SensorNaming::ofFile);
     }
 
     /** As live sources make it, so that an import continues their sensors: a name that had to be changed ends in its checksum. */

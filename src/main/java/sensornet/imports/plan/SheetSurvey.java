@@ -19,7 +19,7 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
     static SheetSurvey of(Sheet sheet) throws IOException {
         SheetSurvey timed = of(sheet, true);
         if (timed.tables.stream().anyMatch(table -> table.timeTitle().namesTime())) {
-            return timed;
+            return timed.withAllDates();
         }
         // One date among the remarks must not hide a table that has none.
         SheetSurvey untimed = timed.rows() > 1 ? timed : of(sheet, false);
@@ -45,6 +45,22 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
                 .orElse(null);
         return new SheetSurvey(sheet, timed, all.values().stream().filter(table -> table == main || main != null && hasValues(table)
                 && table.head().hasTitles() && isSameKind(table, main)).toList());
+    }
+
+    /** A log that is kept by hand has each date once. That takes many rows without a date; a few may have lost theirs. */
+    private SheetSurvey withAllDates() throws IOException {
+        TableSurvey table = tables.get(0);
+        int anchor = table.head().anchor();
+        if (table.head().line() == 0 || anchor + 1 >= table.columns().size()) {
+            return this;
+        }
+        ColumnSurvey dates = table.columns().get(anchor);
+        if (!dates.isDates() || dates.hasTimeOfDay() || dates.changes() < dates.filled() - 1
+                || !table.columns().get(anchor + 1).isClocks()) {
+            return this;
+        }
+        SheetSurvey filled = of(sheet.withDatesFilledDown(anchor), true);
+        return filled.rows() - rows() >= Math.max(2, rows() / 2) ? filled : this;
     }
 
     private static boolean isSameKind(TableSurvey table, TableSurvey main) {

@@ -27,6 +27,8 @@ final class StampedTime implements RowTime {
     private static final Pattern ZONE_REMARK = Pattern.compile("(?i)(?:time ?_?zone|zeitzone|fuseau horaire|\\btz\\b|(?:utc|gmt)[ _]offset)"
             + "[^:=]*?[:= ]+(.+)|\\btimes?(?:tamps?)? (?:are |is )?(?:in|are) (.+)");
     private static final Pattern HOURS = Pattern.compile("[-+]?\\d\\d?(?:\\.\\d+)?");
+    /** Weather services keep local standard time all year. */
+    private static final Pattern STANDARD_TIME = Pattern.compile("(?i)(?<![a-z])(?:LST|local standard time)(?![a-z])");
     private static final int MOST_CLOCKS = 100_000;
     private static final int MOST_ZONES = 1_000;
     private static final long DAY = 86_400 * Stamp.SECOND;
@@ -93,6 +95,10 @@ final class StampedTime implements RowTime {
             if (given.isPresent() && !given.get().normalized().equals(zone.normalized())) {
                 into.note("--time-zone " + given.get() + " is not used: " + where + " says " + name(zone));
             }
+        } else if (given.isPresent() && said.isEmpty() && STANDARD_TIME.matcher(titles).find()) {
+            long first = table.sample().stream().mapToLong(this::rough).filter(time -> time != NONE).findFirst().orElse(0);
+            zone = given.get().getRules().getStandardOffset(Instant.EPOCH.plusNanos(first));
+            zoneReason = "since the title says the standard time of --time-zone";
         } else if (given.isPresent()) {
             zone = among(said, given.get());
             zoneReason = said.isEmpty() ? "by --time-zone" : "as " + where + " says";

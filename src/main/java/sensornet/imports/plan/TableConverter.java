@@ -38,14 +38,20 @@ final class TableConverter {
         }
     }
 
+    /** Whose values these are: of the sensor that a rule gives them, or else of that channel of the row's sensor. */
+    private record Owner(String sensor, String channel) {
+        static Owner of(ValueColumn column) {
+            return new Owner(column.sensor(), column.channel());
+        }
+    }
+
     private final TableSurvey table;
     private final Findings findings = new Findings();
     private final ColumnRoles roles;
     private final RowTime time;
     private final SensorNaming sensors;
     private final List<ValueColumn> columns;
-    /** By the sensor that a rule gives them; empty for that of the row. */
-    private final Map<String, RowValues> values = new LinkedHashMap<>();
+    private final Map<Owner, RowValues> values = new LinkedHashMap<>();
     private final Map<Skip, LineCount> skipped = new EnumMap<>(Skip.class);
     private final long now;
     private long readings;
@@ -70,7 +76,7 @@ final class TableConverter {
                     ImportOptions.MAP));
         }
         findings.requireAnswers();
-        columns.stream().collect(Collectors.groupingBy(ValueColumn::sensor, LinkedHashMap::new, Collectors.toList()))
+        columns.stream().collect(Collectors.groupingBy(Owner::of, LinkedHashMap::new, Collectors.toList()))
                 .forEach((own, group) -> values.put(own, new RowValues(group, table.naming())));
     }
 
@@ -89,10 +95,12 @@ final class TableConverter {
         Skip why = nanos == RowTime.NONE ? Skip.NO_TIME : roles.isOwnFile() && nanos <= now + FAST ? null : nanos > now + FAST ? Skip.FUTURE
                 : nanos > -FARTHEST_ZONE && nanos < UNSET ? Skip.UNSET_CLOCK : null;
         long before = readings;
-        for (Map.Entry<String, RowValues> each : why == null ? values.entrySet() : Map.<String, RowValues>of().entrySet()) {
+        for (Map.Entry<Owner, RowValues> each : why == null ? values.entrySet() : Map.<Owner, RowValues>of().entrySet()) {
             String text = each.getValue().of(row);
             if (text != null) {
-                spool.add(new RowSpool.Entry(each.getKey().isEmpty() ? sensor : each.getKey(), nanos, text));
+                Owner owner = each.getKey();
+                String id = owner.sensor().isEmpty() ? sensors.ofChannel(sensor, owner.channel()) : owner.sensor();
+                spool.add(new RowSpool.Entry(id, nanos, text));
                 readings++;
             }
         }
@@ -139,7 +147,8 @@ final class TableConverter {
     TablePlan plan(String source, List<String> more) {
         List<TablePlan.Line> lines = new ArrayList<>(columns.stream().map(ValueColumn::line).toList());
         for (ColumnSurvey column : table.columns()) {
-            if (columns.stream().noneMatch(each -> each.column() == column)) {
+            boolean isBlank = column.filled() == 0 && column.title().text().isEmpty();
+            if (!isBlank && columns.stream().noneMatch(each -> each.column() == column)) {
                 lines.add(new TablePlan.Line(column.index() + 1, column.title().text(),
                         roles.has(column) ? roles.of(column) : "left out by --map", "", "", ""));
             }

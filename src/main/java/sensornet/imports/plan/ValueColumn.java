@@ -24,10 +24,11 @@ final class ValueColumn {
     private final ColumnSurvey column;
     private final ValueSurvey values;
     private final String title;
-    private final Measure measure;
     private final Optional<ColumnRule> rule;
     private final Set<String> leftOutCells = new TreeSet<>();
     private final Map<String, NumberText> converted = new HashMap<>();
+    private Measure measure;
+    private String channel = "";
     private boolean thousands;
     /** Null for a further quantity. */
     private Quantity main;
@@ -79,6 +80,19 @@ final class ValueColumn {
 
     Measure measure() {
         return measure;
+    }
+
+    void measures(Measure other) {
+        measure = other;
+    }
+
+    /** What follows the id of the row's sensor; empty unless {@link Channels} has separated it. */
+    String channel() {
+        return channel;
+    }
+
+    void belongsTo(String own) {
+        channel = own;
     }
 
     Optional<ColumnRule> rule() {
@@ -175,6 +189,7 @@ final class ValueColumn {
 
     TablePlan.Line line() {
         return new TablePlan.Line(column.index() + 1, title, (sensor().isEmpty() ? "" : sensor() + '/') + name
+                + (channel.isEmpty() ? "" : " of channel " + channel)
                 + (conversion.isEmpty() ? "" : ", " + conversion) + (thousands ? ", marks group thousands" : ""), lowest, highest,
                 leftOut == 0 ? "" : leftOut + leftOutCells.stream().collect(Collectors.joining(" ", " (", ")")));
     }

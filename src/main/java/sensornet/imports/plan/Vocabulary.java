@@ -2,6 +2,7 @@ package sensornet.imports.plan;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The words of titles, in lower case and without accents, and what is known of single makers. They count last, after shape and unit. */
@@ -85,8 +86,21 @@ final class Vocabulary {
     static final String TIME_IN_UTC = "MESS_DATUM";
     /** The column in which weewx has its system of units: 1 is that of the USA. */
     static final String UNIT_SYSTEM = "usUnits";
+    /** Home Assistant's column of ids. */
+    static final Pattern ENTITY = Pattern.compile("entityid");
+    private static final Pattern ENTITY_QUANTITY = Pattern.compile("sensor\\.(?:\\w*?([^_]+)_)?(temperature|humidity)(?:_\\d+)?");
+    private static final int LONGEST_ENTITY = 255;
 
     private Vocabulary() {
+    }
+
+    /** What an entity such as {@code sensor.fridge_temperature} measures; empty if its id does not say. */
+    static String ofEntity(String id) {
+        Matcher found = ENTITY_QUANTITY.matcher(id);
+        if (id.length() > LONGEST_ENTITY || !found.matches()) {
+            return "";
+        }
+        return found.group(1) == null || Measure.of(found.group(1) + ' ' + found.group(2), "").isMeasured() ? found.group(2) : "";
     }
 
     /** The title with a maker's code at its start replaced by words. */

@@ -1,0 +1,44 @@
+package sensornet.imports.file;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import sensornet.imports.cell.Stamp;
+import sensornet.imports.cell.TimeText;
+
+/** Repeats a date in the empty cells below it, while the time of day beside it rises. Once that falls, the day is unknown. */
+final class DateFiller implements RecordSource.Sink {
+    private final int column;
+    private final RecordSource.Sink sink;
+    /** Empty while the day is unknown. */
+    private String date = "";
+    private long nanoOfDay;
+
+    DateFiller(int column, RecordSource.Sink sink) {
+        this.column = column;
+        this.sink = sink;
+    }
+
+    @Override
+    public void accept(TextRecord record) throws IOException {
+        if (record.width() == 0) {
+            return;
+        }
+        Stamp clock = TimeText.parse(record.cell(column + 1));
+        long time = clock == null ? Stamp.NO_CLOCK : clock.nanoOfDay();
+        String own = record.cell(column);
+        if (!own.isEmpty()) {
+            date = CellKinds.isDate(own) ? own : "";
+        } else if (time <= nanoOfDay) {
+            date = "";
+        }
+        nanoOfDay = time;
+        if (own.isEmpty() && !date.isEmpty()) {
+            List<String> cells = new ArrayList<>(record.cells());
+            cells.set(column, date);
+            sink.accept(new TextRecord(record.line(), cells));
+        } else {
+            sink.accept(record);
+        }
+    }
+}

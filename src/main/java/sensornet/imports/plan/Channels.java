@@ -1,0 +1,40 @@
+package sensornet.imports.plan;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The probes of a logger that has several. What tells their titles apart is the name of each. */
+final class Channels {
+    private static final Pattern SCALE_LETTER = Pattern.compile("(?i)(?:(?<=[ _-])|(?<=temp))[cfk](?![\\p{L}\\d])");
+
+    private Channels() {
+    }
+
+    /** Beside "Temp B", the letter of "Temp F" names a probe and no scale. */
+    static void readLetters(List<ValueColumn> columns) {
+        Set<String> titles = columns.stream().map(ValueColumn::title).collect(Collectors.toSet());
+        for (ValueColumn column : columns) {
+            Matcher found = SCALE_LETTER.matcher(column.title());
+            if (found.find()) {
+                char letter = found.group().charAt(0);
+                String second = found.replaceFirst(Character.isUpperCase(letter) ? "B" : "b");
+                if (titles.contains(second)) {
+                    column.measures(Measure.of(second, "").renamed("b", String.valueOf(Character.toLowerCase(letter))));
+                }
+            }
+        }
+    }
+
+    /** Gives each of these columns of one quantity a channel. One measurement in several units has one. */
+    static void separate(List<ValueColumn> columns) {
+        for (ValueColumn column : columns) {
+            Measure own = column.measure();
+            boolean hasTwin = columns.stream().anyMatch(other -> other != column && other.measure().unit().equals(own.unit())
+                    && other.measure().qualifiers().equals(own.qualifiers()));
+            column.belongsTo(hasTwin ? "column-" + column.handle() : String.join("-", own.qualifiers()));
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package sensornet.imports.plan;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import sensornet.imports.cell.NumericTime;
+import sensornet.imports.cell.Title;
+import sensornet.imports.cell.ZoneText;
+import sensornet.imports.file.Sheet;
+import sensornet.imports.file.TableHead;
+import sensornet.imports.file.TextRecord;
+import sensornet.imports.file.UnreadableFile;
+
+/** Finds series that stand side by side, each with times of its own. Read as one table, all would get the times of the first. */
+final class SideBySide {
+    /** The file is read again for each. */
+    private static final int MOST_SERIES = 64;
+
+    private final TableSurvey table;
+    /** The column of dates of each series. */
+    private final List<ColumnSurvey> dates = new ArrayList<>();
+    /** Whether each series ends with its time, instead of beginning with it. */
+    private final boolean isTimeLast;
+
+    private SideBySide(TableSurvey table) {
+        this.table = table;
+        ColumnSurvey latest = null;
+        for (ColumnSurvey column : table.columns()) {
+            if (isTime(column)) {
+                latest = latest == null && (dates.isEmpty() || isTitledAlike(column, dates.get(0))) ? column : latest;
+            } else if (latest != null && column.isNumbers() && !column.title().namesTime()) {
+                dates.add(latest);
+                latest = null;
+            }
+        }
+        isTimeLast = latest != null && !dates.isEmpty() && end(latest) == table.columns().size()
+                && table.columns().stream().limit(dates.get(0).index()).anyMatch(column -> Measure.isKnown(column.title().text()));
+        if (isTimeLast) {
+            dates.add(latest);
+        }
+    }
+
+    /** A sheet for each series; none if the values of a row have one time. */
+    static List<Sheet> split(SheetSurvey survey) throws IOException {
+        TableSurvey table = survey.tables().get(0);
+        SideBySide series = new SideBySide(table);
+        if (table.head().line() == 0 || series.dates.size() < 2 || !series.timesDiffer(survey.sheet())) {
+            return List.of();
+        }
+        if (series.dates.size() > MOST_SERIES) {
+            throw new UnreadableFile("it has more than " + MOST_SERIES + " series with their own times side by side: export fewer");
+        }
+        List<Sheet> sheets = new ArrayList<>();
+        for (int i = 0; i < series.dates.size(); i++) {
+            sheets.add(survey.sheet().columns(table.head(), series.start(i), series.start(i + 1)));
+        }
+        return sheets;
+    }
+
+    private static boolean isTime(ColumnSurvey column) {
+        return column.title().namesTime() && !column.title().has(Vocabulary.OTHER_TIME)
+                && (column.isDates() || NumericTime.epoch(column.first()) != null || NumericTime.serial(column.first()) != null);
+    }
+
+    /** As "Time" and "Time.1", or "Fridge time" and "Cold room time". Not "Time" and "Boot time", nor one time in two zones. */
+    private boolean isTitledAlike(ColumnSurvey one, ColumnSurvey other) {
+        return (letters(one).equals(letters(other)) || namesItsValues(one) && namesItsValues(other)) && one.isDates() == other.isDates()
+                && ZoneText.find(one.title().text()).equals(ZoneText.find(other.title().text()));
+    }
+
+    /** As in "Fridge time, Fridge value". */
+    private boolean namesItsValues(ColumnSurvey time) {
+        List<String> next = Title.of(table.head().title(end(time))).words();
+        return letters(time).stream().anyMatch(next::contains);
+    }
+
+    private static List<String> letters(ColumnSurvey column) {
+        return column.title().words().stream().filter(word -> !Character.isDigit(word.charAt(0))).toList();
+    }
+
+    /** Lines that are no rows count too: where the first series has ended, they hold the rest of the others. */
+    private boolean timesDiffer(Sheet sheet) throws IOException {
+        AtomicBoolean differ = new AtomicBoolean();
+        sheet.walk(true, new Sheet.Visitor() {
+            @Override
+            public void row(TableHead head, TextRecord row) {
+                String first = time(row, dates.get(0));
+                differ.set(differ.get()
+                        || dates.stream().map(column -> time(row, column)).anyMatch(time -> !time.isEmpty() && !time.equals(first)));
+            }
+
+            @Override
+            public void other(TextRecord line) {
+                if (line.line() > table.sample().get(0).line() && time(line, dates.get(0)).isEmpty()) {
+                    row(table.head(), line);
+                }
+            }
+        });
+        return differ.get();
+    }
+
+    private String time(TextRecord row, ColumnSurvey date) {
+        return IntStream.range(date.index(), end(date)).mapToObj(row::cell).collect(Collectors.joining());
+    }
+
+    /** The column after those dates and their times of day. */
+    private int end(ColumnSurvey date) {
+        int next = date.index() + 1;
+        return next < table.columns().size() && table.columns().get(next).isClocks() ? next + 1 : next;
+    }
+
+    /** What stands before the first dates, such as the number of the row, may stand before the others too. */
+    private int start(int series) {
+        if (series == dates.size()) {
+            return table.columns().size();
+        }
+        if (isTimeLast) {
+            return series == 0 ? 0 : end(dates.get(series - 1));
+        }
+        int start = dates.get(series).index();
+        for (int lead = dates.get(0).index(); lead > 0 && table.head().title(lead - 1).equals(table.head().title(start - 1)); lead--) {
+            start--;
+        }
+        return start;
+    }
+}
