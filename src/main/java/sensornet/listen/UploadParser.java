@@ -47,6 +47,7 @@ final class UploadParser {
     private Instant now;
     private String nowText;
     private Upload upload;
+    private boolean hasMainQuantity;
     private long omittedBefore;
     private volatile long omitted;
 
@@ -90,11 +91,24 @@ final class UploadParser {
         String text = marked.startsWith("\uFEFF") ? marked.substring(1) : marked;
         ThingsUplink uplink = ThingsUplink.parse(sensor, text);
         if (uplink == null) {
-            return parse(true, () -> readings.lines(sensor, JsonList.is(text) ? JsonList.lines(text) : text).bad());
+            return parse(true, () -> lines(sensor, text));
         }
         Upload decoded = uplink.json() == null ? new Upload() : parse(false, () -> readings.lines(uplink.sensor(), uplink.json()).bad());
         decoded.markSentOnce();
         return decoded;
+    }
+
+    private List<BadLine> lines(String sensor, String text) {
+        hasMainQuantity = false;
+        List<BadLine> bad = readings.lines(sensor, JsonList.is(text) ? JsonList.lines(text) : text).bad();
+        // Success for the battery level beside the list would let the device delete its readings.
+        if (!hasMainQuantity && !dropsValues) {
+            JsonList.innerReadings(text).ifPresent(name -> {
+                throw new Rejection(400, "the readings are in the list '" + name + "', which is not read: send a list of objects such as"
+                        + " [{\"temp\":21.5}] by itself, or give --sensor-option drop=" + name + "; nothing of this request is recorded");
+            });
+        }
+        return bad;
     }
 
     /** Clients such as Telegraf also send points that have only text, so a request may have no reading. */
@@ -154,6 +168,7 @@ final class UploadParser {
     }
 
     private void add(Reading reading) {
+        hasMainQuantity |= !reading.temperature().isEmpty() || !reading.humidity().isEmpty();
         byte[] payload = reading.payload();
         upload.add(payload, 0, payload.length, !reading.timestamp().equals(nowText));
     }

@@ -72,6 +72,30 @@ class DeviceRoutesTest {
     }
 
     @Test
+    void aBacklogWithoutAZoneIsNotRecordedAsOfThisMoment() throws IOException {
+        String first = "{\"sensor_id\":\"a\",\"time\":\"2026-01-01 10:00:00\",\"temp\":1}";
+        String second = "{\"sensor_id\":\"b\",\"time\":\"2026-01-01 11:00:00\",\"temp\":2}";
+        String answer = rig.post("/in/a", "[" + first + "," + second + "]");
+        assertStatus(400, answer);
+        assertTrue(answer.contains("time-zone"), answer);
+        assertEquals(List.of(), rig.rows());
+
+        assertStatus(200, rig.post("/in", "[" + first + "," + second + "]"));
+        assertStatus(200, rig.post("/in/a", second));
+        assertEquals(List.of("a now temperature_c=1", "b now temperature_c=2", "a now temperature_c=2"), rig.rows());
+    }
+
+    @Test
+    void readingsInAnInnerListAreNotConfirmed() throws IOException {
+        String answer = rig.post("/in/a", "{\"battery\":3.1,\"readings\":[{\"ts\":1767225600,\"temp\":1}]}");
+        assertStatus(400, answer);
+        assertTrue(answer.contains("'readings'"), answer);
+        assertStatus(200, rig.post("/in/a", "{\"temp\":2,\"thermostats\":[{\"target_temp\":20}]}"));
+        assertStatus(200, rig.post("/in/a", "{\"level\":3,\"gateways\":[{\"rssi\":-80,\"attempts\":1}]}"));
+        assertEquals(List.of("a now temperature_c=2", "a now level=3"), rig.rows());
+    }
+
+    @Test
     void anEnviroBoardKeepsItsTime() throws IOException {
         assertStatus(200, rig.post("/in/shed", "{\"nickname\":\"x\",\"model\":\"indoor\",\"uid\":\"e6614c311b8c9936\","
                 + "\"timestamp\":\"2026-01-04T10:40:24Z\",\"readings\":{\"temperature\":27.57,\"humidity\":49.33,\"pressure\":996.22}}"));

@@ -63,6 +63,8 @@ final class NamedFields {
     private boolean tableHasTimes;
     /** The id of all readings, whatever their lines say; or null. */
     private String forced;
+    /** By sensor, the first date of the present request that could not be used; null for a stream of lines. */
+    private Map<String, String> unusableDates;
     /** Standard input is often a file, whose rows are not of this moment, and no range checks its values. */
     private final boolean isStdin;
     private final String own;
@@ -127,8 +129,9 @@ final class NamedFields {
     }
 
     /** @param sensor the id of all following readings; null to let their lines decide */
-    void force(String sensor) {
+    void beginText(String sensor) {
         forced = sensor;
+        unusableDates = new HashMap<>();
     }
 
     /** Whether the user has said what the field of that name is. */
@@ -191,7 +194,7 @@ final class NamedFields {
     Reading live(List<Field> fields, String line) {
         List<NamedField> named = named(fields, rules(own));
         String id = forced != null ? forced : ids.of(named);
-        return reading(id, liveTime(named, rules(id).zone()), fields, named, line, false);
+        return reading(id, liveTime(id, named, rules(id).zone()), fields, named, line, false);
     }
 
     /** One line about everything that was not recorded; "" if there is nothing. */
@@ -302,7 +305,7 @@ final class NamedFields {
         return Timestamps.normalise(text, said.find() ? ZoneOffset.of(said.group(1)) : field.meaning().name().endsWith("utc") ? ZoneOffset.UTC : zone);
     }
 
-    private String liveTime(List<NamedField> fields, ZoneId zone) {
+    private String liveTime(String id, List<NamedField> fields, ZoneId zone) {
         String fault = null;
         List<NamedField> times = times(fields);
         for (NamedField each : times) {
@@ -317,8 +320,23 @@ final class NamedFields {
             }
         }
         if (fault != null) {
+            checkNoBacklog(id, times, fault);
             omissions.add("time", fault + "; the reading is recorded with the time at which it came");
         }
         return now.get();
+    }
+
+    /** A request with two dates for one sensor is a backlog. Its sender would delete it, and the true times with it. */
+    private void checkNoBacklog(String id, List<NamedField> times, String fault) {
+        if (unusableDates == null || times.stream().noneMatch(each -> DAY.matcher(each.text()).lookingAt())) {
+            return;
+        }
+        String date = times.stream().map(NamedField::text).toList().toString();
+        if (!unusableDates.getOrDefault(id, date).equals(date)) {
+            throw new IllegalArgumentException(fault);
+        }
+        if (unusableDates.size() < MOST_NAMES) {
+            unusableDates.put(id, date);
+        }
     }
 }

@@ -39,6 +39,10 @@ final class SketchLine {
     private static final Pattern IS_CELSIUS = Pattern.compile(CELSIUS);
     private static final Pattern IS_FAHRENHEIT = Pattern.compile(FAHRENHEIT);
     private static final Pattern IS_DEGREES = Pattern.compile(DEGREES);
+    /** The words that examples put around a quantity; the longest are those of the DallasTemperature library for its first probe. */
+    private static final Pattern SENTENCE = Pattern.compile("(?i)(?:the )?(?:current )?(temperature|temp|humidity|pressure)"
+            + "(?: for the device 1 \\(index 0\\))?(?: is)?");
+    private static final Pattern TEMPERATURE = Pattern.compile("(" + NUMBER + ") ?(" + DEGREES + " ?[CF]|[\u2103\u2109])");
     /** A letter says too little alone, and enough with its unit. */
     private static final Map<String, String> LETTERS = Map.of("t \u00b0c", "temperature", "t \u00b0f", "temperature", "h %", "humidity",
             "p hpa", "pressure");
@@ -87,6 +91,12 @@ final class SketchLine {
         return fields.isEmpty() ? null : fields;
     }
 
+    /** The field of a line such as {@code 21.5 °C}, whose unit says what it is; null for any other. */
+    static List<Field> temperature(String line) {
+        Matcher one = TEMPERATURE.matcher(line);
+        return one.matches() ? List.of(field("temperature", one.group(1), one.group(2))) : null;
+    }
+
     static boolean hasMainQuantity(List<Field> fields) {
         return fields.stream().anyMatch(field -> !field.quoted() && meaning(field).unit() != null);
     }
@@ -98,7 +108,8 @@ final class SketchLine {
     private static Field field(String label, String digits, String written) {
         String number = digits.replace(',', '.');
         String unit = written == null || !Character.isDigit(number.charAt(number.length() - 1)) ? "" : plain(written);
-        String name = LETTERS.getOrDefault((label + ' ' + unit).toLowerCase(Locale.ROOT), label);
+        Matcher sentence = SENTENCE.matcher(label);
+        String name = sentence.matches() ? sentence.group(1) : LETTERS.getOrDefault((label + ' ' + unit).toLowerCase(Locale.ROOT), label);
         Field both = Field.of(name, number + ' ' + unit);
         if (unit.isEmpty()) {
             return Field.of(name, number);

@@ -253,9 +253,9 @@ final class StdinParser implements LinePump.Lines {
         }
     }
 
-    /** Bare numbers are read only if the user has said what they are, and no header has. */
+    /** Bare numbers are read only if the user or a live line's unit has said what they are, and no header has. */
     private List<Field> bare(String text) {
-        List<Field> numbers = fields.isMapped(SketchLine.VALUE) ? SketchLine.bare(text) : null;
+        List<Field> numbers = fields.isMapped(SketchLine.VALUE) ? SketchLine.bare(text) : isStdin ? null : SketchLine.temperature(text);
         return numbers == null || csv.hasColumns(numbers.size()) || csv.form() == NamedFields.Form.TABLE && numbers.size() > 1 ? null : numbers;
     }
 
@@ -278,11 +278,11 @@ final class StdinParser implements LinePump.Lines {
         return fields.live(named, shown);
     }
 
-    /** Forgets the last header; see {@link NamedFields#force}. */
+    /** Forgets the last header; see {@link NamedFields#beginText}. */
     void beginText(String sensor) {
         csv = new CsvLines(remarks, isStdin);
         fields.tableHasTimes(false);
-        fields.force(sensor);
+        fields.beginText(sensor);
     }
 
     /** Whether this can stand in front of a message. Levels of a topic can have blanks, but a time is no topic. */

@@ -40,6 +40,20 @@ class SketchLinesTest {
     }
 
     @Test
+    void aSentenceOrAUnitSaysWhatANumberIs() {
+        reads("Temperature for the device 1 (index 0) is: -79.50", "-79.50||");
+        reads("The temperature is: 68 F", "20.00||");
+        reads("Current humidity = 40.00%  temperature = 21.00C", "21.00|40.00|");
+        reads("21.5°C", "21.5||");
+        reads("68 ºF", "20.00||");
+        reads("21.5°C", "|||water_c=21.5", "map=value:water_c");
+        reads("Current: 1.5 A", "|||current_a=1.5");
+        assertEquals(List.of("current|now|21.5||"), Fed.stdin("current temp=21.5").readings(), "a line of InfluxDB");
+        assertEquals(List.of(), Fed.follow("3F\n45 %").readings());
+        assertEquals(List.of(), Fed.stdin("8 °C").readings(), "in a file it may be a setting");
+    }
+
+    @Test
     void whatABoardPrintsAboutItselfIsNoReading() {
         for (String line : List.of("rst:0x1 (POWERON_RESET),boot:0x13 (SPI_FAST_FLASH_BOOT)", "configsip: 0, SPIWP:0xee",
                 "mode:DIO, clock div:1", "load:0x3fff0030,len:1184", "ets Jun  8 2016 00:22:57", "IP address: 192.168.1.5", "Mon 12:30",
