@@ -177,6 +177,7 @@ public final class SensorLimit {
 
     private String wayOut() {
         return "the record has reached --max-sensors " + max + ". Existing sensors go on. Keep unwanted ids out at their source"
-                + " (rtl_433 -R), let old ones expire with --keep-for, or raise --max-sensors";
+                + " (rtl_433 -R) or with peer hide PATTERN --stop-recording."
+                + " To make room, let old ones expire with --keep-for, or raise --max-sensors";
     }
 }
