@@ -116,6 +116,15 @@ public final class RuleParser {
         return words.peek(0).matches("\u00b0?[cf]|%") ? number + words.take("") : number;
     }
 
+    /** It may have several words, as messages print it: {@code 1 h 30 min}. */
+    private long duration() throws RuleException {
+        StringBuilder text = new StringBuilder(words.take("a duration, such as 20m"));
+        while (Spans.continues(words.peek(0))) {
+            text.append(' ').append(words.take(""));
+        }
+        return Spans.parse(text.toString());
+    }
+
     private RuleException noCondition(String word) {
         String hint = Nearest.hint(word, CONDITIONS) + Nearest.hint(words.peek(0), CONDITIONS);
         return new RuleException("the rule has no condition at \"" + word + "\": write " + CONDITION_FORMS
@@ -168,7 +177,7 @@ public final class RuleParser {
             throw new RuleException("a rule about a host has no \"" + clause + "\": leave it out");
         }
         switch (clause) {
-            case "for" -> forMs = Spans.parse(words.take("a duration, such as 20m"));
+            case "for" -> forMs = duration();
             case "until" -> until(amount("a number"));
             case "during" -> during = window(words.take("hours and a zone, such as 22:00-06:00 Europe/Berlin"));
             case "to" -> channel = words.take("the name of a channel");

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Lengths of time in rules and messages, in milliseconds. */
 public final class Spans {
@@ -12,13 +13,22 @@ public final class Spans {
     static final long DAY = 24 * HOUR;
     private static final long LONGEST = 366 * DAY;
     private static final List<Long> UNITS = List.of(DAY, HOUR, MINUTE, 1000L, 1L);
-    private static final Pattern FORM = Pattern.compile("(?=\\d)(?:Nd)?(?:Nh)?(?:Nm(?:in)?)?(?:Ns)?(?:Nms)?"
-            .replace("N", "(\\d{1,9}(?:\\.\\d{1,9})?)"));
+    /** For each of the units. A capital M alone could be months. */
+    private static final List<String> NAMES = List.of("(?i:d|days?)", "(?i:h|hrs?|hours?)", "(?:m|(?i:mins?|minutes?))",
+            "(?i:s|secs?|seconds?)", "ms");
+    private static final Pattern FORM = Pattern.compile("(?=\\d)" + NAMES.stream()
+            .map(name -> "(?:(\\d{1,9}(?:\\.\\d{1,9})?) ?" + name + " ?)?").collect(Collectors.joining()));
+    private static final Pattern WORD = Pattern.compile("\\d.*|" + String.join("|", NAMES));
 
     private Spans() {
     }
 
-    /** Reads {@code 20m} or {@code 1h30m}. A bare number other than 0 is refused: {@code for 20} could mean seconds or minutes. */
+    /** Whether the word may belong to a duration that has begun. */
+    static boolean continues(String word) {
+        return WORD.matcher(word).matches();
+    }
+
+    /** Reads {@code 1h30m} or {@code 20 min}. A bare number other than 0 is refused: {@code for 20} could mean seconds or minutes. */
     public static long parse(String text) throws RuleException {
         Matcher m = FORM.matcher(text.equals("0") ? "0s" : text);
         if (!m.matches()) {

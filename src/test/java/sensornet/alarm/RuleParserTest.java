@@ -24,6 +24,9 @@ class RuleParserTest {
         a pressure below −1.5 to x for 90s | a (pressure) is below -1.5 hPa for 1 min 30 s; tell only x.
         a above -15 °C until -1 F for 1m | a is above -15 °C for 1 min, until it is back at -18.33 °C or below.
         a humidity outside 40..60 % | a (humidity) is below 40 % or above 60 %.
+        a above 5 for 1 h 30 min to x | a is above 5 °C for 1 h 30 min; tell only x.
+        a above 5 for 20 Minutes | a is above 5 °C for 20 min.
+        a silent for 2days 1hour | a is silent for 2 days 1 h.
         a unchanged | a is unchanged for 1 h.
         a co2_ppm silent for 2d | a (co2) is silent for 2 days.
         host above 60 | host is above 60 °C.
@@ -48,6 +51,8 @@ class RuleParserTest {
         a outside 8..2 | lower number first
         a outside 2...8 | is no range
         a above 5 for 20 | with a unit
+        a above 5 for 2 0m | with a unit
+        a above 5 for 2 months | with a unit
         a above 5 for 400d | longer than a year
         a above 5 for 1m for 2m | twice
         a above 5 until 6 | beyond the limit
