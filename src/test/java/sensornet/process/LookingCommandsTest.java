@@ -10,6 +10,8 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,23 @@ class LookingCommandsTest {
             assertSays("0 ", "freezer", run("alarm", "add", "freezer above -15"));
             assertSays("", "freezer above -15", run("alarm", "list"));
             assertSays("1 ", "no peer of group other", run("alarm", "list", "--group", "other"));
+        }
+    }
+
+    @Test
+    void aDurationInPlaceOfATimeMeansSoLongAgo() throws IOException {
+        try (InProcessPeer peer = InProcessPeer.ready(dir)) {
+            Instant now = Instant.now();
+            peer.record(List.of("f," + now.minus(Duration.ofDays(9)) + ",-21.5,,", "f," + now.minus(Duration.ofDays(5)) + ",-22.5,,",
+                    "f," + now + ",-23.5,,"));
+            String port = "" + ChangeAccess.read(dir.resolve("data/a")).broadcastPort();
+            for (String said : List.of(run("tail", "--since", "7d", "--until", "12h", "--broadcast-port", port),
+                    run("export", "--from", "7d", "--to", "12h"))) {
+                assertTrue(said.contains("-22.5") && !said.contains("-21.5") && !said.contains("-23.5"), said);
+            }
+            assertSays("0 ", "", run("note", "f", "on the bench", "--from", "6d", "--to", "4d", "--exclude"));
+            assertSays("0 ", "on the bench", run("report", "--from", "7d", "--to", "2d", "--format", "csv"));
+            assertSays("2 ", "2026", run("export", "--from", "2026"));
         }
     }
 

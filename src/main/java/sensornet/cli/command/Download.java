@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,6 +20,7 @@ import picocli.CommandLine.ParseResult;
 import sensornet.base.Threads;
 import sensornet.cli.PathText;
 import sensornet.cli.PeerOptions;
+import sensornet.cli.RelativeTime;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
@@ -53,6 +55,10 @@ final class Download {
             }
         }
         values.replaceAll((name, given) -> given.isEmpty() ? List.of("") : given);
+        Instant now = Instant.now();
+        for (String end : List.of("from", "to")) {
+            values.computeIfPresent(end, (name, given) -> given.stream().map(time -> RelativeTime.resolve(time, now)).toList());
+        }
         values.putIfAbsent(RequestOptions.ZONE, List.of("local"));
         values.computeIfPresent(RequestOptions.ZONE, // the peer's own zone may be another
                 (name, zone) -> zone.equals(List.of("local")) ? List.of(ZoneId.systemDefault().getId()) : zone);

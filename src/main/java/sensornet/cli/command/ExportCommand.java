@@ -21,7 +21,7 @@ public final class ExportCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("export");
         Download.addChoice(spec);
-        Download.addText(spec, "--from", "T", "A day or a time, such as 2026-11-01 or 2026-11-01T08:00. Default: the first reading.");
+        Download.addText(spec, "--from", "T", "Such as 2026-11-01, 2026-11-01T08:00, or 7d (ago). Default: the first reading.");
         Download.addText(spec, "--to", "T", "The same; it is not included. Default: up to the last reading.");
         Download.addText(spec, "--every", "D", "A row for each round interval, such as 15m, 1h or 1d. Default: the readings themselves.");
         spec.addOption(OptionSpec.builder("--stat").type(List.class).auxiliaryTypes(String.class).paramLabel("mean,min,max")

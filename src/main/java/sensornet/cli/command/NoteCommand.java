@@ -2,11 +2,13 @@ package sensornet.cli.command;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Instant;
 import java.time.ZoneId;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.ChangeOptions;
+import sensornet.cli.RelativeTime;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
@@ -20,7 +22,7 @@ public final class NoteCommand implements Subcommand {
         spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "An id, a name, or a pattern with *, in quotes."));
         spec.addPositional(NameCommand.optional("TEXT", "What happened."));
         spec.addOption(OptionSpec.builder("--from").type(String.class).paramLabel("T")
-                .description("Such as '2026-03-01 09:30' in this host's time zone, or 2026-03-01T08:30Z. Default: now.").build());
+                .description("Such as '2026-03-01 09:30' in this host's time zone, 2026-03-01T08:30Z, or 2h (ago). Default: now.").build());
         spec.addOption(OptionSpec.builder("--to").type(String.class).paramLabel("T")
                 .description("The end of the stretch. Default: the note is on one moment; with --exclude, now.").build());
         spec.addOption(OptionSpec.builder("--exclude").description("Leave the stretch out of charts and means. It is shown as left out.")
@@ -43,7 +45,7 @@ public final class NoteCommand implements Subcommand {
 
     /** Null if the option is not given. */
     private static String time(ParseResult line, String option) throws UsageException {
-        String text = line.matchedOptionValue(option, null);
+        String text = RelativeTime.resolve(line.matchedOptionValue(option, null), Instant.now());
         try {
             return text == null ? null : Moments.parse(option, text, ZoneId.systemDefault()).toString();
         } catch (IllegalArgumentException e) {

@@ -21,7 +21,7 @@ public final class ReportCommand implements Subcommand {
         CommandSpec spec = CommandSpec.create().name("report");
         Download.addChoice(spec);
         Download.addText(spec, "--month", "YYYY-MM", "Default: last month.");
-        Download.addText(spec, "--from", "T", "In place of a month: a day or a time, such as 2026-11-01 or 2026-11-01T08:00.");
+        Download.addText(spec, "--from", "T", "In place of a month: such as 2026-11-01, 2026-11-01T08:00, or 7d (ago).");
         Download.addText(spec, "--to", "T", "The same; it is not included. Default: now.");
         Download.addFlag(spec, "--full-hash", "Print the hash of verify also for a long record, which is then read whole.");
         Download.addOutput(spec, FORMATS);

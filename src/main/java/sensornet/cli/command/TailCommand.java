@@ -9,6 +9,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,6 +19,7 @@ import sensornet.base.Threads;
 import sensornet.cli.PathText;
 import sensornet.cli.PeerCommand;
 import sensornet.cli.PeerOptions;
+import sensornet.cli.RelativeTime;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
@@ -40,7 +42,7 @@ public final class TailCommand implements Subcommand {
     /** In characters. With the longest position, this stays below what a peer accepts as a URL. */
     private static final int MOST_FILTERS = 1_300;
     /** Options that are also parameters of {@code /readings}. */
-    private static final List<String> FILTERS = List.of("sensor", "since", "until", "quantity");
+    private static final List<String> FILTERS = List.of("sensor", "quantity");
 
     /** The last message: the same one again says nothing new. */
     private String told = "";
@@ -56,7 +58,7 @@ public final class TailCommand implements Subcommand {
                 .description("Also print who took each reading, that peer's own counter, and the reading's position.").build());
         spec.addOption(OptionSpec.builder("-f", "--follow").description("Continue with new readings until Ctrl-C.").build());
         spec.addOption(filter("--sensor", "ID", List.class, "Only this sensor. Repeatable."));
-        spec.addOption(filter("--since", "T", String.class, "Only readings of that time and later: 2026-01-31T06:00:00Z, or a day in UTC."));
+        spec.addOption(filter("--since", "T", String.class, "Only readings of that time and later: 2026-01-31T06:00:00Z, a day in UTC, or 1h (ago)."));
         spec.addOption(filter("--until", "T", String.class, "Only readings before that time."));
         spec.addOption(filter("--quantity", "NAME", List.class, "Only this quantity, such as co2_ppm. Repeatable."));
         spec.addOption(Format.option("csv", "json", "influx"));
@@ -90,7 +92,7 @@ public final class TailCommand implements Subcommand {
             throw new UsageException("--from " + from + " must be a sequence number from 1 on, or end");
         }
         RowFilter filter = filter(line);
-        String question = question(line) + (follow ? "&follow" : "");
+        String question = question(line, filter) + (follow ? "&follow" : "");
         String resume = line.matchedOptionValue("--resume", null);
         ResumeFile file = resume == null ? null : new ResumeFile(resumePath(resume));
         ReadingProgress progress = file == null ? new ReadingProgress() : file.load();
@@ -170,23 +172,26 @@ public final class TailCommand implements Subcommand {
     }
 
     private static RowFilter filter(ParseResult line) throws UsageException {
+        Instant now = Instant.now();
         try {
-            return RowFilter.parse(line.matchedOptionValue("--sensor", List.of()), line.matchedOptionValue("--since", null),
-                    line.matchedOptionValue("--until", null), line.matchedOptionValue("--quantity", List.of()));
+            return RowFilter.parse(line.matchedOptionValue("--sensor", List.of()),
+                    RelativeTime.resolve(line.matchedOptionValue("--since", null), now),
+                    RelativeTime.resolve(line.matchedOptionValue("--until", null), now), line.matchedOptionValue("--quantity", List.of()));
         } catch (IllegalArgumentException e) {
             throw new UsageException("--" + e.getMessage());
         }
     }
 
     /** Peers refuse a long URL. Then they send the readings of all sensors, and {@link TailOutput} leaves out the others. */
-    private static String question(ParseResult line) {
-        String all = question(line, FILTERS);
-        return all.length() <= MOST_FILTERS ? all : question(line, List.of("since", "until"));
+    private static String question(ParseResult line, RowFilter filter) {
+        String times = (filter.since() == null ? "" : "&since=" + filter.since()) + (filter.until() == null ? "" : "&until=" + filter.until());
+        String all = times + question(line);
+        return all.length() <= MOST_FILTERS ? all : times;
     }
 
-    private static String question(ParseResult line, List<String> filters) {
+    private static String question(ParseResult line) {
         StringBuilder question = new StringBuilder();
-        for (String name : filters) {
+        for (String name : FILTERS) {
             OptionSpec option = line.matchedOption("--" + name);
             for (String value : option == null ? List.<String>of() : option.stringValues()) {
                 question.append('&').append(name).append('=').append(URLEncoder.encode(value, StandardCharsets.UTF_8));
