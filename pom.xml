@@ -641,6 +641,35 @@
       </properties>
     </profile>
     <profile>
+      <!-- Only downloads Checkstyle, so that checkstyle-ahead below also works in the first build on a machine. -->
+      <id>fetch-checkstyle</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>fetch</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <skip>true</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Unless -Dtest names the tests. -->
       <id>all-tests</id>
       <activation><property><name>!test</name></property></activation>

@@ -154,8 +154,8 @@ class ScenarioLogbookTest {
     @Test
     void aPeerThatComesBackFetchesOnlyTheEndOfALongHistory() {
         g.withNineRows("A", "B");
-        List<String> history = IntStream.rangeClosed(1, 2_100).mapToObj(i -> EventText.encode(Events.churn(i * 0x9E3779B97F4A7C15L, 1)))
-                .toList();
+        List<String> history = IntStream.rangeClosed(1, 2_100)
+                .mapToObj(i -> EventText.encode(Events.churn(i * 0x9E3779B97F4A7C15L, 2L * i - 1))).toList();
         g.sim.logbooks.plant(g.host("A"), history);
         awaitCaughtUp("A", "B");
         g.await("B has all", () -> book("B").log.stored() == 2_100);
