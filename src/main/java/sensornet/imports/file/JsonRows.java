@@ -16,6 +16,7 @@ final class JsonRows {
     private static final Pattern START = Pattern.compile(COMMENT + "*+\\s*+(?:\\[\\s*+){0,2}\\{\\s*+[\"}]");
     private static final Pattern MEMBER = Pattern.compile("\"([^\"]{1,80})\"\\s*:\\s*\"([^\"]{1,80})\"");
     private static final Pattern LIST_OF_TIMES = Pattern.compile("(?i)\"(?:time|timestamp|date)s?\"\\s*+:\\s*+\\[\\s*+\"?\\d{4}[-\\d]");
+    private static final Pattern LIST_OF_OBJECTS = Pattern.compile("\\[\\s*\\{");
     private static final int HEAD = 512;
 
     private final TextFile text;
@@ -48,7 +49,7 @@ final class JsonRows {
         String head = head(text, FileLimits.LINE).replaceFirst('^' + COMMENT + "{0,50}+\\s*+", "");
         List<String> lines = head.lines().filter(each -> !each.isBlank()).limit(2).map(String::strip).toList();
         boolean isLines = lines.size() == 2 && lines.stream().allMatch(each -> each.startsWith("{"));
-        if (!isLines && LIST_OF_TIMES.matcher(head).find()) {
+        if (!isLines && LIST_OF_TIMES.matcher(head).find() && !LIST_OF_OBJECTS.matcher(head).find()) {
             throw new UnreadableFile("this JSON has a list for each column: export CSV, or one object for each reading");
         }
         boolean isList = !isLines && (head.startsWith("[") || wrapsList());
@@ -89,7 +90,7 @@ final class JsonRows {
                     return false;
                 }
             }
-            return first == null || Pattern.compile("\\[\\s*\\{").matcher(first).find();
+            return first == null || LIST_OF_OBJECTS.matcher(first).find();
         }
     }
 
