@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.RateLimitedLog;
 import sensornet.sensor.guard.Spells;
+import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.OptionKey;
 import sensornet.sensor.source.Reading;
@@ -105,7 +106,8 @@ final class UploadParser {
         if (!hasMainQuantity && !dropsValues) {
             JsonList.innerReadings(text).ifPresent(name -> {
                 throw new Rejection(400, "the readings are in the list '" + name + "', which is not read: send a list of objects such as"
-                        + " [{\"temp\":21.5}] by itself, or give --sensor-option drop=" + name + "; nothing of this request is recorded");
+                        + " [{\"temp\":21.5}] by itself, or give --sensor-option drop=" + FieldNames.of(name)
+                        + "; nothing of this request is recorded");
             });
         }
         return bad;

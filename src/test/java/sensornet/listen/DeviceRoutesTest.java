@@ -87,9 +87,9 @@ class DeviceRoutesTest {
 
     @Test
     void readingsInAnInnerListAreNotConfirmed() throws IOException {
-        String answer = rig.post("/in/a", "{\"battery\":3.1,\"readings\":[{\"ts\":1767225600,\"temp\":1}]}");
+        String answer = rig.post("/in/a", "{\"battery\":3.1,\"Readings\":[{\"ts\":1767225600,\"temp\":1}]}");
         assertStatus(400, answer);
-        assertTrue(answer.contains("'readings'"), answer);
+        assertTrue(answer.contains("drop=readings;"), answer);
         assertStatus(200, rig.post("/in/a", "{\"temp\":2,\"thermostats\":[{\"target_temp\":20}]}"));
         assertStatus(200, rig.post("/in/a", "{\"level\":3,\"gateways\":[{\"rssi\":-80,\"attempts\":1}]}"));
         assertEquals(List.of("a now temperature_c=2", "a now level=3"), rig.rows());
