@@ -18,6 +18,9 @@ import sensornet.json.JsonReader;
 
 /** What a peer says over HTTP. */
 class HttpIT {
+    /** Each client keeps its connection, and a peer takes only 64. */
+    private static final java.net.http.HttpClient CLIENT = java.net.http.HttpClient.newHttpClient();
+
     private static final List<String> QUIET = List.of("--sensor", "none");
 
     @RegisterExtension
@@ -164,7 +167,7 @@ class HttpIT {
     /** The status, a blank, and the body. */
     static String get(PeerProcess peer, String path) {
         try {
-            java.net.http.HttpResponse<String> response = java.net.http.HttpClient.newHttpClient().send(
+            java.net.http.HttpResponse<String> response = CLIENT.send(
                     java.net.http.HttpRequest.newBuilder(java.net.URI.create("http://" + peer.httpAddress() + path)).build(),
                     java.net.http.HttpResponse.BodyHandlers.ofString());
             return response.statusCode() + " " + response.body();

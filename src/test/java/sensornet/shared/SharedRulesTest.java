@@ -96,17 +96,30 @@ class SharedRulesTest {
     }
 
     @Test
+    void theRowsOfABurstThatThisHostHeardTooAreNoMisses() {
+        for (int sensors : List.of(1, 20)) {
+            OwnClaims claims = new OwnClaims();
+            List<String> burst = IntStream.range(0, 20).mapToObj(i -> "s" + i % sensors).toList();
+            burst.forEach(id -> claims.heard("mqtt", id, "0", 0));
+            burst.forEach(id -> claims.heardElsewhere(id, 3, 2 * HeldCopies.STEP_MS + 100));
+            assertTrue(claims.claims(0).contains(claim("s0", State.OK)), claims.claims(0).toString());
+            burst.forEach(id -> claims.heardElsewhere(id, 3, 60_000));
+            assertTrue(claims.claims(0).contains(claim("s0", State.DOWN)), claims.claims(0).toString());
+        }
+    }
+
+    @Test
     void aReceiverIsDownWhenItMissesEverythingAndFaintWhenItMissesOneSensor() {
         OwnClaims claims = new OwnClaims();
-        claims.heard("radio", "far", "0", 0);
+        claims.heard("radio", "far", "0", -60_000);
         for (int i = 0; i < OwnClaims.MISSES; i++) {
             claims.heard("radio", "near", "0", 0);
-            claims.heardElsewhere("far", 0);
+            claims.heardElsewhere("far", 3, 0);
         }
         assertEquals(List.of(claim("near", State.OK), claim("far", State.FAINT)), claims.claims(0));
         OwnClaims restarted = new OwnClaims();
         restarted.resume(new Declaration(true, false, claims.claims(0)), 0);
-        IntStream.range(0, OwnClaims.MISSES).forEach(i -> restarted.heardElsewhere("near", 0));
+        IntStream.range(0, OwnClaims.MISSES).forEach(i -> restarted.heardElsewhere("near", 3, 0));
         assertTrue(restarted.claims(0).contains(claim("near", State.DOWN)));
         assertTrue(restarted.heard("radio", "near", "0", 0));
         assertEquals(List.of(claim("near", State.OK), claim("far", State.FAINT)), restarted.claims(0));
