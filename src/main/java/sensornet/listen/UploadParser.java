@@ -99,7 +99,7 @@ final class UploadParser {
         return decoded;
     }
 
-    private List<BadLine> lines(String sensor, String text) {
+    private synchronized List<BadLine> lines(String sensor, String text) {
         hasMainQuantity = false;
         List<BadLine> bad = readings.lines(sensor, JsonList.is(text) ? JsonList.lines(text) : text).bad();
         // Success for the battery level beside the list would let the device delete its readings.
