@@ -169,7 +169,7 @@ final class UploadParser {
         return made;
     }
 
-    private void add(Reading reading) {
+    private synchronized void add(Reading reading) {
         hasMainQuantity |= !reading.temperature().isEmpty() || !reading.humidity().isEmpty();
         byte[] payload = reading.payload();
         upload.add(payload, 0, payload.length, !reading.timestamp().equals(nowText));
