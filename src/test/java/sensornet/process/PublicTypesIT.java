@@ -72,7 +72,7 @@ class PublicTypesIT {
 
     @Test
     void noNewPublicTypeAppearsOutsideInternal() throws IOException {
-        Set<String> added = names(compared(OldRelease.V0_3_0), JApiClass::getNewClass);
+        Set<String> added = names(compared(OldRelease.V0_4_0), JApiClass::getNewClass);
         for (OldRelease release : OldRelease.values()) {
             added.removeAll(names(compared(release), JApiClass::getOldClass));
         }
