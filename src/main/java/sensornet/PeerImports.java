@@ -7,8 +7,6 @@ import java.util.function.Supplier;
 import sensornet.catalog.Catalog;
 import sensornet.feed.ImportedRows;
 import sensornet.feed.RecordFeed;
-import sensornet.http.HttpFront;
-import sensornet.http.ImportRoutes;
 import sensornet.imports.send.ImportDesk;
 import sensornet.imports.send.ImportedSpans;
 import sensornet.internal.undo.UndoableImports;
@@ -29,12 +27,10 @@ final class PeerImports {
     private final Submitter submitter;
     private final ImportedSpans spans;
     private final UndoableImports imports;
-    private final Logbook logbook;
 
     /** @param delivered the last sequence number in the CSV files */
     PeerImports(PeerProtocol protocol, LongSupplier delivered, SensorLimit limit, RecordFeed feed, Logbook logbook,
             Supplier<Catalog> catalog, UndoneRows undone) {
-        this.logbook = logbook;
         submitter = new Submitter(new ProtocolOutbox(protocol, delivered), limit, new KnownReadings(feed.past()));
         spans = ImportedSpans.following(logbook);
         ImportDesk desk = new ImportDesk(submitter, feed.past(), spans, () -> catalog.get().names(),
@@ -65,7 +61,7 @@ final class PeerImports {
         return spans;
     }
 
-    void serve(HttpFront http) {
-        ImportRoutes.serve(http, imports, logbook);
+    UndoableImports desk() {
+        return imports;
     }
 }

@@ -11,10 +11,8 @@ import sensornet.export.table.RecordView;
 import sensornet.feed.JournalViews;
 import sensornet.feed.RecordFeed;
 import sensornet.group.GroupView;
-import sensornet.http.CatalogRoutes;
 import sensornet.http.ExportRoutes;
 import sensornet.http.HttpFront;
-import sensornet.http.LogbookHandler;
 import sensornet.http.PeerPages;
 import sensornet.internal.sharing.PeerSharing;
 import sensornet.internal.summary.PeerSummaries;
@@ -107,13 +105,10 @@ final class PeerServices implements AutoCloseable {
 
     /** Adds all routes. Called again when the page moves to another address. */
     void serve(HttpFront http, StatusSource status, TimedDisk disk, Supplier<DiskSpace.Held> held, String version) {
-        PeerPages.serve(http, status, new PeerPages.Sources(config.peerDir(), history, feed, currentValues, alarms, catalog), disk,
-                config.broadcastPort(), version, new HttpText(config.tls()));
-        http.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
-        imports.serve(http);
-        PeerPages.serve(http, summaries);
-        new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, held).serve(http);
-        CatalogRoutes.serve(http, catalog, logbook, currentValues, history);
+        PeerPages.Sources sources = new PeerPages.Sources(config.peerDir(), history, feed, currentValues, alarms, catalog);
+        PeerPages.serve(http, status, sources, disk, config.broadcastPort(), version, new HttpText(config.tls()));
+        PeerPages.serveLogbook(http, sources, logbook, catalog, imports.desk(), summaries,
+                new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, held));
     }
 
     void listen(Listeners listeners, Counters counters) {

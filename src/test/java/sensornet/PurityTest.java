@@ -6,16 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -32,7 +27,7 @@ class PurityTest {
     /** What the map calls this package itself. */
     private static final String ROOT = "sensornet";
     private static final List<String> PURE = List.of("shared", "logbook", "order", "group", "journal", "wire", "model", "payload");
-    /** What the map calls internal. The other packages there belong to features: they need no line, but must close no cycle. */
+    /** The pure packages under internal. */
     private static final List<String> GENERAL = List.of("internal.quantity", "internal.series", "internal.text", "internal.time");
     private static final Pattern IMPURE = Pattern.compile(
             "java\\.net\\.|java\\.nio\\.(file|channels)|java\\.util\\.concurrent|java\\.time\\.(?!Duration\\b)|java\\.util\\.Timer"
@@ -40,7 +35,7 @@ class PurityTest {
                     + "|new Random\\(|Math\\.random|UUID\\.randomUUID|ThreadLocalRandom|SecureRandom|\\.wait\\(|\\.sleep\\("
                     + "|sensornet\\.base\\.(?!BoundedMap\\b)");
     /** Such as {@code |-- net   discovery, links   uses group (its ports), model}. */
-    private static final Pattern ENTRY = Pattern.compile("[\\s|'-]*([a-z]+)\\s{2,}.*\\suses (.+)");
+    private static final Pattern ENTRY = Pattern.compile("[\\s|'-]*([a-z.]+)\\s{2,}.*\\suses (.+)");
     private static final Pattern USE = Pattern.compile("\\bsensornet\\.((?:[a-z]+\\.)*)([A-Z]\\w*)");
     /** The general packages calculate with times that they are given, and may keep results in a cache. */
     private static final Pattern HARMLESS = Pattern.compile("java\\.time\\.(?!Clock)|java\\.util\\.concurrent\\.ConcurrentHashMap");
@@ -71,10 +66,7 @@ class PurityTest {
         map.forEach((name, uses) -> uses.stream().filter(u -> order.indexOf(u) <= order.indexOf(name))
                 .forEach(u -> found.add("the map lets " + name + " use " + u + ", which does not stand below it")));
         for (Path file : sources()) {
-            String from = inMap(packageOf(file));
-            if (isFeature(from)) {
-                continue;
-            }
+            String from = packageOf(file);
             if (!map.containsKey(from)) {
                 found.add("the map lacks the package " + from);
                 continue;
@@ -82,9 +74,8 @@ class PurityTest {
             for (String line : code(file)) {
                 Matcher use = USE.matcher(line);
                 while (use.find()) {
-                    String to = inMap(packageOf(use.group(1)));
-                    boolean isAllowed = isFeature(to) ? map.get(from).contains("internal") : map.get(from).contains(to);
-                    if (!to.equals(from) && !isAllowed) {
+                    String to = packageOf(use.group(1));
+                    if (!to.equals(from) && !map.get(from).contains(to)) {
                         found.add(file + " uses " + to + ", and the map does not say so: " + line.strip());
                     }
                 }
@@ -94,29 +85,8 @@ class PurityTest {
     }
 
     @Test
-    void thePackagesUnderInternalCloseNoCycle() throws IOException {
-        Map<String, Set<String>> uses = new TreeMap<>();
-        for (Path file : sources()) {
-            USE.matcher(String.join("\n", code(file))).results().map(use -> packageOf(use.group(1)))
-                    .filter(to -> !to.equals(packageOf(file)))
-                    .forEach(uses.computeIfAbsent(packageOf(file), from -> new TreeSet<>())::add);
-        }
-        assertEquals(List.of(), uses.keySet().stream().filter(name -> name.startsWith("internal."))
-                .flatMap(name -> cycle(name, uses).stream()).toList());
-    }
-
-    /** The shortest way from a package back to itself. */
-    private static Optional<String> cycle(String start, Map<String, Set<String>> uses) {
-        Map<String, String> ways = new TreeMap<>();
-        for (Deque<String> next = new ArrayDeque<>(List.of(start)); !next.isEmpty() && !ways.containsKey(start);) {
-            String from = next.remove();
-            for (String to : uses.getOrDefault(from, Set.of())) {
-                if (ways.putIfAbsent(to, ways.getOrDefault(from, start) + " > " + to) == null) {
-                    next.add(to);
-                }
-            }
-        }
-        return Optional.ofNullable(ways.get(start));
+    void eachLineOfTheMapIsAPackage() throws IOException {
+        assertEquals(new TreeSet<>(sources().stream().map(PurityTest::packageOf).toList()), new TreeSet<>(map().keySet()));
     }
 
     @Test
@@ -156,6 +126,9 @@ class PurityTest {
         for (String line : lines.subList(lines.indexOf("## Packages"), lines.size())) {
             Matcher entry = ENTRY.matcher(line);
             if (entry.matches()) {
+                if (line.contains("open to all above")) {
+                    map.values().forEach(uses -> uses.add(entry.group(1)));
+                }
                 map.put(entry.group(1), new ArrayList<>(Arrays.asList(entry.group(2).replaceAll("\\(.*?\\)", "").strip().split("\\s*,\\s*"))));
             }
         }
@@ -166,9 +139,6 @@ class PurityTest {
                 uses.addAll(all.subList(all.indexOf(name) + 1, all.size()));
             }
             uses.remove("nothing");
-            if (all.indexOf(name) < all.indexOf("internal")) {
-                uses.add("internal");
-            }
         });
         return map;
     }
@@ -181,14 +151,6 @@ class PurityTest {
     private static String packageOf(String path) {
         String[] names = path.split("\\W");
         return path.isEmpty() ? ROOT : names[0].equals("internal") && names.length > 1 ? "internal." + names[1] : names[0];
-    }
-
-    private static String inMap(String name) {
-        return GENERAL.contains(name) ? "internal" : name;
-    }
-
-    private static boolean isFeature(String nameInMap) {
-        return nameInMap.startsWith("internal.");
     }
 
     /** Without comments. */

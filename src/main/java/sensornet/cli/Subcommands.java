@@ -10,26 +10,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.command.AlarmCommand;
-import sensornet.cli.command.CompletionCommand;
-import sensornet.cli.command.ExportCommand;
-import sensornet.cli.command.HideCommand;
-import sensornet.cli.command.ImportCommand;
-import sensornet.cli.command.KeyCommand;
-import sensornet.cli.command.LinkCommand;
-import sensornet.cli.command.LogbookCommand;
 import sensornet.cli.command.ManCommand;
-import sensornet.cli.command.NameCommand;
-import sensornet.cli.command.NoteCommand;
-import sensornet.cli.command.ReportCommand;
-import sensornet.cli.command.RetireCommand;
-import sensornet.cli.command.SensorsCommand;
-import sensornet.cli.command.StatusCommand;
-import sensornet.cli.command.TailCommand;
-import sensornet.cli.command.VerifyCommand;
 import sensornet.sensor.device.Sysfs;
 
-/** All {@link Subcommand}s; parses and runs them. */
+/** Parses and runs the {@link Subcommand}s, which {@code command/CommandList} lists. */
 public final class Subcommands {
     /** Only in the larger jar. */
     private static final String BRIDGE = "bridge";
@@ -40,27 +24,9 @@ public final class Subcommands {
     }
 
     private static List<Subcommand> all() {
-        List<Subcommand> all = new ArrayList<>(List.of(
+        List<Subcommand> all = new ArrayList<>(ManCommand.commands(
                 new SetupCommand(System.in, Sysfs.ROOT, (name, args, out, err) -> execute(named(name), args, out, err)),
-                new DoctorCommand(System.getenv(), Sysfs.ROOT),
-                new StatusCommand(),
-                new TailCommand(),
-                new ExportCommand(),
-                new ReportCommand(),
-                new ImportCommand(),
-                new AlarmCommand()));
-        all.addAll(NameCommand.withRelated());
-        all.addAll(List.of(
-                new NoteCommand(),
-                new HideCommand(),
-                new RetireCommand(),
-                new LogbookCommand(),
-                new VerifyCommand(),
-                new SensorsCommand(),
-                new KeyCommand(),
-                new LinkCommand(),
-                new CompletionCommand(),
-                new ManCommand()));
+                new DoctorCommand(System.getenv(), Sysfs.ROOT)));
         ServiceLoader.load(Subcommand.class).forEach(all::add);
         return List.copyOf(all);
     }

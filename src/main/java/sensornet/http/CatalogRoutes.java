@@ -43,12 +43,18 @@ public final class CatalogRoutes {
         this.history = history;
     }
 
-    /** @param front not started yet */
+    /** @deprecated as in release 0.4.0; {@link PeerPages} lists all routes */
+    @Deprecated
     public static void serve(HttpFront front, LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history) {
         ShareRoutes.serve(front, logbook);
+        new CalibrationRoutes(catalog, logbook, sensors).serve(front);
+        serveOwn(front, catalog, logbook, sensors, history);
+    }
+
+    /** @param front not started yet */
+    static void serveOwn(HttpFront front, LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history) {
         CatalogRoutes routes = new CatalogRoutes(catalog, logbook, sensors, history);
         front.serve("/catalog", routes::all);
-        new CalibrationRoutes(catalog, logbook, sensors).serve(front);
         front.serveChange("/name", r -> routes.change(r, desk -> r.flag("undo") ? desk.removeName(r.text("sensor"))
                 : desk.name(r.text("sensor"), r.text("name"))));
         front.serveChange("/place", r -> routes.change(r, desk -> desk.place(r.text("pattern"), r.flag("undo") ? null : r.text("place"))));

@@ -10,9 +10,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import sensornet.catalog.Catalog;
+import sensornet.catalog.LiveCatalog;
 import sensornet.client.HttpText;
 import sensornet.feed.RecordFeed;
 import sensornet.internal.summary.PeerSummaries;
+import sensornet.internal.undo.UndoableImports;
+import sensornet.logbook.Logbook;
 import sensornet.query.CsvReadings;
 import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
@@ -21,7 +24,7 @@ import sensornet.status.StatusJson;
 import sensornet.status.StatusSource;
 import sensornet.store.TimedDisk;
 
-/** Every path that a peer answers. */
+/** The list of all routes of a peer. A new route, or a class with the routes of one feature, is one line here. */
 public final class PeerPages {
     private static final int SENSORS = 100;
     private static final int MOST_SENSORS = 10_000;
@@ -74,7 +77,7 @@ public final class PeerPages {
                 broadcastPort, version, asker.client());
     }
 
-    /** Adds all paths to a front that has not started yet. */
+    /** Adds the paths of the record and the alarms to a front that has not started yet. */
     public static void serve(HttpFront front, StatusSource status, Sources sources, TimedDisk disk, int broadcastPort, String version,
                              HttpText asker) {
         SensorTable sensors = sources.sensors();
@@ -99,7 +102,20 @@ public final class PeerPages {
         front.serve("/history", new HistoryHandler(history, questions, sources.catalog()));
     }
 
-    /** Adds the paths of summaries. No API, as {@link PeerSummaries} is none. */
+    /** No API. The list goes on with the paths that need the logbook, which {@link Sources} lacks. */
+    public static void serveLogbook(HttpFront front, Sources sources, Logbook logbook, LiveCatalog catalog, UndoableImports imports,
+                                    PeerSummaries summaries, ExportRoutes exports) {
+        front.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
+        CatalogRoutes.serveOwn(front, catalog, logbook, sources.sensors(), sources.history());
+        new CalibrationRoutes(catalog, logbook, sources.sensors()).serve(front);
+        ShareRoutes.serve(front, logbook);
+        ImportRoutes.serve(front, imports, logbook);
+        new SummaryRoutes(summaries).serve(front);
+        exports.serve(front);
+    }
+
+    /** @deprecated as in release 0.4.0, where it was no API either */
+    @Deprecated
     public static void serve(HttpFront front, PeerSummaries summaries) {
         new SummaryRoutes(summaries).serve(front);
     }

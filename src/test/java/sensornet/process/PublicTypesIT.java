@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javassist.CtClass;
+import javassist.CtMember;
 import javassist.Modifier;
 import javassist.NotFoundException;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,7 @@ import sensornet.FreePorts;
 
 /** Compares the public types with those of each release. It calls japicmp itself, since the releases are in no Maven repository. */
 class PublicTypesIT {
+    private static final Path NEW_MEMBERS = Path.of("config/new-public-members.txt");
     private static final Map<OldRelease, List<JApiClass>> COMPARED = new EnumMap<>(OldRelease.class);
 
     @TempDir
@@ -77,6 +80,31 @@ class PublicTypesIT {
             added.removeAll(names(compared(release), JApiClass::getOldClass));
         }
         assertEquals(Set.of(), added, "make them package-private, or move them to sensornet.internal");
+    }
+
+    @Test
+    void eachNewPublicMemberOfAReleasedTypeIsListedWithAReason() throws IOException {
+        List<String> listed = Files.readAllLines(NEW_MEMBERS).stream().filter(line -> line.matches("[^#\\s]\\S*\\s+\\S.*"))
+                .map(line -> line.split("\\s")[0]).sorted().toList();
+        List<String> added = compared(OldRelease.V0_4_0).stream()
+                .filter(type -> type.getOldClass().filter(PublicTypesIT::isApi).isPresent())
+                .flatMap(PublicTypesIT::newMembers).sorted().toList();
+        assertEquals(listed, added, "put the member on a class under sensornet.internal, or give the reason in " + NEW_MEMBERS);
+    }
+
+    /** Also those that were there, and have become visible. */
+    private static Stream<String> newMembers(JApiClass type) {
+        Map<String, String> now = type.getNewClass().map(PublicTypesIT::members).orElseGet(HashMap::new);
+        now.keySet().removeAll(members(type.getOldClass().orElseThrow()).keySet());
+        return now.values().stream();
+    }
+
+    /** The names of the public and protected members, by their signatures. */
+    private static Map<String, String> members(CtClass type) {
+        return Stream.<CtMember>concat(Stream.of(type.getDeclaredBehaviors()), Stream.of(type.getDeclaredFields()))
+                .filter(member -> Modifier.isPublic(member.getModifiers()) || Modifier.isProtected(member.getModifiers()))
+                .collect(Collectors.toMap(member -> member.getName() + member.getSignature(),
+                        member -> (type.getSimpleName() + '#' + member.getName()).replace('$', '.')));
     }
 
     @Test

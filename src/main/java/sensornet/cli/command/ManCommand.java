@@ -2,6 +2,7 @@ package sensornet.cli.command;
 
 import java.io.PrintStream;
 import java.util.Arrays;
+import java.util.List;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -13,6 +14,11 @@ import sensornet.cli.Subcommands;
 
 /** {@code man}: the manual page in roff, made from the same options and texts as {@code --help}. */
 public final class ManCommand implements Subcommand {
+    /** No API. Hands out {@link CommandList}, whose classes are not all public. */
+    public static List<Subcommand> commands(Subcommand setup, Subcommand doctor) {
+        return CommandList.of(setup, doctor);
+    }
+
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("man");

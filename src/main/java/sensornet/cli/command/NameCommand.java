@@ -15,7 +15,8 @@ import sensornet.json.JsonWriter;
 
 /** {@code name}: what people call a sensor. */
 public final class NameCommand implements Subcommand {
-    /** This command, and the others that change the logbook. Their classes are no API. */
+    /** @deprecated as in release 0.4.0; {@link sensornet.cli.Subcommands} has all commands */
+    @Deprecated
     public static List<Subcommand> withRelated() {
         return List.of(new SummaryCommand(), new NameCommand(), new PlaceCommand(), new SetCommand(), new CalibrateCommand());
     }

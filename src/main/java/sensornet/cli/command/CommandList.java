@@ -1,0 +1,38 @@
+package sensornet.cli.command;
+
+import java.util.List;
+import sensornet.cli.Subcommand;
+
+/** Every command of {@code peer.jar}, in the order of the help. A new command is one line here. */
+final class CommandList {
+    private CommandList() {
+    }
+
+    /** The first two read the options of a peer, so package {@code cli} makes them. */
+    static List<Subcommand> of(Subcommand setup, Subcommand doctor) {
+        return List.of(
+                setup,
+                doctor,
+                new StatusCommand(),
+                new TailCommand(),
+                new ExportCommand(),
+                new ReportCommand(),
+                new ImportCommand(),
+                new AlarmCommand(),
+                new SummaryCommand(),
+                new NameCommand(),
+                new PlaceCommand(),
+                new SetCommand(),
+                new CalibrateCommand(),
+                new NoteCommand(),
+                new HideCommand(),
+                new RetireCommand(),
+                new LogbookCommand(),
+                new VerifyCommand(),
+                new SensorsCommand(),
+                new KeyCommand(),
+                new LinkCommand(),
+                new CompletionCommand(),
+                new ManCommand());
+    }
+}
