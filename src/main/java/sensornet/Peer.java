@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
@@ -23,7 +22,6 @@ import sensornet.group.Effects;
 import sensornet.group.Settings;
 import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.internal.host.Programs;
-import sensornet.internal.host.Sandbox;
 import sensornet.journal.JournalState;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreOp;
@@ -182,8 +180,10 @@ public final class Peer {
         services.start();
         rates = new Rates(storeThread::deliveredUpTo);
         space.start();
+        PeerWarnings warnings = new PeerWarnings(config.peerId(), space, store, logbookFile, services);
+        StatusSource status = keepStatus(store, warnings);
+        services.health().start(status::snapshot, () -> warnings.findings(groupName));
         if (page.isOn()) {
-            StatusSource status = keepStatus(store);
             page.start(http -> services.serve(http, status, disk, this::held, version));
         }
         storeThread.start();
@@ -228,13 +228,13 @@ public final class Peer {
     }
 
     /** Call it before the first event, so that the story is complete. */
-    private StatusSource keepStatus(Store store) {
+    private StatusSource keepStatus(Store store, PeerWarnings warnings) {
         Timeline timeline = new Timeline(protocol.group());
         timeline.leaveOut(services.alarms()::isRetired);
         protocol.group().addListener(timeline);
         StatusSource status = new StatusSource(protocol, timeline, new StatusSource.Gauges(storeThread::deliveredUpTo,
                 storeThread::queued, to -> whereabouts.network().queuedBytes(to), () -> counted(store),
-                whereabouts::trouble, this::silent, space::room, () -> warnings(store)), rates, mockIds());
+                whereabouts::trouble, this::silent, space::room, warnings::lines), rates, mockIds());
         status.sharedFrom(() -> services.sharingReport().sensors());
         status.hintsFrom(() -> Stream.concat(whereabouts.hint().stream(),
                 Stream.ofNullable(groupName).flatMap(name -> name.conflict().stream())).toList());
@@ -272,13 +272,6 @@ public final class Peer {
     private DiskSpace.Held heldForForecast() {
         DiskSpace.Held held = held();
         return new DiskSpace.Held(!services.takeImported() && held.current(), held.before(), held.last());
-    }
-
-    private List<String> warnings(Store store) {
-        DiskSpace.Room room = space.room();
-        return Stream.concat(Stream.of(room == null ? null : room.warning(), Sandbox.explain(store.trimTrouble()),
-                services.limit().warning(), logbookFile.trouble()).filter(Objects::nonNull),
-                services.sharingReport().warnings().stream()).toList();
     }
 
     private List<SilentSensor> silent() {

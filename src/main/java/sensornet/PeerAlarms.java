@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ import sensornet.base.Threads;
 import sensornet.http.AlarmService;
 import sensornet.http.ChangeRefused;
 import sensornet.http.LogbookChanges;
+import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
 import sensornet.logbook.Edit;
@@ -123,6 +125,17 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         troubles.add(logbook.roster().self() + ": " + trouble);
         return new AlarmBoard(board.rules(), board.alarms(), board.snoozes(), board.quiet(), board.retired(), troubles,
                 board.unwatched(), board.withinLimits());
+    }
+
+    /** What only this host knows. It does not block. */
+    List<Finding> ownFindings() {
+        return List.of();
+    }
+
+    List<Finding> groupFindings(Predicate<String> isThermometer) {
+        synchronized (watcher) {
+            return watcher.groupFindings(isThermometer, thread.now());
+        }
     }
 
     @Override

@@ -47,7 +47,7 @@ final class PeerServices implements AutoCloseable {
     private final PeerAlarms alarms;
     private final PeerSummaries summaries;
     private final PeerSharing sharing;
-    /** Null with {@code --http-port off}, unless a channel has the button Status. */
+    private final PeerHealth health;
     private final SensorTable currentValues;
 
     /**
@@ -68,12 +68,12 @@ final class PeerServices implements AutoCloseable {
         limit = new SensorLimit(config.peerDir(), config.maxSensors(), new CaughtUp(() -> endOfRecord(group), delivered));
         catalog = LiveCatalog.following(logbook, limit::stopRecording); // before the alarms, whose listener asks it
         imports = new PeerImports(protocol, delivered, limit, feed, logbook, catalog, undone);
-        boolean hasButtons = config.notifySettings().destinations().stream().anyMatch(channel -> channel.sender().traits().hasButtons());
-        currentValues = config.httpPort() < 0 && !hasButtons ? null : SensorTable.following(feed, history, imports.rows());
-        site = new PeerSite(config.group(), logbook, this::alarms, catalog, currentValues);
+        currentValues = SensorTable.following(feed, history, imports.rows());
+        site = new PeerSite(config.group(), logbook, this::alarms, () -> health().findings(), catalog, currentValues);
         alarms = new PeerAlarms(logbook, new Lookback(feed.past(), imports.rows(), catalog), host, config.notifySettings(),
                 () -> PageLink.of(page.get()), site);
-        summaries = new PeerSummaries(logbook, () -> reportSource(group), alarms::board, alarms.notifier());
+        health = new PeerHealth(config, logbook, alarms, catalog, currentValues);
+        summaries = new PeerSummaries(logbook, () -> reportSource(group), health::findings, alarms.notifier());
         sharing = new PeerSharing(config.peerId(), logbook);
         feed.add(sharing);
         feed.add(alarms.follower());
@@ -95,7 +95,7 @@ final class PeerServices implements AutoCloseable {
     }
 
     void start() {
-        if (currentValues != null) {
+        if (config.httpPort() >= 0) {
             history.start(feed);
         }
         summaries.start();
@@ -107,7 +107,7 @@ final class PeerServices implements AutoCloseable {
     void serve(HttpFront http, StatusSource status, TimedDisk disk, Supplier<DiskSpace.Held> held, String version) {
         PeerPages.Sources sources = new PeerPages.Sources(config.peerDir(), history, feed, currentValues, alarms, catalog);
         PeerPages.serve(http, status, sources, disk, config.broadcastPort(), version, new HttpText(config.tls()));
-        PeerPages.serveLogbook(http, sources, logbook, catalog, imports.desk(), summaries,
+        PeerPages.serveLogbook(http, sources, logbook, catalog, imports.desk(), summaries, health::findings,
                 new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, held));
     }
 
@@ -134,12 +134,17 @@ final class PeerServices implements AutoCloseable {
         return sharing.report(alarms::isRetired, catalog::isHidden);
     }
 
+    PeerHealth health() {
+        return health;
+    }
+
     PeerAlarms alarms() {
         return alarms;
     }
 
     @Override
     public void close() {
+        health.close();
         summaries.close();
         alarms.close();
         sharing.close();

@@ -5,10 +5,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.Rule;
 import sensornet.base.Counters;
 import sensornet.catalog.Catalog;
+import sensornet.internal.health.Finding;
+import sensornet.internal.health.FindingList;
 import sensornet.internal.message.WatchedSite;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
@@ -24,15 +25,17 @@ final class PeerSite implements WatchedSite {
     private final String group;
     private final Logbook logbook;
     private final Supplier<PeerAlarms> alarms;
+    private final Supplier<FindingList> findings;
     private final Supplier<Catalog> catalog;
     private final SensorTable values;
     private volatile Counters counters = new Counters();
 
-    /** @param values may be null if no channel of this host has buttons */
-    PeerSite(String group, Logbook logbook, Supplier<PeerAlarms> alarms, Supplier<Catalog> catalog, SensorTable values) {
+    PeerSite(String group, Logbook logbook, Supplier<PeerAlarms> alarms, Supplier<FindingList> findings, Supplier<Catalog> catalog,
+            SensorTable values) {
         this.group = group;
         this.logbook = logbook;
         this.alarms = alarms;
+        this.findings = findings;
         this.catalog = catalog;
         this.values = values;
     }
@@ -58,19 +61,15 @@ final class PeerSite implements WatchedSite {
 
     @Override
     public String status() {
-        AlarmBoard board = alarms.get().board();
+        FindingList found = findings.get();
         List<String> lines = new ArrayList<>();
-        for (AlarmBoard.Open open : board.alarms()) {
-            lines.add("ALARM: " + open.alarm().text() + (open.isSnoozed() ? " (snoozed)"
-                    : open.acknowledgement() == null ? "" : " (acknowledged by " + open.acknowledgement().author() + ")"));
-        }
-        if (lines.isEmpty()) {
-            lines.add("No alarm is open.");
-        }
-        lines.addAll(board.troubles());
+        lines.add(found.verdict() + (found.of(Finding.Severity.ALARM).isEmpty() ? " No alarm is open." : ""));
+        found.of(Finding.Severity.ALARM).forEach(alarm -> lines.add("ALARM: " + alarm.text()));
+        found.of(Finding.Severity.TROUBLE).forEach(trouble -> lines.add(trouble.line()));
         Catalog names = catalog.get();
         TemperatureScale scale = GroupSettings.of(logbook).fahrenheit() ? TemperatureScale.F : TemperatureScale.C;
         names.listed(values.sensors(), false).forEach(sensor -> lines.add(names.name(sensor.id()) + ": " + present(sensor, scale)));
+        found.of(Finding.Severity.ADVICE).forEach(advice -> lines.add("Advice: " + advice.text())); // last, where a phone cuts
         return String.join("\n", lines);
     }
 

@@ -7,12 +7,12 @@ import {wordsOf} from './kinds.js';
 import {canonical, nameOf, sensorOf} from './sensors.js';
 import {ask, attempt, now, tell} from './server.js';
 import {focusOn} from './state.js';
-import {amount, capital, converted, degrees, described, moment, rawValuesOf} from './units.js';
+import {amount, converted, degrees, described, moment, rawValuesOf} from './units.js';
 
 const SNOOZES = [['30m', '30 minutes'], ['1h', '1 hour'], ['2h', '2 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['7d', '1 week']];
 
 /** The last answer of /alarms, which has the worst alarm first. `problem` says why there is no newer one. */
-export let board = {rules: [], alarms: [], snoozes: [], quiet: [], quiet_count: 0, retired: [], channels: [], troubles: [], unwatched: [], coverage: '', problem: ''};
+export let board = {rules: [], alarms: [], snoozes: [], quiet: [], quiet_count: 0, retired: [], channels: [], unwatched: [], coverage: '', problem: ''};
 
 const at = time => moment(Date.parse(time), now());
 const subject = alarm => alarm.sensor ? alarm.name || nameOf(alarm.sensor) : alarm.host ? 'host ' + alarm.host : 'the group';
@@ -57,20 +57,16 @@ export function headline() {
     return alarms.length === 1 ? {level, head: 'Alarm: ' + sentence(alarms[0]), key: 'Alarm: ' + alarms[0].text} : {level, head: all, key: all};
   }
   const head = quietSensors();
-  return head ? {level: 'warn', head, key: head} : null;
+  return head ? {level: 'warn', head, key: head, kinds: ['sensor_quiet']} : null;
 }
 
 /** The watched sensors that are quiet and have no alarm for it yet, in a sentence; '' if there are none. */
-export function quietSensors() {
+function quietSensors() {
   const quiet = board.quiet.filter(one => !alarmsOf(one.sensor).length), total = board.quiet_count - board.quiet.length + quiet.length;
   if (!quiet.length) return '';
   return total === 1 ? `${quiet[0].name || quiet[0].sensor} has been quiet since ${at(quiet[0].since)}, so its rules cannot judge it.`
     : `${total} watched sensors are quiet: ${names(quiet.map(one => one.name || one.sensor), 4, total)}.`;
 }
-
-/** What keeps alarms from being raised or heard: a list of {text, serious}. */
-export const troubles = () => [...board.troubles.map(({text, serious}) => ({text: capital(text).replace(/\.?$/, '.'), serious})),
-  ...board.problem ? [{text: 'This host cannot say whether an alarm is open: ' + board.problem, serious: false}] : []];
 
 export function showAlarms() {
   const listed = board.alarms;

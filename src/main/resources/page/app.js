@@ -8,6 +8,7 @@ import * as charts from './charts.js';
 import * as dialog from './dialog.js';
 import * as download from './download.js';
 import {hostsOf, showGroup, showOffline, steady} from './group.js';
+import {refreshFindings} from './health.js';
 import * as imports from './imports.js';
 import * as notes from './notes.js';
 import * as overview from './overview.js';
@@ -36,6 +37,7 @@ async function round(isFirst) {
   const hosts = hostsOf(status, others);
   await care.refresh();
   await alarms.refresh();
+  await refreshFindings();
   await overview.refresh(hosts, status.shared_sensors);
   showGroup(status, hosts); // before the charts, which can be slow: an alarm must not wait for them
   shownAt = Date.now();

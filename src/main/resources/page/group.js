@@ -27,7 +27,7 @@ function link(id) {
   return element;
 }
 
-/** A busy host answers late now and then. What it said before holds for a while, so that its sensors and warnings do not come and go. */
+/** A busy host answers late now and then. What it said before holds for a while, so that its sensors do not come and go. */
 export function steady(found) {
   const at = performance.now();
   found.filter(host => !host.error).forEach(host => heard.set(host.id, {host, at}));
@@ -39,7 +39,7 @@ export function steady(found) {
 /** This peer and the others in one form. The others come from /neighbours, and some of them say nothing. */
 export function hostsOf(s, neighbours) {
   const self = {id: s.peer.id, isSelf: true, version: s.peer.version, delivered: s.log.delivered, last: s.log.last, address: s.peer.address,
-    disk_days_left: s.disk?.days_left ?? null, disk_free_bytes: s.disk?.free_bytes, warnings: s.warnings, silent_sensors: s.silent_sensors, mock_sensors: s.mock_sensors};
+    disk_days_left: s.disk?.days_left ?? null, disk_free_bytes: s.disk?.free_bytes, silent_sensors: s.silent_sensors, mock_sensors: s.mock_sensors};
   const members = s.view ? s.view.members.filter(m => !m.self) : [];
   return [self, ...members.map(m => ({...neighbours.find(o => o.id === m.id), id: m.id, address: m.address, lag: m.lag}))];
 }
@@ -61,15 +61,17 @@ export function showGroup(s, hosts) {
   keepTargets(s, hosts);
   showHealth(health(s, hosts));
   showHosts(s, hosts);
-  refill($('hints'), s.hints.join(), () => s.hints.map(hint => make('li', {}, make('small', {}, hint))));
   document.body.dataset.leader = s.view?.leader ?? '';
 }
 
-function showHealth({level, key, head, text, notes}) {
+function showHealth({level, key, head, text, notes, more = [], advice = []}) {
   $('health').className = level;
   say($('head'), head);
   say($('text'), text);
   refill($('notes'), notes.join('\n'), () => notes.map(note => make('li', {}, note)));
+  $('further').hidden = isWall && !more.length || !more.length && !advice.length;
+  say($('further').firstChild, more.length ? `${more.length} more${advice.length ? ', and advice' : ''}` : `Advice (${advice.length})`);
+  refill($('hints'), [...more, ...advice].join('\n'), () => [...more, ...advice].map(line => make('li', {}, line)));
   say($('heard'), [key, ...notes].join(' ')); // for screen readers: it changes only when something happens
 }
 

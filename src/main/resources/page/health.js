@@ -1,40 +1,41 @@
 // How the alarms and the group are, in one sentence, with what to do about it.
 
-import {headline, quietSensors, troubles} from './alarms.js';
+import {board, headline} from './alarms.js';
 import {names} from './dom.js';
-import {clockAhead, now} from './server.js';
+import {banner} from './findings.js';
+import {ask, attempt, clockAhead, now} from './server.js';
 import {count, length, moment} from './units.js';
 
 const WRONG_CLOCK_S = 60;
+let list;
+
+/** Call it after the alarms were asked for. No answer is no reason to show green. */
+export async function refreshFindings() {
+  const problem = await attempt(async () => { list = await ask('findings'); }) || board.problem;
+  if (problem) list = {well: false, findings: [{severity: 'trouble', text: 'This host cannot say whether all is well: ' + problem, remedy: ''}]};
+}
 
 /**
  * @param s the /status of this peer
  * @param hosts what is known of it and of the others
- * @return {level, key, head, text, notes}: level is good, plain, warn or bad; key is the sentence without numbers that change all the time
+ * @return {level, key, head, text, notes, more, advice}: level is good, plain, warn or bad; key is the sentence without numbers that change all the time
  */
 export function health(s, hosts) {
-  const group = sentence(s), alarm = headline(), unheard = troubles();
-  const found = alarm ? {...alarm, text: [group.head, group.level === 'good' ? '' : group.text].join(' ').trim(), key: `${alarm.key} ${group.key ?? group.head}`} : group;
-  const notes = [quietSensors(), ...unheard.map(trouble => trouble.text), ...hosts.flatMap(notesOn)].filter(note => note && note !== found.head);
-  const isBad = [group.level, found.level].includes('bad') || unheard.some(trouble => trouble.serious);
-  if (!alarm && isBad && group.level !== 'bad') { // a sentence that all is well must not stand in red
-    const head = unheard.find(trouble => trouble.serious).text;
-    return {level: 'bad', head, key: head, text: group.head, notes: notes.filter(note => note !== head)};
-  }
-  return {key: found.head, ...found, level: isBad ? 'bad' : notes.length ? 'warn' : found.level, notes};
+  const shown = banner(list, sentence(s), headline());
+  return {...shown, notes: [...shown.notes, ...hosts.flatMap(clockNotes)]};
 }
 
 function sentence(s) {
   const id = s.peer.id, held = count(s.log.delivered - s.log.first + 1), missing = Object.keys(s.missing_since);
   const there = s.view ? s.view.members.map(m => m.id) : [id];
   if (s.view && !s.view.quorate) {
-    return {level: 'bad', head: `Nothing is recorded: only ${there.length} of at least ${s.view.quorum} hosts are there.`,
+    return {level: 'bad', kinds: ['below_quorum'], head: `Nothing is recorded: only ${there.length} of at least ${s.view.quorum} hosts are there.`,
       text: 'New readings wait and are recorded later. Start the other hosts, or repair the network between them.'};
   }
   if (!s.peer.ready && (!s.view || !s.view.in_force)) {
-    return {level: 'plain', head: `${id} is looking for the other hosts.`, text: 'After a start or a failure this takes some seconds. New readings wait.'};
+    return {level: 'plain', kinds: ['not_recording'], head: `${id} is looking for the other hosts.`, text: 'After a start or a failure this takes some seconds. New readings wait.'};
   }
-  if (!s.peer.ready) return {level: 'bad', head: `The other hosts cannot reach ${id}.`, text: s.peer.not_ready};
+  if (!s.peer.ready) return {level: 'bad', kinds: [], head: `The other hosts cannot reach ${id}.`, text: s.peer.not_ready};
   if (missing.length) return missed(s, missing, there, held);
   if (!s.log.delivered) {
     return {level: 'plain', head: there.length > 1 ? `${there.length} hosts are ready. There are no readings yet.` : `${id} is ready. There are no readings yet.`,
@@ -52,7 +53,7 @@ function missed(s, missing, there, held) {
   const since = Math.min(...Object.values(s.missing_since).map(Date.parse)), one = missing.length === 1;
   const long = now() - since > 86_400_000 ? ` If ${one ? 'it does' : 'they do'} not come back at all, retire ${one ? 'it' : 'them'} under Hosts.` : '';
   return {
-    level: 'warn',
+    level: 'warn', kinds: list.findings.every(each => each.kind !== 'host_missing' || missing.includes(each.subject)) ? ['host_missing'] : [],
     head: `${names(missing)} ${one ? 'has' : 'have'} been missing since ${moment(since, now())}. `
       + (there.length > 1 ? 'The others go on, and no recorded reading is lost.' : `${s.peer.id} goes on alone, and no recorded reading is lost.`),
     text: `${there.length > 1 ? names(there) + ' hold the same' : s.peer.id + ' holds'} ${held} readings. ${one ? 'Is ' + missing[0] : 'Are they'} switched on, `
@@ -60,8 +61,8 @@ function missed(s, missing, there, held) {
   };
 }
 
-function notesOn({id, isSelf, warnings = [], clock_ahead_seconds: ahead}) {
-  const notes = warnings.map(warning => `On ${id}, ${warning}.` + (/\bdisk\b/.test(warning) ? ' Free some space, or keep readings for a shorter time.' : ''));
+function clockNotes({id, isSelf, clock_ahead_seconds: ahead}) {
+  const notes = [];
   const wrong = isSelf ? clockAhead() / 1000 : ahead;
   if (Math.abs(wrong) > WRONG_CLOCK_S) {
     notes.push(`The clock of ${id} is ${length(Math.abs(wrong))} ${wrong > 0 ? 'ahead of' : 'behind'} `

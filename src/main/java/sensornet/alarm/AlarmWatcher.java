@@ -7,9 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.settings.GroupSettings;
 import sensornet.logbook.Edit;
@@ -225,6 +227,16 @@ public final class AlarmWatcher {
     public static boolean dependsOn(String kind) {
         return kind.startsWith("alarm.") || kind.startsWith("host.")
                 || List.of(AlarmBook.RULE, AlarmBook.RETIRED, AlarmBook.CHANNELS).contains(kind);
+    }
+
+    /** No API. The same state as findings of the group. */
+    public List<Finding> groupFindings(Predicate<String> isThermometer, Now now) {
+        Checked checked = check(now);
+        BoardBuilder builder = new BoardBuilder(tracker, checked.result());
+        List<Finding> found = builder.troubles(channels.get());
+        checked.missed().forEach(host -> found.add(Finding.hostMissing(host)));
+        found.addAll(new AlarmFindings(tracker, checked.result(), builder.build(roster.self(), channels.get())).all(isThermometer));
+        return found;
     }
 
     /** The present state. It has alarms whose message is held back, and lacks those whose all-clear is. */

@@ -64,7 +64,7 @@ final class Assessment {
     /** See {@link Grace}. */
     boolean hasGivenGrace;
 
-    private final ZoneId zone;
+    final ZoneId zone;
     /** Both sides of a cut may have raised one. */
     private final Map<Topic, List<Stamped<Alarm>>> open = new HashMap<>();
     private final Map<Topic, List<Stamped<Alarm>>> cleared = new HashMap<>();

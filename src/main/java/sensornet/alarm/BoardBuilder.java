@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.ColumnMeaning;
 
 /** Makes the {@link AlarmBoard} of an assessment. */
@@ -47,10 +49,7 @@ final class BoardBuilder {
             if (!tracks.isEmpty()) {
                 watched.add(sensor.name);
             }
-            // A rule about its battery or its silence does not say that a fridge is cold.
-            boolean hasLimits = tracks.stream().anyMatch(track -> !ColumnMeaning.of(track.column).isHousekeeping()
-                    && track.rules.onValues().stream().anyMatch(rule -> rule.condition() instanceof Condition.Limits));
-            withinLimits += hasLimits && !alarmed.contains(sensor.name) && tracks.stream()
+            withinLimits += sensor.hasLimits() && !alarmed.contains(sensor.name) && tracks.stream()
                     .allMatch(track -> SilenceCheck.isAlive(track, now) && track.brokenLimit(now).isEmpty()) ? 1 : 0;
         }
         Map<String, String> unwatched = new LinkedHashMap<>();
@@ -121,16 +120,20 @@ final class BoardBuilder {
     }
 
     private List<String> troubles(String self, Set<String> channels) {
-        List<String> troubles = new ArrayList<>();
+        return Stream.concat(troubles(channels).stream().map(Finding::line),
+                Stream.ofNullable(tracker.trouble(now)).map(trouble -> "on " + self + ", " + trouble)).toList();
+    }
+
+    /** Those of the whole group. */
+    List<Finding> troubles(Set<String> channels) {
+        List<Finding> troubles = new ArrayList<>();
         if (result.withoutRoom() > 0 || tracker.isFull()) {
-            troubles.add("more is wrong than can be raised, which is " + Assessment.MAX_OPEN_PER_RULE + " alarms for a rule and "
-                    + Assessment.MAX_OPEN + " in all: narrow the rules");
-        }
-        if (tracker.trouble(now) != null) {
-            troubles.add("on " + self + ", " + tracker.trouble(now));
+            troubles.add(Finding.trouble("too_many_alarms", "", "more is wrong than can be raised, which is "
+                    + Assessment.MAX_OPEN_PER_RULE + " alarms for a rule and " + Assessment.MAX_OPEN + " in all", "narrow the rules"));
         }
         book.ruleList().forEach(rule -> rule.channels().stream().filter(name -> !channels.contains(name)).forEach(name -> troubles
-                .add("no host has the channel of the rule '" + rule.text() + "': start a peer with --notify " + name + "=URL")));
+                .add(Finding.trouble("rule_without_channel", rule.text(), "no host has the channel of the rule '" + rule.text() + "'",
+                        "start a peer with --notify " + name + "=URL"))));
         return troubles;
     }
 }

@@ -68,15 +68,27 @@ final class RuleAdvice {
         if (!(rule.condition() instanceof Condition.Limits limits) || values.getCount() == 0) {
             return "";
         }
-        if (rule.quantity().endsWith("_pct") && !limits.isBad(0) && !limits.isBad(100)) {
+        if (allowsEveryPercent(rule.quantity(), limits)) {
             return "\nWarning: it can hardly ring, since all from 0 to 100 % is within its limits.";
         }
         double nearest = limits.worse(values.getMin(), values.getMax());
-        boolean lacksMinus = Double.isFinite(limits.high()) && limits.high() >= FAR / 4 && values.getMin() < -limits.high();
-        return !meaning.isCelsius() || !lacksMinus && -limits.excess(nearest) <= FAR ? ""
+        boolean lacksMinus = lacksMinus(limits, values.getMin());
+        return !meaning.isCelsius() || !lacksMinus && !isFar(limits, nearest) ? ""
                 : "\nWarning: it can hardly ring, since the limit is far from the present "
                         + meaning.amount(lacksMinus ? values.getMin() : nearest, watcher.scale()) + ". "
                         + (lacksMinus ? "Did you mean " + meaning.amount(-limits.high(), watcher.scale()) + "?" : "Check sign and unit.");
+    }
+
+    static boolean allowsEveryPercent(String quantity, Condition.Limits limits) {
+        return quantity.endsWith("_pct") && !limits.isBad(0) && !limits.isBad(100);
+    }
+
+    static boolean lacksMinus(Condition.Limits limits, double celsius) {
+        return Double.isFinite(limits.high()) && limits.high() >= FAR / 4 && celsius < -limits.high();
+    }
+
+    static boolean isFar(Condition.Limits limits, double celsius) {
+        return -limits.excess(celsius) > FAR;
     }
 
     /** What keeps the rule itself from ringing, or from being heard. */

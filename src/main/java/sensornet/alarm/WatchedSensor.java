@@ -3,6 +3,7 @@ package sensornet.alarm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import sensornet.internal.quantity.ColumnMeaning;
 
 /** A sensor that at least one rule names, with all its ids. */
 final class WatchedSensor {
@@ -40,6 +41,13 @@ final class WatchedSensor {
     /** Whether another id has given that quantity since. */
     boolean continues(Track track) {
         return ids.size() > 1 && ids.stream().flatMap(id -> id.tracks.stream()).anyMatch(other -> follows(other, track));
+    }
+
+    /** A rule about its battery or its silence does not say that a fridge is cold. */
+    boolean hasLimits() {
+        return tracks().stream().anyMatch(track -> (track.lastSign() != null || track.isImportedOnly)
+                && !ColumnMeaning.of(track.column).isHousekeeping()
+                && track.rules.onValues().stream().anyMatch(rule -> rule.condition() instanceof Condition.Limits));
     }
 
     Stream<Rule> rules() {

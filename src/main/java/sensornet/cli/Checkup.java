@@ -21,12 +21,20 @@ import picocli.CommandLine.ParseResult;
 import sensornet.PeerConfig;
 import sensornet.client.HttpText;
 import sensornet.client.PeerFinder;
+import sensornet.internal.api.PeerClient;
+import sensornet.internal.api.PeerStatus;
+import sensornet.internal.findings.ChannelFindings;
+import sensornet.internal.findings.ClockFindings;
+import sensornet.internal.findings.MachineFindings;
+import sensornet.internal.findings.MemberFindings;
+import sensornet.internal.health.Finding;
+import sensornet.internal.health.FindingList;
 import sensornet.internal.setup.EnvFile;
-import sensornet.internal.setup.GroupFindings;
 import sensornet.internal.setup.Hardware;
 import sensornet.internal.setup.HostFindings;
 import sensornet.internal.setup.RunningPeer;
 import sensornet.internal.setup.SystemService;
+import sensornet.internal.setup.UnusedOptions;
 import sensornet.internal.text.NearestWord;
 import sensornet.sensor.guard.BuildTime;
 import sensornet.sensor.source.SensorIds;
@@ -41,7 +49,9 @@ final class Checkup {
     private final ParseResult line;
     private final Path sysfs;
     private final Path directory;
+    /** Of the options and the service, which no running peer can see. */
     private final Set<String> found = new LinkedHashSet<>();
+    private FindingList group = new FindingList(List.of());
 
     Checkup(ParseResult line, Path sysfs) throws UsageException {
         this.line = line;
@@ -49,16 +59,17 @@ final class Checkup {
         directory = HostOptions.directory(line);
     }
 
-    List<String> findings(Map<String, String> environment) throws UsageException {
+    FindingList findings(Map<String, String> environment) throws UsageException {
         Map<String, String> variables = new HashMap<>(environment);
         Path file = directory.resolve("peer.env");
         if (!Files.exists(file) && !directory.equals(SystemService.CONFIG) && arguments().isEmpty()) {
             found.add("there is no " + file + ": run peer setup, or give another --config-dir");
         }
+        String id = HostOptions.hostName();
         try {
             read(file, variables);
             Path peerDir = peerDir(RawOptions.read(arguments(), variables));
-            String id = String.valueOf(peerDir.getFileName());
+            id = String.valueOf(peerDir.getFileName());
             read(directory.resolve(id + ".env"), variables);
             dropUnknown(variables);
             RawOptions raw = RawOptions.read(arguments(), variables);
@@ -67,24 +78,24 @@ final class Checkup {
             if (isService) {
                 service(service, raw, file);
             }
-            List<String> unheard = GroupFindings.ofOptions(raw.values(Opt.NOTIFY).stream().map(RawOptions.Value::text).toList(),
-                    raw.isGiven(Opt.PING));
+            List<Finding> unheard = ChannelFindings.ofLack("this host", true, !raw.values(Opt.NOTIFY).isEmpty(), raw.isGiven(Opt.PING)
+                    || raw.values(Opt.NOTIFY).stream().anyMatch(url -> url.text().matches("(?is).*[?&]dark=.*")));
             PeerConfig config = usableOptions(raw, id, variables);
             HostFindings.network(config.bind(), sysfs).ifPresent(found::add);
-            HostFindings.disk(peerDir).ifPresent(found::add);
             if (!group(config, peerDir, raw.isGiven(Opt.DATA_DIR) || isService)) {
                 found.add("no peer runs with its data in " + peerDir + ", so this host measures nothing: " + (isService
                         ? "sudo systemctl restart " + service.unit() + "; journalctl -u " + service.unit() + " says why it stopped"
                         : "start it, or give its --data-dir"));
-                found.addAll(GroupFindings.optionsForNoSensor(config, recorded(peerDir)));
-                found.addAll(unheard);
+                found.addAll(UnusedOptions.optionsForNoSensor(config, recorded(peerDir)));
+                HostFindings.disk(peerDir).ifPresent(found::add);
+                group = new FindingList(unheard);
             }
         } catch (IOException e) {
             found.add(e.getMessage());
         }
-        HostFindings.clock(Instant.now(), BuildTime.get()).ifPresent(found::add);
-        HostFindings.power(sysfs).ifPresent(found::add);
-        return List.copyOf(found);
+        return new FindingList(found.stream().map(text -> Finding.trouble("setup", "", text, "")).toList()).plus(group.all())
+                .plus(MachineFindings.clock(id, Instant.now(), BuildTime.get()).stream().toList())
+                .plus(MachineFindings.power(id, sysfs).stream().toList());
     }
 
     private List<String> arguments() {
@@ -162,7 +173,7 @@ final class Checkup {
 
     /** Returns whether a peer runs here. */
     private boolean group(PeerConfig config, Path peerDir, boolean isDirectoryKnown) throws IOException {
-        Optional<RunningPeer> peer = RunningPeer.in(peerDir, config.isNamedByCertificate() ? config.tls() : null);
+        Optional<PeerClient> peer = RunningPeer.in(peerDir, config.isNamedByCertificate() ? config.tls() : null);
         if (peer.isEmpty() && DataDirectory.isInUse(peerDir)) {
             throw new IOException("the peer in " + peerDir + " cannot be asked: it is still starting, or has --http-port off; try again, or"
                     + " on another host");
@@ -171,21 +182,34 @@ final class Checkup {
             peer = byBroadcast(config);
         }
         if (peer.isPresent()) {
-            List<RunningPeer.SeenSensor> sensors = peer.get().sensors();
-            found.addAll(GroupFindings.optionsForNoSensor(config, sensors.stream().flatMap(sensor -> sensor.ids().stream()).toList()));
-            found.addAll(GroupFindings.ofClocks(peer.get().clocks()));
-            GroupFindings.of(config, peer.get().state(), peer.get().alarms(), sensors).stream()
-                    .filter(finding -> found.stream().noneMatch(known -> known.startsWith(finding))).forEachOrdered(found::add);
+            ask(peer.get(), config);
         }
         return peer.isPresent();
     }
 
+    private void ask(PeerClient peer, PeerConfig config) throws IOException {
+        PeerStatus status = peer.status();
+        String id = status.peer().id();
+        try {
+            group = peer.get(FindingList.PATH, PeerClient::findings);
+        } catch (PeerClient.TooOld e) {
+            group = new FindingList(MemberFindings.ofOlderPeer(status, peer.alarms()));
+        }
+        found.addAll(UnusedOptions.optionsForNoSensor(config, peer.sensors().stream().flatMap(sensor -> sensor.ids().stream()).toList()));
+        UnusedOptions.channelsNotInUse(config, id, peer.alarms()).forEach(
+                channel -> found.add("channel " + channel + " is in the options, but " + id + " runs without it: restart the peer"));
+        Instant now = Instant.now();
+        List<ClockFindings.HostTime> clocks = new ArrayList<>(List.of(new ClockFindings.HostTime(id, now)));
+        peer.clocks().forEach((host, ahead) -> clocks.add(new ClockFindings.HostTime(host, now.plusSeconds(ahead))));
+        group = group.plus(ClockFindings.of(clocks, now));
+    }
+
     /** For a peer that was started by hand in another directory. */
-    private static Optional<RunningPeer> byBroadcast(PeerConfig config) throws IOException {
+    private static Optional<PeerClient> byBroadcast(PeerConfig config) throws IOException {
         return PeerFinder.find(config.group(), config.broadcastPort(), FIND_MS, member -> Hardware.isOwnAddress(member.host()),
                 all -> all.stream().anyMatch(peer -> peer.member().id().equals(config.peerId()))).stream()
                 .filter(peer -> peer.http() != null).min(Comparator.comparing(peer -> !peer.member().id().equals(config.peerId())))
-                .map(peer -> new RunningPeer(new HttpText(config.tls()), peer.http()));
+                .map(peer -> new PeerClient(new HttpText(config.tls()), peer.http(), RunningPeer.ASK_MS));
     }
 
     private static List<String> recorded(Path peerDir) {

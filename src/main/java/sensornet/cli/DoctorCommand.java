@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.internal.health.Finding;
 
 /** {@code doctor}: would the owner be told tonight? It changes nothing, and sends no message. */
 final class DoctorCommand implements Subcommand {
@@ -27,14 +28,18 @@ final class DoctorCommand implements Subcommand {
                 "  java -jar peer.jar doctor", "      checks this host's service and its group (with the package: sudo peer doctor)",
                 "  java -jar peer.jar doctor @lab1.args", "      the same for a peer that is started with these options", "")
                 .footer("", "It also takes every option of a peer. It changes nothing, and sends no message.",
-                        "Exit codes: 0 nothing found, 2 bad usage, 3 at least one finding.");
+                        "Exit codes: 0 nothing found, 2 bad usage, 3 at least one finding, also if it is only advice.");
         return spec;
     }
 
     @Override
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException {
-        List<String> found = new Checkup(line, sysfs).findings(environment);
-        found.stream().map(Table::printable).forEach(out::println);
+        List<Finding> found = new Checkup(line, sysfs).findings(environment).all();
+        found.forEach(finding -> out.println(Table.printable(switch (finding.severity()) {
+            case ALARM -> "ALARM: " + finding.line();
+            case TROUBLE -> finding.line();
+            case ADVICE -> "advice: " + finding.line();
+        })));
         if (found.isEmpty()) {
             out.println("Nothing found. To hear the phone ring: peer alarm test");
         }

@@ -9,15 +9,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.PeerConfig;
 import sensornet.base.Threads;
+import sensornet.internal.api.AlarmStatus;
+import sensornet.internal.api.PeerClient;
+import sensornet.internal.api.SensorStatus;
+import sensornet.internal.findings.MemberFindings;
 import sensornet.internal.setup.EnvFile;
-import sensornet.internal.setup.GroupFindings;
 import sensornet.internal.setup.NtfyTopic;
 import sensornet.internal.setup.Prompter;
 import sensornet.internal.setup.QrPicture;
 import sensornet.internal.setup.RunningPeer;
-import sensornet.internal.setup.RunningPeer.SeenSensor;
 import sensornet.internal.setup.SensorWish;
 import sensornet.internal.setup.SystemService;
+import sensornet.internal.setup.UnusedOptions;
+import sensornet.sensor.SilentSensor;
 import sensornet.store.DataDirectory;
 
 /** The part of setup after the files are written. It changes the group by the commands that the owner could type. */
@@ -98,7 +102,7 @@ final class SetupStart {
             prompter.say("Starting " + service.unit() + ". That takes a while on a small host.");
             service.restart();
             hasStarted = true;
-            if (config.httpPort() >= 0 && !await(PEER_LIMIT, () -> !peer().state().members().isEmpty())) {
+            if (config.httpPort() >= 0 && !await(PEER_LIMIT, () -> !peer().status().view().ids().isEmpty())) {
                 throw new IOException("the peer is started, but is in no group: see sudo peer doctor, and journalctl -u " + service.unit());
             }
         } catch (IOException e) {
@@ -113,10 +117,11 @@ final class SetupStart {
             prompter.say("With --http-port off this peer takes no commands: set names and limits on another host.");
             return true;
         }
-        if (joins && !await(NEWS_LIMIT, () -> peer().state().members().size() > 1)) {
-            fail("this host records, but has not found the others yet: " + GroupFindings.firewall(config));
+        if (joins && !await(NEWS_LIMIT, () -> peer().status().view().ids().size() > 1)) {
+            fail("this host records, but has not found the others yet: "
+                    + MemberFindings.firewall(config.broadcastPort(), config.mdns(), config.port(), config.httpPort()));
         }
-        prompter.say("Hosts of the group " + config.group() + ": " + String.join(", ", peer().state().members()));
+        prompter.say("Hosts of the group " + config.group() + ": " + String.join(", ", peer().status().view().ids()));
         for (SensorWish wish : answers.wishes()) {
             grant(wish);
         }
@@ -134,7 +139,7 @@ final class SetupStart {
             }
         }
         if (rings && options.has(Opt.NOTIFY)) {
-            await(NEWS_LIMIT, () -> GroupFindings.channelsNotInUse(config, config.peerId(), peer().alarms()).isEmpty());
+            await(NEWS_LIMIT, () -> UnusedOptions.channelsNotInUse(config, config.peerId(), peer().alarms()).isEmpty());
             hasFailed |= !run(List.of("alarm", "test"));
         }
         prompter.say("\nWhen all hosts are set up, 'sudo peer doctor' says whether you would be told tonight.");
@@ -145,15 +150,15 @@ final class SetupStart {
         if (hasStarted) {
             prompter.ask("The peer listens. Press Enter when its sensors have sent a value", "", answer -> answer);
         }
-        List<SeenSensor> sensors = peer().sensors().stream().filter(sensor -> !sensor.hidden()).toList();
+        List<SensorStatus> sensors = peer().sensors().stream().filter(sensor -> !sensor.hidden()).toList();
         prompter.list("Sensors of the group so far (run setup again for later ones):", sensors, SetupStart::label);
-        for (SeenSensor sensor : prompter.ask("Which get a name or limits (Enter for none)", "", n -> Prompter.pickAll(n, sensors))) {
+        for (SensorStatus sensor : prompter.ask("Which get a name or limits (Enter for none)", "", n -> Prompter.pickAll(n, sensors))) {
             grant(SensorWish.ask(prompter, sensor.ids().get(0), label(sensor), List.of()));
         }
     }
 
-    private static String label(SeenSensor sensor) {
-        return sensor.name() + (sensor.temperature().isEmpty() ? "" : " (" + sensor.temperature() + " °C)");
+    private static String label(SensorStatus sensor) {
+        return sensor.name() + (sensor.temperature() == null ? "" : " (" + sensor.temperature() + " °C)");
     }
 
     /** Only the peer knows the names on other hosts and the quantities of the sensor, so what it refuses is asked again. */
@@ -164,22 +169,23 @@ final class SetupStart {
         }
         prompter.say("Waiting for a value of " + id + " ...");
         if (!await(NEWS_LIMIT, () -> peer().sensors().stream().anyMatch(sensor -> sensor.ids().contains(id)))) {
-            fail(id + " has given no value (" + peer().state().valueless().getOrDefault(id, "see the log")
+            fail(id + " has given no value (" + peer().status().valueless().stream().filter(sensor -> sensor.id().equals(id))
+                    .findAny().map(SilentSensor::reason).orElse("see the log")
                     + "), so nothing watches it: mend that, and then run");
             first.commands().forEach(this::show);
             return;
         }
-        List<SeenSensor> sensors = peer().sensors();
-        SeenSensor own = sensors.stream().filter(sensor -> sensor.ids().contains(id)).findFirst().orElseThrow();
-        List<String> taken = sensors.stream().filter(sensor -> !sensor.equals(own)).map(SeenSensor::name).toList();
-        List<RunningPeer.LimitRule> before = peer().alarms().limits();
+        List<SensorStatus> sensors = peer().sensors();
+        SensorStatus own = sensors.stream().filter(sensor -> sensor.ids().contains(id)).findFirst().orElseThrow();
+        List<String> taken = sensors.stream().filter(sensor -> !sensor.equals(own)).map(SensorStatus::name).toList();
+        List<AlarmStatus.LimitRule> before = peer().alarms().limits();
         SensorWish wish = first;
         while (taken.contains(wish.name()) && !prompter.agrees("The group has a " + wish.name() + ". Does " + id + " replace it?", false)
                 || !wish.commands().stream().allMatch(this::run)) {
             wish = SensorWish.ask(prompter, id, label(own), List.of());
         }
         boolean hasNewLimits = peer().alarms().limits().size() > before.size();
-        for (RunningPeer.LimitRule old : before) {
+        for (AlarmStatus.LimitRule old : before) {
             if (hasNewLimits && List.of(id, own.name()).contains(old.sensor())
                     && prompter.agrees("Remove the older rule '" + old.text() + "'?", false)) {
                 hasFailed |= !run(List.of("alarm", "remove", old.text()));
@@ -203,7 +209,7 @@ final class SetupStart {
         try {
             List<String> args = new ArrayList<>();
             command.stream().skip(1).forEach(word -> args.add(word.startsWith("@") ? "@" + word : word)); // not a file of arguments
-            args.addAll(List.of("--peer=" + peer().page(), "--data-dir=" + options.peerDir()));
+            args.addAll(List.of("--peer=" + peer().pages().get(0), "--data-dir=" + options.peerDir()));
             Stream.of(Opt.KEY_FILE, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE).filter(options::has)
                     .forEach(opt -> args.add(opt.flag + "=" + options.get(opt, "")));
             return commands.run(command.get(0), args, out, err) == Subcommand.OK;
@@ -218,7 +224,7 @@ final class SetupStart {
         err.println("peer: " + line);
     }
 
-    private RunningPeer peer() throws IOException {
+    private PeerClient peer() throws IOException {
         return RunningPeer.in(options.peerDir(), config.isNamedByCertificate() ? config.tls() : null)
                 .orElseThrow(() -> new IOException("the peer in " + options.peerDir() + " has stopped: see sudo peer doctor"));
     }

@@ -13,6 +13,7 @@ import sensornet.catalog.Catalog;
 import sensornet.catalog.LiveCatalog;
 import sensornet.client.HttpText;
 import sensornet.feed.RecordFeed;
+import sensornet.internal.health.FindingList;
 import sensornet.internal.summary.PeerSummaries;
 import sensornet.internal.undo.UndoableImports;
 import sensornet.logbook.Logbook;
@@ -104,7 +105,8 @@ public final class PeerPages {
 
     /** No API. The list goes on with the paths that need the logbook, which {@link Sources} lacks. */
     public static void serveLogbook(HttpFront front, Sources sources, Logbook logbook, LiveCatalog catalog, UndoableImports imports,
-                                    PeerSummaries summaries, ExportRoutes exports) {
+                                    PeerSummaries summaries, Supplier<FindingList> findings, ExportRoutes exports) {
+        front.serve(FindingList.PATH, x -> Answers.json(x, findings.get().json()));
         front.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
         CatalogRoutes.serveOwn(front, catalog, logbook, sources.sensors(), sources.history());
         new CalibrationRoutes(catalog, logbook, sources.sensors()).serve(front);
@@ -140,7 +142,7 @@ public final class PeerPages {
         if (!FILES.matcher(file).matches() || PeerPages.class.getResource("/page" + file) == null) {
             Answers.text(exchange, 404,
                     "not found: there are /, /status, /sensors, /history, /query, /readings, /metrics, /healthz, /readyz,"
-                            + " /alarms, /logbook, /catalog, /export, /report\n");
+                            + " /findings, /alarms, /logbook, /catalog, /export, /report\n");
             return;
         }
         try (InputStream in = PeerPages.class.getResourceAsStream("/page" + file)) {

@@ -10,8 +10,10 @@ public final class WireVersion {
     public static final int LOGBOOK = 3;
     /** Release 0.4.0. It has no new message, and says that a peer applies the offsets in the logbook. */
     public static final int CALIBRATION = 4;
+    /** Release 0.5.0. It has no new message, and says that a peer reports its findings: without a report, it has none. */
+    public static final int FINDINGS = 5;
     /** What this release reads. */
-    public static final int NEWEST = CALIBRATION;
+    public static final int NEWEST = FINDINGS;
 
     private WireVersion() {
     }

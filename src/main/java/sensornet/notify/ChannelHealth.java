@@ -1,6 +1,8 @@
 package sensornet.notify;
 
 import java.util.List;
+import java.util.Optional;
+import sensornet.internal.health.Finding;
 
 /**
  * One channel of the group, for the page and {@code status}. Holds no secret.
@@ -27,14 +29,23 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
 
     /** What people should know about it in one line, or empty if all is well. */
     public String warning() {
+        return finding().map(found -> hosts.isEmpty() || problem.isEmpty() ? found.line() : found.text()).orElse("");
+    }
+
+    /** No API. */
+    public Optional<Finding> finding() {
         String what = "channel " + name;
         if (hosts.isEmpty()) {
-            return "no running host has " + what + ": give its --" + option() + " to more hosts";
+            return Optional.of(Finding.trouble("channel_gone", name, "no running host has " + what,
+                    "give its --" + option() + " to more hosts"));
         }
         if (!problem.isEmpty()) {
-            return what + (broken ? " is broken: " : waiting > 0 ? " fails and is tried again: " : " failed at its last try: ") + problem;
+            return Optional.of(Finding.trouble("channel_failing", name,
+                    what + (broken ? " is broken: " : waiting > 0 ? " fails and is tried again: " : " failed at its last try: ") + problem,
+                    "check the service and its --" + option() + ", and then run peer alarm test"));
         }
-        return hosts.size() > 1 ? "" : "only " + hosts.get(0) + " has " + what + ": give its --" + option() + " to a second host";
+        return hosts.size() > 1 ? Optional.empty() : Optional.of(Finding.advice("channel_on_one_host", name,
+                "only " + hosts.get(0) + " has " + what, "give its --" + option() + " to a second host"));
     }
 
     private String option() {

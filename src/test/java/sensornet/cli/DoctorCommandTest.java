@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
-import sensornet.internal.setup.GroupFindings;
+import sensornet.internal.findings.MachineFindings;
 import sensornet.internal.setup.HostFindings;
 import sensornet.process.Await;
 import sensornet.tls.GroupKey;
@@ -71,7 +71,7 @@ class DoctorCommandTest {
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--notify", "siren=run:true")) {
             peer.record(List.of("{\"sensor\":\"freezer\",\"temperature\":-20}"));
             Await.until("it knows both", () -> peer.get("/alarms").contains("siren") && peer.get("/alarms").contains("freezer"));
-            assertFindings(doctor("PEER_PORT=4711\nPEER_NOTIFY=siren=run:true,new=run:false"), "UDP 9999, and TCP 4711",
+            assertFindings(doctor("PEER_NOTIFY=siren=run:true,new=run:false"), "and TCP on a fixed --port",
                     "no rule watches a-freezer", "only a has channel siren", "all hosts are dead", "channel new is in the options");
         }
     }
@@ -79,9 +79,8 @@ class DoctorCommandTest {
     @Test
     void aClockBeforeTheBuildAKeyOfRootAndAFileInTheWayAreFound() throws IOException {
         Instant built = Instant.parse("2026-12-01T00:00:00Z");
-        assertTrue(HostFindings.clock(Instant.EPOCH, built).orElseThrow().contains("1970"));
-        assertEquals(Optional.empty(), HostFindings.clock(built.plusSeconds(1), built));
-        assertFindings(GroupFindings.ofClocks(Map.of("b", -2_400L, "c", 3L)), "the clock of b is 40 min behind");
+        assertTrue(MachineFindings.clock("a", Instant.EPOCH, built).orElseThrow().text().contains("1970"));
+        assertEquals(Optional.empty(), MachineFindings.clock("a", built.plusSeconds(1), built));
         GroupKey.random().write(dir.resolve("key"));
         assertTrue(HostFindings.readableByService(dir.resolve("key")).orElseThrow().contains("chgrp sensornet"));
         assertTrue(HostFindings.disk(dir.resolve("key/a")).orElseThrow().contains("is a file"));

@@ -8,6 +8,7 @@ import sensornet.alarm.RuleFuzz;
 import sensornet.imports.ImportFuzz;
 import sensornet.imports.WorkbookFuzz;
 import sensornet.internal.calibration.CalibrationFuzz;
+import sensornet.internal.health.ReportFuzz;
 import sensornet.internal.setup.SetupFuzz;
 import sensornet.internal.summary.ScheduleFuzz;
 import sensornet.internal.time.TimeFuzz;
@@ -41,6 +42,7 @@ enum FuzzTarget {
     SERVICE(ServiceAnswerFuzz.class, ServiceAnswerFuzz::fuzzerTestOneInput, ServiceAnswerFuzz::seeds, 1_000),
     NOTIFY(ChannelUrlFuzz.class, ChannelUrlFuzz::fuzzerTestOneInput, ChannelUrlFuzz::seeds, 1_000),
     REQUEST(RequestFuzz.class, RequestFuzz::fuzzerTestOneInput, RequestFuzz::seeds, 2_000),
+    FINDINGS(ReportFuzz.class, ReportFuzz::fuzzerTestOneInput, ReportFuzz::seeds, 500),
     SETUP(SetupFuzz.class, SetupFuzz::fuzzerTestOneInput, SetupFuzz::seeds, 1_000),
     SCHEDULE(ScheduleFuzz.class, ScheduleFuzz::fuzzerTestOneInput, ScheduleFuzz::seeds, 200),
     PROTOCOL(ProtocolFuzz.class, ProtocolFuzz::fuzzerTestOneInput, ProtocolFuzz::seeds, 16_000);

@@ -21,7 +21,6 @@ import sensornet.alarm.Spans;
 import sensornet.cli.ChangeOptions;
 import sensornet.cli.PathText;
 import sensornet.cli.PeerCommand;
-import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
@@ -189,24 +188,21 @@ public final class AlarmCommand implements Subcommand {
 
     /** Posts the object that {@code body} has begun, and prints the answer's lines. */
     static int change(ParseResult line, String path, JsonWriter body, PrintStream out) throws UsageException, IOException {
-        String answer = ChangeOptions.target(line).post(path, body.endObject().toString());
-        AlarmClient.read(answer, object -> ((String) object.get("text")).lines()).map(Table::printable).forEach(out::println);
+        GroupQuestion.post(line, path, body.endObject().toString(), answer -> answer.require("text").text("text")).lines()
+                .map(Table::printable).forEach(out::println);
         return PeerCommand.OK;
     }
 
     private static int show(ParseResult line, String path, Function<Map<?, ?>, String> table, PrintStream out)
             throws UsageException, IOException {
-        boolean json = Format.of(line, "table", "json").equals("json");
-        String answer = AlarmClient.get(PeerOptions.client(line), PeerOptions.find(line), path, path.equals("/alarms") ? ASK_MS : READ_MS);
-        String text = AlarmClient.read(answer, table);
-        out.print(json ? answer.strip() + "\n" : text);
-        return PeerCommand.OK;
+        return GroupQuestion.show(line, path, path.equals("/alarms") ? ASK_MS : READ_MS, table, out);
     }
 
     private static int test(ParseResult line, PrintStream out) throws UsageException, IOException {
-        String answer = ChangeOptions.target(line).post("/alarms/test", "{}");
-        out.print(AlarmClient.read(answer, AlarmTables::receipts));
-        List<Map<?, ?>> receipts = AlarmClient.read(answer, object -> AlarmTables.objects(object, "receipts"));
+        List<Map<?, ?>> receipts = GroupQuestion.post(line, "/alarms/test", "{}", answer -> {
+            out.print(AlarmTables.receipts(answer.members()));
+            return AlarmTables.objects(answer.members(), "receipts");
+        });
         if (receipts.isEmpty() || receipts.stream().anyMatch(receipt -> !"sent".equals(receipt.get("status")))) {
             throw new IOException("not every channel has got the test message: check its --notify on the hosts that have it");
         }

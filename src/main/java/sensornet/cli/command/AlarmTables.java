@@ -27,15 +27,9 @@ final class AlarmTables {
         return answer.get(name) instanceof List<?> all ? all.stream().<Map<?, ?>>map(one -> (Map<?, ?>) one).toList() : List.of();
     }
 
-    /** No alarm waits for somebody, and nothing keeps one from being told. */
-    static boolean isWell(Map<?, ?> board) {
-        return objects(board, "alarms").stream().noneMatch(alarm -> "raised".equals(alarm.get("state")))
-                && objects(board, "troubles").stream().noneMatch(trouble -> Boolean.TRUE.equals(trouble.get("serious")));
-    }
-
     /** The lines for {@code status}; empty if there is nothing to say. */
     static String status(Map<?, ?> board) {
-        return state(board, MOST_IN_STATUS);
+        return state(board, MOST_IN_STATUS) + (board.get("coverage") instanceof String sentence ? Table.printable(sentence) + "\n" : "");
     }
 
     static String list(Map<?, ?> board) {
@@ -45,7 +39,7 @@ final class AlarmTables {
         return (objects(board, "rules").isEmpty() ? "The group has no rules. Add one, such as: alarm add 'freezer above -15 for 20m'\n"
                 : rules)
                 + "\n" + (objects(board, "alarms").isEmpty() ? "No alarm is open.\n" : "") + state(board, Integer.MAX_VALUE)
-                + coverage(board);
+                + troubles(board) + coverage(board);
     }
 
     private static String coverage(Map<?, ?> board) {
@@ -91,12 +85,17 @@ final class AlarmTables {
                     .collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : ""), false);
         }
         objects(board, "snoozes").forEach(s -> line(text, "snoozed: " + s.get("name") + " until " + time(s.get("until")), false));
+        return text.toString();
+    }
+
+    private static String troubles(Map<?, ?> board) {
+        StringBuilder text = new StringBuilder();
         objects(board, "troubles").forEach(t -> line(text, String.valueOf(t.get("text")), Boolean.TRUE.equals(t.get("serious"))));
         return text.toString();
     }
 
     /** Only the mark is coloured, since users' text must not be read as markup. */
-    private static void line(StringBuilder text, String line, boolean isBad) {
+    static void line(StringBuilder text, String line, boolean isBad) {
         text.append(isBad ? Format.bad("!") + " " : "  ").append(Table.printable(line)).append('\n');
     }
 

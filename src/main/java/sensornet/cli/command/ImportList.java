@@ -7,6 +7,7 @@ import picocli.CommandLine.ParseResult;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
+import sensornet.internal.api.PeerClient;
 import sensornet.internal.undo.ImportListing;
 import sensornet.internal.undo.UndoableImports;
 
@@ -19,12 +20,8 @@ final class ImportList {
     }
 
     static String fetch(ParseResult line) throws UsageException, IOException {
-        try {
-            String answer = AlarmClient.get(PeerOptions.client(line), PeerOptions.find(line), UndoableImports.LIST, LIMIT_MS);
-            return table(AlarmClient.read(answer, ImportListing::read));
-        } catch (AlarmClient.TooOld e) {
-            throw new IOException("the peers that answer run a release without this command: upgrade them", e);
-        }
+        return table(new PeerClient(PeerOptions.client(line), PeerOptions.find(line), LIMIT_MS).get(UndoableImports.LIST,
+                answer -> ImportListing.read(answer.members())));
     }
 
     private static String table(List<ImportListing> imports) {

@@ -3,7 +3,6 @@ package sensornet.cli.command;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -13,13 +12,12 @@ import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
+import sensornet.internal.api.PeerClient;
 import sensornet.internal.setup.QrPicture;
-import sensornet.json.JsonReader;
 
 /** {@code link}: the address of the page with its token, as text and as a QR code. */
 public final class LinkCommand implements Subcommand {
     private static final int ASK_MS = 10_000;
-    private static final int MAX_ANSWER = 4_096;
 
     @Override
     public CommandSpec spec() {
@@ -65,12 +63,7 @@ public final class LinkCommand implements Subcommand {
 
     /** With {@code --mdns}, the link outlives the host. */
     private static String byGroupName(String page, ChangeTarget target) throws IOException {
-        String answer = target.client().get(target.page(), "/address", ASK_MS, MAX_ANSWER);
-        try {
-            return JsonReader.read(answer) instanceof Map<?, ?> json && json.get("name") instanceof String name
-                    && name.matches("[A-Za-z0-9._-]+") ? page.replaceFirst("//.*:", "//" + name + ":") : page;
-        } catch (IllegalArgumentException e) {
-            throw new IOException("the answer from " + page + " did not come from a peer", e);
-        }
+        String name = new PeerClient(target.client(), target.page(), ASK_MS).get("/address", answer -> answer.text("name"));
+        return name.matches("[A-Za-z0-9._-]+") ? page.replaceFirst("//.*:", "//" + name + ":") : page;
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sensornet.alarm.Notice;
+import sensornet.internal.health.HostReports;
 import sensornet.internal.undo.CounterRange;
 import sensornet.logbook.Edit;
 
@@ -22,7 +23,7 @@ final class LogbookNews implements LogbookText.Filter {
     @Override
     public boolean shows(Map<?, ?> event, Map<?, ?> fields) {
         String kind = text(event, "kind");
-        if (kind.equals(CounterRange.KIND)
+        if (kind.equals(CounterRange.KIND) || kind.equals(HostReports.KIND)
                 || kind.startsWith("summary.") || kind.startsWith("alarm.") && text(fields, Edit.SUMMARY).isEmpty()) {
             return false;
         }

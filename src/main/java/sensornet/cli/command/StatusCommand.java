@@ -7,20 +7,22 @@ import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.Durations;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
-import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
+import sensornet.internal.api.AlarmStatus;
+import sensornet.internal.api.Answer;
+import sensornet.internal.api.PeerClient;
+import sensornet.internal.api.PeerStatus;
+import sensornet.internal.health.Finding;
+import sensornet.internal.health.FindingList;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.json.JsonReader;
 
 /** {@code status}: the leader, the alarms, the peers and their progress, and the last values of the sensors. */
 public final class StatusCommand implements Subcommand {
@@ -34,6 +36,7 @@ public final class StatusCommand implements Subcommand {
     private static final int MOST_BYTES = 256 * 1024;
     /** The most bytes that one sensor takes in an answer: it can have 250 quantities. */
     private static final int MOST_SENSOR = 20 * 1024;
+    private static final int MOST_FINDINGS = 4 * 1024 * 1024;
     private static final int MOST_IN_ALL = 64 * 1024 * 1024;
     /** Peers that are asked for the alarms, one after the other, until one answers. */
     private static final int MOST_ASKED = 3;
@@ -52,10 +55,10 @@ public final class StatusCommand implements Subcommand {
                         "  java -jar peer.jar status", "      all peers that answer on this machine and its networks",
                         "  java -jar peer.jar status --watch", "      the same, every two seconds",
                         "  java -jar peer.jar status --peer 127.0.0.1:8080 --format json", "      one peer, for programs", "")
-                .footer("", "Exit codes: 0 all well: the peers are in one view that accepts readings, 1 no peer answers, 2 bad usage,",
+                .footer("", "Exit codes: 0 the peers are in one view that accepts readings, 1 no peer answers, 2 bad usage,",
                         "3 a peer is missing, the group is below its quorum, the peers are not in one view, a sensor has never",
                         "given a value, a peer warns, such as of a disk that is nearly full, an alarm is raised and not",
-                        "acknowledged, or a channel is broken.");
+                        "acknowledged, or a channel is broken. Other findings are shown, and change no exit code.");
         return spec;
     }
 
@@ -67,9 +70,9 @@ public final class StatusCommand implements Subcommand {
             throw new UsageException("--sensors " + sensors + " must be a whole number from 0 to 10000");
         }
         HttpText asker = PeerOptions.client(line);
-        GroupSource source = new AskedGroup(asker, PeerOptions.hasKey(line));
+        boolean hasKey = PeerOptions.hasKey(line);
         if (!line.hasMatchedOption("--watch")) {
-            return show(said(line, asker, sensors), source, json, out, err);
+            return show(said(line, asker, sensors), asker, hasKey, json, out, err);
         }
         long every = every(line.matchedOptionValue("--watch", "2s"));
         for (boolean first = true; ; first = false) {
@@ -78,7 +81,7 @@ public final class StatusCommand implements Subcommand {
                 out.println(OffsetDateTime.now().truncatedTo(ChronoUnit.SECONDS));
             }
             try {
-                show(said(line, asker, sensors), source, json, out, err);
+                show(said(line, asker, sensors), asker, hasKey, json, out, err);
             } catch (IOException e) {
                 out.println(e.getMessage()); // the group may come back
             }
@@ -109,74 +112,42 @@ public final class StatusCommand implements Subcommand {
 
     /** Asks all peers. A stranger may have answered the broadcast, so time and memory are bounded. */
     private static List<HttpText.Said> said(ParseResult line, HttpText asker, int sensors) throws UsageException, IOException {
+        List<String> peers = PeerOptions.find(line, line.hasMatchedOption("--watch") ? all -> false : new WholeGroup(asker, VIEW_MS));
+        return askAll(asker, peers, "/status?sensors=" + sensors, Math.min(MOST_IN_ALL, MOST_BYTES + sensors * MOST_SENSOR));
+    }
+
+    private static List<HttpText.Said> askAll(HttpText asker, List<String> peers, String path, int mostBytes) throws IOException {
         try {
-            List<String> peers = PeerOptions.find(line, line.hasMatchedOption("--watch") ? all -> false : new WholeGroup(asker, VIEW_MS));
-            return asker.getAll(peers, "/status?sensors=" + sensors, ASK_MS, ALL_MS,
-                    Math.min(MOST_IN_ALL, MOST_BYTES + sensors * MOST_SENSOR));
+            return asker.getAll(peers, path, ASK_MS, ALL_MS, mostBytes);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
     }
 
-    /** What is the same at every peer, and so is asked of one. */
-    @FunctionalInterface
-    interface GroupSource {
-        /** The answer of {@code /alarms} from one of these peers, or null if they run a release without alarms. */
-        String alarms(List<String> peers) throws IOException;
-
-        default TemperatureScale scale(List<String> peers) {
-            return TemperatureScale.C;
-        }
-
-        default boolean hasKey() {
-            return false;
+    private static TemperatureScale scale(PeerClient group) {
+        try {
+            return group.get("/catalog?brief", catalog -> TemperatureScale.parse(catalog.text("unit"))).orElse(TemperatureScale.C);
+        } catch (IOException e) {
+            return TemperatureScale.C; // an earlier release; the table's heading names the unit that it has
         }
     }
 
-    private record AskedGroup(HttpText asker, boolean hasKey) implements GroupSource {
-        @Override
-        public String alarms(List<String> peers) throws IOException {
-            try {
-                return AlarmClient.get(asker, peers.subList(0, Math.min(MOST_ASKED, peers.size())), "/alarms", ASK_MS);
-            } catch (AlarmClient.TooOld | UsageException e) {
-                return null;
-            }
-        }
-
-        @Override
-        public TemperatureScale scale(List<String> peers) {
-            return peers.stream().limit(MOST_ASKED).flatMap(peer -> scaleAt(peer).stream()).findFirst().orElse(TemperatureScale.C);
-        }
-
-        private Optional<TemperatureScale> scaleAt(String peer) {
-            try {
-                return JsonReader.read(asker.get(peer, "/catalog?brief", ASK_MS, MOST_IN_ALL)) instanceof Map<?, ?> catalog
-                        && catalog.get("unit") instanceof String unit ? TemperatureScale.parse(unit) : Optional.empty();
-            } catch (IOException | IllegalArgumentException e) {
-                return Optional.empty(); // an earlier release; the table's heading names the unit that it has
-            }
-        }
-    }
-
-    static int show(List<HttpText.Said> all, boolean json, PrintStream out, PrintStream err) throws IOException {
-        return show(all, peers -> null, json, out, err);
-    }
-
-    static int show(List<HttpText.Said> all, GroupSource source, boolean json, PrintStream out, PrintStream err) throws IOException {
+    static int show(List<HttpText.Said> all, HttpText asker, boolean hasKey, boolean json, PrintStream out, PrintStream err)
+            throws IOException {
         List<String> withAlarms = new ArrayList<>();
-        List<String> answers = new ArrayList<>();
-        List<Map<?, ?>> peers = new ArrayList<>();
+        List<HttpText.Said> answers = new ArrayList<>();
+        List<PeerStatus> peers = new ArrayList<>();
         IOException failure = null;
         HttpText.TokenNeeded hidden = null;
         for (HttpText.Said said : all) {
             try {
-                Map<?, ?> peer = read(said);
+                PeerStatus peer = Answer.read(said, PeerStatus::read); // one answer that is none must not hide the others
                 peers.add(peer);
-                if (!String.valueOf(((Map<?, ?>) peer.get("peer")).get("version")).matches(BEFORE_ALARMS)) {
-                    withAlarms.add(peer.get("view") == null ? withAlarms.size() : 0, said.peer()); // a newcomer may not know them yet
+                if (!peer.peer().version().matches(BEFORE_ALARMS)) {
+                    withAlarms.add(peer.view().members().isEmpty() ? withAlarms.size() : 0, said.peer()); // a newcomer may not know them yet
                 }
-                answers.add(said.text().strip());
+                answers.add(said);
             } catch (HttpText.TokenNeeded e) {
                 hidden = e; // nothing is wrong with that peer: the others know how it is
             } catch (IOException e) {
@@ -193,42 +164,26 @@ public final class StatusCommand implements Subcommand {
         if (answers.isEmpty()) {
             throw failure == null ? new IOException("no peer answers") : new IOException("none of the peers answers", failure);
         }
-        GroupTable table = new GroupTable(peers);
-        table.showIn(new GroupTable.Style(json ? TemperatureScale.C : source.scale(withAlarms), source.hasKey()));
-        String alarms = null;
-        boolean isCalm = true;
+        // What is the same at every peer is asked of one.
+        PeerClient group = new PeerClient(asker, withAlarms.subList(0, Math.min(MOST_ASKED, withAlarms.size())), ASK_MS);
+        AlarmStatus alarms = AlarmStatus.NONE;
+        String board = "";
         try {
-            String answer = source.alarms(withAlarms);
-            if (answer != null) {
-                table.showAlarms(AlarmClient.read(answer, board -> AlarmTables.status(board) + coverage(board)));
-                isCalm = AlarmClient.read(answer, AlarmTables::isWell);
-                alarms = answer.strip();
-            }
+            HttpText.Said said = group.get("/alarms");
+            alarms = Answer.read(said, AlarmStatus::read);
+            board = json ? ",\"alarms\":" + said.text().strip() : Answer.read(said, answer -> AlarmTables.status(answer.members()));
+        } catch (PeerClient.TooOld | PeerClient.Refused e) {
+            // They run a release without alarms.
         } catch (IOException e) {
             err.println("peer: " + e.getMessage());
             failure = e;
         }
-        out.print(json ? "{\"peers\":[" + String.join(",", answers) + "]" + (alarms == null ? "" : ",\"alarms\":" + alarms) + "}\n"
-                : table.toString());
-        return failure == null && isCalm && table.isWell() ? OK : NOT_WELL;
-    }
-
-    /** A peer of an earlier release does not say. */
-    private static String coverage(Map<?, ?> board) {
-        return board.get("coverage") instanceof String sentence && !sentence.isEmpty() ? Table.printable(sentence) + "\n" : "";
-    }
-
-    /** One answer that is none must not hide the others. */
-    private static Map<?, ?> read(HttpText.Said said) throws IOException {
-        if (said.failure() != null) {
-            throw said.failure();
-        }
-        try {
-            Map<?, ?> peer = (Map<?, ?>) JsonReader.read(said.text());
-            Objects.requireNonNull(new GroupTable(List.of(peer)).toString()); // so it has everything that is shown
-            return peer;
-        } catch (RuntimeException e) { // of several kinds
-            throw new IOException("the answer from " + HttpText.url(said.peer()) + " did not come from a peer", e);
-        }
+        StatusHealth health = new StatusHealth(peers, alarms);
+        FindingList findings = health.findings(askAll(asker, answers.stream().map(HttpText.Said::peer).toList(), FindingList.PATH, MOST_FINDINGS))
+                .plus(failure == null ? List.of() : List.of(Finding.trouble("no_answer", "", "not every peer answers", "see its log")));
+        out.print(json ? answers.stream().map(said -> said.text().strip()).collect(Collectors.joining(",", "{\"peers\":[", "]")) + board
+                + ",\"findings\":" + findings.json() + "}\n"
+                : new GroupTable(peers, health.lines(findings, board), new GroupTable.Style(scale(group), hasKey)).toString());
+        return failure != null || health.fails() ? NOT_WELL : OK;
     }
 }

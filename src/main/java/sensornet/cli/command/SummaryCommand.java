@@ -9,14 +9,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.ChangeOptions;
 import sensornet.cli.PathText;
-import sensornet.cli.PeerCommand;
-import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
@@ -89,15 +88,8 @@ final class SummaryCommand implements Subcommand {
 
     private static int show(ParseResult line, String path, Function<Map<?, ?>, String> text, PrintStream out)
             throws UsageException, IOException {
-        boolean json = Format.of(line, "table", "json").equals("json");
-        try {
-            String answer = AlarmClient.get(PeerOptions.client(line), PeerOptions.find(line), path, READ_MS);
-            AlarmClient.read(answer, object -> json ? answer.lines() : text.apply(object).lines().map(Table::printable))
-                    .forEach(out::println);
-        } catch (AlarmClient.TooOld e) {
-            throw new IOException("the peers that answer run a release without summaries: upgrade them", e);
-        }
-        return PeerCommand.OK;
+        return GroupQuestion.show(line, path, READ_MS,
+                answer -> text.apply(answer).lines().map(each -> Table.printable(each) + "\n").collect(Collectors.joining()), out);
     }
 
     private static String list(SummaryList list) {

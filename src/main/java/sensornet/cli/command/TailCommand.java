@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -26,7 +25,7 @@ import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
 import sensornet.export.RowFilter;
 import sensornet.export.RowFormat;
-import sensornet.json.JsonReader;
+import sensornet.internal.api.PeerClient;
 
 /**
  * {@code tail}: prints the delivered readings in their order, each once, from any peer of the group. If that peer goes away, it
@@ -35,7 +34,6 @@ import sensornet.json.JsonReader;
 public final class TailCommand implements Subcommand {
     private static final int MISSED = 3;
     private static final int ASK_MS = 5_000;
-    private static final int MOST_BYTES = 1 << 20;
     private static final long AGAIN_MS = 500;
     private static final long CLOSE_MS = 2_000;
     /** In characters. With the longest position, this stays below what a peer accepts as a URL. */
@@ -216,11 +214,6 @@ public final class TailCommand implements Subcommand {
     }
 
     private static long end(HttpText asker, String peer) throws IOException {
-        try {
-            Map<?, ?> status = (Map<?, ?>) JsonReader.read(asker.get(peer, "/status?brief", ASK_MS, MOST_BYTES));
-            return (Long) ((Map<?, ?>) status.get("log")).get("delivered") + 1;
-        } catch (RuntimeException e) {
-            throw new IOException("the answer from " + peer + " did not come from a peer", e);
-        }
+        return new PeerClient(asker, peer, ASK_MS).status().log().delivered() + 1;
     }
 }

@@ -1,6 +1,7 @@
 package sensornet.internal.health;
 
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * One thing that is wrong, or could be better. It reaches every host, so it holds no secret, and names a host where it means one.
@@ -11,6 +12,11 @@ import java.util.Locale;
  * @param remedy what to do, without a full stop
  */
 public record Finding(String kind, Severity severity, String subject, String text, String remedy) {
+    // The kinds that more than one class names.
+    public static final String HOST_MISSING = "host_missing";
+    public static final String QUIET = "sensor_quiet";
+    public static final String SNOOZED = "snoozed";
+    public static final String UNWATCHED = "no_rule";
 
     /** The worst comes first. */
     public enum Severity {
@@ -20,6 +26,11 @@ public record Finding(String kind, Severity severity, String subject, String tex
         TROUBLE,
         /** Everything works, and could be safer. */
         ADVICE;
+
+        /** A word of a later release counts as trouble: in doubt, tell. */
+        public static Severity of(String word) {
+            return Stream.of(values()).filter(each -> each.word().equals(word)).findAny().orElse(TROUBLE);
+        }
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);
@@ -32,6 +43,11 @@ public record Finding(String kind, Severity severity, String subject, String tex
 
     public static Finding advice(String kind, String subject, String text, String remedy) {
         return new Finding(kind, Severity.ADVICE, subject, text, remedy);
+    }
+
+    /** Both the group's membership and the alarms notice it. In the same words, it is listed once. */
+    public static Finding hostMissing(String host) {
+        return trouble(HOST_MISSING, host, "host " + host + " is missing", "start it, or run peer retire " + host);
     }
 
     /** Text and remedy in one line. */

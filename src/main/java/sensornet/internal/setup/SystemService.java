@@ -3,6 +3,7 @@ package sensornet.internal.setup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import sensornet.internal.host.ToolOutput;
 
 /** The systemd unit of one peer. */
 public record SystemService(String peerId) {

@@ -16,12 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.Now;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.catalog.CatalogDesk;
 import sensornet.export.table.RequestOptions;
+import sensornet.internal.health.FindingList;
 import sensornet.internal.message.SummaryHooks;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.settings.GroupSettings;
@@ -45,15 +45,15 @@ public final class PeerSummaries implements SummaryHooks, AutoCloseable {
     private final Semaphore work = new Semaphore(0);
     private final Logbook logbook;
     private final Supplier<ReportSource> record;
-    private final Supplier<AlarmBoard> board;
+    private final Supplier<FindingList> findings;
     private final Notifier notifier;
     private volatile boolean stopping;
 
     /** @param record as it is now */
-    public PeerSummaries(Logbook logbook, Supplier<ReportSource> record, Supplier<AlarmBoard> board, Notifier notifier) {
+    public PeerSummaries(Logbook logbook, Supplier<ReportSource> record, Supplier<FindingList> findings, Notifier notifier) {
         this.logbook = logbook;
         this.record = record;
-        this.board = board;
+        this.findings = findings;
         this.notifier = notifier;
     }
 
@@ -128,7 +128,7 @@ public final class PeerSummaries implements SummaryHooks, AutoCloseable {
     private SummaryText text(String heading, long from, long to, ZoneId zone) throws IOException {
         GroupSettings settings = GroupSettings.of(logbook);
         return SummaryText.of(heading + (settings.title().isEmpty() ? "" : " of " + settings.title()),
-                new SummarySurvey(record.get(), from, to, zone).facts(board.get(), notifier.channels()), zone,
+                new SummarySurvey(record.get(), from, to, zone).facts(findings.get()), zone,
                 settings.fahrenheit() ? TemperatureScale.F : TemperatureScale.C);
     }
 

@@ -2,18 +2,14 @@ package sensornet.internal.summary;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import sensornet.alarm.Alarm;
-import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.AlarmRecords.PastAlarm;
 import sensornet.alarm.Condition;
@@ -21,14 +17,12 @@ import sensornet.alarm.Rule;
 import sensornet.catalog.Derived;
 import sensornet.export.table.NamedSensor;
 import sensornet.export.table.SensorChoice;
-import sensornet.export.table.SensorRows;
-import sensornet.internal.calibration.Calibration;
 import sensornet.internal.check.DailyCheck;
+import sensornet.internal.health.FindingList;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.WatchedColumns;
 import sensornet.internal.series.Figures;
 import sensornet.internal.summary.SummaryFacts.Watched;
-import sensornet.notify.ChannelHealth;
 import sensornet.report.ReportRequest;
 import sensornet.report.ReportSource;
 import sensornet.report.SensorReport;
@@ -39,13 +33,11 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
     /** An excursion of Friday night is still told on Monday. */
     private static final long UNSEEN_MS = 7 * DAY_MS;
     private static final int MAX_ALARMS = 10_000;
-    private static final double WEAK_PERCENT = 20;
 
-    SummaryFacts facts(AlarmBoard board, List<ChannelHealth> channels) throws IOException {
+    SummaryFacts facts(FindingList findings) throws IOException {
         List<Rule> rules = AlarmRecords.rules(source.logbook()).stream().filter(rule -> !rule.isAboutHosts()).toList();
         Map<NamedSensor, Map<String, Long>> watched = new LinkedHashMap<>();
         List<String> unwatched = new ArrayList<>();
-        List<String> weak = new ArrayList<>();
         for (NamedSensor sensor : source.record().sensors(new SensorChoice(List.of(), List.of(), true))) {
             Map<String, Long> quantities = watchedQuantities(sensor, rules);
             if (quantities.isEmpty() && source.names().isHidden(sensor.ids().get(0))) {
@@ -56,12 +48,8 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
             } else {
                 watched.put(sensor, quantities);
             }
-            if (hasWeakBattery(sensor)) {
-                weak.add(sensor.name());
-            }
         }
-        return new SummaryFacts(from, to, figures(watched), unwatched, board.alarms(), ended(), troubles(board, channels), weak,
-                calibrations());
+        return new SummaryFacts(from, to, figures(watched), unwatched, ended(), findings);
     }
 
     /** For each, how long its rules let it be out of range. */
@@ -96,38 +84,6 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         return all;
     }
 
-    /** By the newest value, since the battery may have been changed. */
-    private boolean hasWeakBattery(NamedSensor sensor) throws IOException {
-        List<String> columns = sensor.quantities().stream().filter(column -> ColumnMeaning.of(column).isBattery()).toList();
-        if (columns.isEmpty() || sensor.latest() < from) {
-            return false;
-        }
-        NamedSensor battery = new NamedSensor(sensor.name(), sensor.ids(), columns, sensor.earliest(), sensor.latest(), List.of());
-        Map<String, Boolean> newest = new HashMap<>();
-        long start = Math.min(sensor.latest(), source.now()) - DAY_MS;
-        for (SensorRows rows = source.record().rows(List.of(battery), start, sensor.latest() + 1).get(0); !rows.isDone(); rows.advance()) {
-            for (int q = 0; q < columns.size(); q++) {
-                if (!Double.isNaN(rows.value(q))) {
-                    newest.put(columns.get(q), isWeak(columns.get(q), rows.value(q)));
-                }
-            }
-        }
-        return newest.containsValue(true);
-    }
-
-    /** A voltage says nothing without the kind of cell. A bare "battery" is mostly percent, but may be volts or a flag. */
-    static boolean isWeak(String column, double value) {
-        if (column.endsWith("_ok")) {
-            return value * 100 <= WEAK_PERCENT; // rtl_433 gives a level from 0 to 1
-        }
-        if (column.contains("low")) {
-            return value == 1;
-        }
-        boolean isPercent = column.matches(".*_(pct|percent)")
-                || column.matches("batt(ery)?(_level)?") && value % 1 == 0 && value > 4;
-        return isPercent && value <= WEAK_PERCENT;
-    }
-
     /** The newest first. */
     private List<PastAlarm> ended() {
         long checked = DailyCheck.newest(source.logbook()).map(DailyCheck::at).orElse(0L);
@@ -137,21 +93,5 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
                     return end >= from || past.alarm().source().kind() == Alarm.Kind.LIMIT && past.acknowledgements().isEmpty()
                             && end > Math.max(checked, to - UNSEEN_MS);
                 }).sorted(Comparator.comparingLong(past -> -past.alarm().since())).toList();
-    }
-
-    private List<String> troubles(AlarmBoard board, List<ChannelHealth> channels) {
-        List<String> troubles = new ArrayList<>(board.troubles());
-        channels.stream().filter(ChannelHealth::broken).map(ChannelHealth::warning).forEach(troubles::add);
-        board.snoozes().forEach(snooze -> troubles.add(snooze.name() + " is snoozed until " + SummaryText.moment(snooze.until(), zone)));
-        return troubles;
-    }
-
-    /** A probe that was replaced has handed its name on, so the newest calibration of a name counts. */
-    private Map<String, LocalDate> calibrations() {
-        Map<String, LocalDate> due = new TreeMap<>();
-        Calibration.all(source.logbook()).stream().filter(each -> !source.names().isHidden(each.id()))
-                .sorted(Comparator.comparingLong(Calibration::at))
-                .forEach(each -> each.due().ifPresent(day -> due.put(source.names().name(each.id()), day)));
-        return due;
     }
 }

@@ -2,7 +2,6 @@ package sensornet.internal.summary;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -10,7 +9,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -18,6 +16,7 @@ import java.util.stream.Collectors;
 import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Rule;
+import sensornet.internal.health.Finding;
 import sensornet.internal.message.Memo;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
@@ -33,7 +32,6 @@ public record SummaryText(String title, String text) {
     private static final int MAX_NAMES = 10;
     private static final int MAX_LINE = 240;
     private static final int SHORT_NAME = 20;
-    private static final int REMIND_DAYS = 30;
 
     static String moment(long time, ZoneId zone) {
         return MOMENT.format(Instant.ofEpochMilli(time).atZone(zone));
@@ -42,13 +40,13 @@ public record SummaryText(String title, String text) {
     static SummaryText of(String heading, SummaryFacts facts, ZoneId zone, TemperatureScale scale) {
         Lines lines = new Lines();
         alarms(facts, zone, lines);
-        lines.trouble("problem", facts.troubles());
+        lines.trouble("problem", facts.findings().of(Finding.Severity.TROUBLE).stream().map(Finding::line).toList());
         lines.count("sensor", " with gaps", sensors(facts, Watched::hasGaps));
         lines.count("sensor", " out of range", sensors(facts, Watched::wasOutOfRange));
-        lines.count("sensor", " with a weak battery", facts.weakBatteries().size());
-        lines.names("Weak battery", facts.weakBatteries());
-        calibrations(facts, LocalDate.ofInstant(Instant.ofEpochMilli(facts.to()), zone), lines);
-        String verdict = !lines.counts.isEmpty() ? String.join(", ", lines.counts) : facts.watched().isEmpty() ? "no sensor is watched"
+        lines.some(facts.findings().of(Finding.Severity.ADVICE).stream().filter(advice -> !advice.kind().equals(Finding.UNWATCHED))
+                .map(advice -> "Advice: " + advice.text()).toList());
+        String verdict = !lines.counts.isEmpty() ? String.join(", ", lines.counts)
+                : facts.watched().isEmpty() ? "no sensor is watched"
                 : sensors(facts, each -> each.figures().excludedMs() > 0) > 0 ? "no alarm, but a note leaves readings out" : "all is well";
         String first = heading + ": " + verdict;
         lines.all.add(0, first + ".");
@@ -63,9 +61,7 @@ public record SummaryText(String title, String text) {
     }
 
     private static void alarms(SummaryFacts facts, ZoneId zone, Lines lines) {
-        lines.trouble("open alarm", facts.open().stream().sorted(Comparator.comparing(open -> open.acknowledgement() != null))
-                .map(open -> (open.acknowledgement() == null ? "Open" : "Open, " + acknowledged(open.acknowledgement())) + ": "
-                        + open.alarm().text()).toList());
+        lines.trouble("open alarm", facts.findings().of(Finding.Severity.ALARM).stream().map(open -> "Open: " + open.text()).toList());
         lines.trouble("past alarm", facts.ended().stream().sorted(Comparator.comparing(past -> !past.acknowledgements().isEmpty()))
                 .map(past -> moment(past.alarm().since(), zone) + ", " + (past.acknowledgements().isEmpty() ? "nobody has looked at it"
                         : acknowledged(past.acknowledgements().get(past.acknowledgements().size() - 1))) + ": " + past.ending().text())
@@ -74,16 +70,6 @@ public record SummaryText(String title, String text) {
 
     private static String acknowledged(AlarmBoard.Acknowledgement ack) {
         return "acknowledged by " + ack.author() + (ack.comment().isEmpty() ? "" : " (" + Notice.line(ack.comment(), MAX_LINE / 4) + ")");
-    }
-
-    private static void calibrations(SummaryFacts facts, LocalDate today, Lines lines) {
-        Map<Boolean, List<String>> byOverdue = facts.calibrations().entrySet().stream()
-                .filter(due -> !due.getValue().isAfter(today.plusDays(REMIND_DAYS))).sorted(Map.Entry.comparingByValue())
-                .collect(Collectors.partitioningBy(due -> due.getValue().isBefore(today),
-                        Collectors.mapping(due -> due.getKey() + " (" + due.getValue() + ")", Collectors.toList())));
-        lines.count("overdue calibration", "", byOverdue.get(true).size());
-        lines.names("Calibration overdue", byOverdue.get(true));
-        lines.names("Calibration due", byOverdue.get(false));
     }
 
     /** Those with trouble come first. What a service cuts off is then healthy. */
@@ -145,6 +131,10 @@ public record SummaryText(String title, String text) {
 
         void trouble(String noun, List<String> lines) {
             count(noun, "", lines.size());
+            some(lines);
+        }
+
+        void some(List<String> lines) {
             lines.stream().limit(MAX_LINES).forEach(line -> all.add(Notice.line(line, MAX_LINE)));
             if (lines.size() > MAX_LINES) {
                 all.add("... and " + (lines.size() - MAX_LINES) + " more: see the page");

@@ -4,17 +4,33 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import sensornet.client.HttpText;
+import sensornet.internal.api.AlarmStatus;
+import sensornet.internal.api.Answer;
+import sensornet.internal.api.PeerStatus;
+import sensornet.internal.health.FindingList;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.json.JsonReader;
 
 class GroupTableTest {
+    private static PeerStatus read(String json) {
+        return PeerStatus.read(new Answer((Map<?, ?>) JsonReader.read(json)));
+    }
+
+    private static String shown(PeerStatus... peers) {
+        StatusHealth health = new StatusHealth(List.of(peers), AlarmStatus.NONE);
+        FindingList findings = health.findings(Collections.nCopies(peers.length, new HttpText.Said("", new FindingList(List.of()).json(), null)));
+        return new GroupTable(List.of(peers), health.lines(findings, ""), new GroupTable.Style(TemperatureScale.C, false)).toString();
+    }
+
     private static String table(String missing, String further) {
-        return new GroupTable(List.of((Map<?, ?>) JsonReader.read("{'peer':{'id':'a','address':'127.0.0.1:1','http':'127.0.0.1:2','phase':'LEADER','group':'g',"
+        return shown(read("{'peer':{'id':'a','address':'127.0.0.1:1','http':'127.0.0.1:2','phase':'LEADER','group':'g',"
                 .concat("'uptime_seconds':1.0},'view':null,'missing':[" + missing + "],'log':{'last':1,'committed':1},'rates':{},'queues':{},")
-                .concat("'sensor_count':1,'sensors':[{'id':'s','sequence':1,'further':{" + further + "}}]}").replace('\'', '"')))).toString();
+                .concat("'sensor_count':1,'sensors':[{'id':'s','sequence':1,'further':{" + further + "}}]}").replace('\'', '"')));
     }
 
     /** A column stays when a sensor does not give that quantity any more. */
@@ -30,12 +46,12 @@ class GroupTableTest {
     void oneMemberIsNotMany() {
         String alone = "{\"peer\":{\"id\":\"a\",\"http\":\"127.0.0.1:2\",\"phase\":\"LEADER\",\"group\":\"g\"},\"view\":{\"id\":1,\"leader\":\"a\","
                 + "\"members\":[{\"id\":\"a\"}]},\"missing\":[],\"log\":{},\"rates\":{},\"queues\":{},\"sensors\":[]}";
-        String text = new GroupTable(List.of((Map<?, ?>) JsonReader.read(alone))).toString();
+        String text = shown(read(alone));
         assertTrue(text.startsWith("group g: view 1, leader a, 1 member\n"), text);
     }
 
-    private static Map<?, ?> peer(String id, Instant time) {
-        return (Map<?, ?>) JsonReader.read(("{'peer':{'id':'" + id + "','http':'https://10.0.0.1:2','phase':'LEADER','time':'" + time + "'},"
+    private static PeerStatus peer(String id, Instant time) {
+        return read(("{'peer':{'id':'" + id + "','http':'https://10.0.0.1:2','phase':'LEADER','time':'" + time + "'},"
                 + "'missing':[],'log':{},'queues':{},'sensors':[{'id':'s','age_seconds':-2399,'temperature_c':-20,'further':{'probe_c':5}}]}")
                 .replace('\'', '"'));
     }
@@ -43,17 +59,17 @@ class GroupTableTest {
     @Test
     void aWrongClockIsNamedAndChangesNoExitCode() {
         Instant here = Instant.now();
-        GroupTable table = new GroupTable(List.of(peer("a", here), peer("b", here.plusSeconds(2_400))));
-        assertTrue(table.toString().contains("The clock of a is 40m0s behind that of b"), table::toString);
-        assertTrue(table.toString().contains("dated 39m59s ahead of the clock of a"), table::toString);
-        assertFalse(table.toString().contains("-39m"), table::toString);
-        assertTrue(table.isWell());
+        PeerStatus ahead = peer("b", here.plusSeconds(2_400));
+        String table = shown(peer("a", here), ahead);
+        assertTrue(table.contains("The clock of a is 40 min behind that of b"), table);
+        assertTrue(table.contains("dated 39m59s ahead of the clock of a"), table);
+        assertFalse(table.contains("-39m"), table);
+        assertFalse(new StatusHealth(List.of(peer("a", here), ahead), AlarmStatus.NONE).fails());
     }
 
     @Test
     void temperaturesAndLinksAreAsPeopleNeedThem() {
-        GroupTable table = new GroupTable(List.of(peer("a", Instant.now())));
-        table.showIn(new GroupTable.Style(TemperatureScale.F, true));
+        GroupTable table = new GroupTable(List.of(peer("a", Instant.now())), "", new GroupTable.Style(TemperatureScale.F, true));
         assertTrue(table.toString().matches("(?s).* http://10.0.0.1:2/.*temperature_f.* -4.0 .*probe 41 °F.*"), table::toString);
     }
 

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import sensornet.FreePorts;
 import sensornet.cli.PeerCommand;
 import sensornet.client.HttpText;
 
@@ -48,11 +49,11 @@ class StatusCommandTest {
     @Test
     void aPeerThatShowsItsPageOnlyWithATokenIsNoTrouble() throws IOException {
         HttpText.Said hidden = new HttpText.Said("b:1", null, new HttpText.TokenNeeded("b asks for a token"));
-        HttpText.Said open = new HttpText.Said("a:1", "{\"peer\":{\"id\":\"a\",\"http\":\"a:1\",\"phase\":\"LEADER\",\"group\":\"g\"},\"view\":null,"
+        HttpText.Said open = new HttpText.Said("127.0.0.1:" + FreePorts.next(), "{\"peer\":{\"version\":\"0.2.0\",\"id\":\"a\",\"http\":\"a:1\",\"phase\":\"LEADER\",\"group\":\"g\"},\"view\":null,"
                 + "\"missing\":[],\"log\":{},\"rates\":{},\"queues\":{},\"sensors\":[]}", null);
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        assertEquals(PeerCommand.OK, StatusCommand.show(List.of(open, hidden), true, new PrintStream(new ByteArrayOutputStream()), new PrintStream(err)));
+        assertEquals(PeerCommand.OK, StatusCommand.show(List.of(open, hidden), new HttpText(null), false, true, new PrintStream(new ByteArrayOutputStream()), new PrintStream(err)));
         assertEquals("", err.toString());
-        assertThrows(HttpText.TokenNeeded.class, () -> StatusCommand.show(List.of(hidden), true, System.out, System.err));
+        assertThrows(HttpText.TokenNeeded.class, () -> StatusCommand.show(List.of(hidden), new HttpText(null), false, true, System.out, System.err));
     }
 }

@@ -1,4 +1,4 @@
-package sensornet.internal.setup;
+package sensornet.internal.host;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,16 +11,16 @@ import java.util.concurrent.TimeUnit;
  *
  * @param text standard output and error together, or why there is none
  */
-record ToolOutput(boolean succeeded, String text) {
+public record ToolOutput(boolean succeeded, String text) {
     private static final Duration QUESTION = Duration.ofSeconds(30);
     private static final int MAX_BYTES = 16 * 1024;
 
-    static ToolOutput of(String... command) {
+    public static ToolOutput of(String... command) {
         return of(QUESTION, command);
     }
 
     /** For programs whose whole output fits into a pipe. */
-    static ToolOutput of(Duration limit, String... command) {
+    public static ToolOutput of(Duration limit, String... command) {
         try {
             Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
             try (InputStream output = process.getInputStream()) {

@@ -1,0 +1,124 @@
+package sensornet;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.alarm.AlarmRecords;
+import sensornet.base.RateLimitedLog;
+import sensornet.base.Threads;
+import sensornet.catalog.Catalog;
+import sensornet.internal.findings.ChannelFindings;
+import sensornet.internal.findings.MachineFindings;
+import sensornet.internal.findings.MemberFindings;
+import sensornet.internal.findings.SensorFindings;
+import sensornet.internal.health.Finding;
+import sensornet.internal.health.FindingList;
+import sensornet.internal.health.HostReports;
+import sensornet.logbook.Logbook;
+import sensornet.model.Member;
+import sensornet.query.SensorTable;
+import sensornet.sensor.device.Sysfs;
+import sensornet.sensor.guard.BuildTime;
+import sensornet.status.Snapshot;
+
+/**
+ * Gathers the findings of all parts into the group's list. What every member can tell from the view, the record and the logbook is
+ * worked out when somebody asks. What only this host knows goes to the others on the thread {@code health}.
+ */
+final class PeerHealth implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerHealth.class);
+    private static final long LOOK_MS = 2_000;
+    /** A Raspberry Pi is asked for its voltage through a program. */
+    private static final long POWER_MS = 600_000;
+
+    private final RateLimitedLog limited = new RateLimitedLog(LOG);
+    private final Instant built = BuildTime.get();
+    private final PeerConfig config;
+    private final Logbook logbook;
+    private final PeerAlarms alarms;
+    private final Supplier<Catalog> catalog;
+    private final SensorTable values;
+    private final HostReports reports;
+    private volatile Supplier<Snapshot> state;
+    private volatile Supplier<List<Finding>> ofParts;
+    private volatile Optional<Finding> power = Optional.empty();
+    private volatile Thread thread;
+
+    PeerHealth(PeerConfig config, Logbook logbook, PeerAlarms alarms, Supplier<Catalog> catalog, SensorTable values) {
+        this.config = config;
+        this.logbook = logbook;
+        this.alarms = alarms;
+        this.catalog = catalog;
+        this.values = values;
+        reports = new HostReports(logbook);
+    }
+
+    /**
+     * Call it before the protocol starts.
+     *
+     * @param parts the findings of the store, the network and the inputs; must not block
+     */
+    void start(Supplier<Snapshot> snapshots, Supplier<List<Finding>> parts) {
+        state = snapshots;
+        ofParts = parts;
+        thread = Threads.start("health", this::run);
+    }
+
+    private void run() {
+        for (long look = 0; Threads.sleep(LOOK_MS); look++) {
+            try {
+                power = look % (POWER_MS / LOOK_MS) == 0 ? MachineFindings.power(config.peerId(), Sysfs.ROOT) : power;
+                reports.publish(own(state.get()), System.nanoTime() / 1_000_000);
+            } catch (RuntimeException e) { // such as a full logbook; a thread that ends would stop the peer
+                limited.warn("report", "The other hosts do not learn this host's findings: " + e);
+            }
+        }
+    }
+
+    /** It does not wait for the watcher, so that a host whose alarms hang can still say so. */
+    private List<Finding> own(Snapshot now) {
+        List<Finding> found = MemberFindings.ofSelf(now, catalog.get()::isHidden);
+        found.addAll(ofParts.get());
+        found.addAll(alarms.ownFindings());
+        power.ifPresent(found::add);
+        MachineFindings.clock(config.peerId(), now.at(), built).ifPresent(found::add);
+        return found;
+    }
+
+    /** The same on every member of a view, once their reports have spread. Any thread. */
+    FindingList findings() {
+        Snapshot now = state.get();
+        Catalog names = catalog.get();
+        List<SensorTable.Last> sensors = values.sensors();
+        List<Member> members = now.view() == null ? List.of() : now.view().members();
+        boolean hasRules = !AlarmRecords.rules(logbook).isEmpty();
+
+        List<Finding> found = new ArrayList<>(MemberFindings.ofView(now, logbook.roster(), hasRules,
+                (now.self().address().startsWith("127.") ? "give --bind the interface that reaches them, and " : "")
+                        + MemberFindings.firewall(config.broadcastPort(), config.mdns(), config.port(), config.httpPort())));
+        found.addAll(ChannelFindings.of(alarms.channels(), hasRules));
+        members.stream().filter(MemberFindings::reports).forEach(member -> found.addAll(reports.of(member.id())));
+        // A report may be older than the view, and than a retirement.
+        found.removeIf(each -> each.kind().equals(Finding.HOST_MISSING)
+                && (alarms.isRetired(each.subject()) || members.stream().anyMatch(member -> member.id().equals(each.subject()))));
+        found.addAll(alarms.groupFindings(SensorFindings.thermometers(sensors)::contains));
+        found.addAll(SensorFindings.ofBatteries(names.listed(sensors, false), names));
+        found.addAll(SensorFindings.ofCalibrations(logbook, names, LocalDate.now()));
+        if (sensors.isEmpty()) {
+            found.add(Finding.advice("no_readings", "", "the group has no readings", "add a sensor with peer setup, or --sensor"));
+        }
+        return new FindingList(found).plus(HostReports.fitting(config.peerId(), own(now))); // also if its report cannot be written
+    }
+
+    @Override
+    public void close() {
+        if (thread != null) {
+            thread.interrupt();
+        }
+    }
+}

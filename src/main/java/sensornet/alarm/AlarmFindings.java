@@ -1,0 +1,86 @@
+package sensornet.alarm;
+
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import sensornet.internal.health.Finding;
+import sensornet.internal.quantity.ColumnMeaning;
+
+/** The open alarms, and where the rules protect less than they seem to. Every member reaches the same. */
+record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
+    private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm z", Locale.ENGLISH);
+
+    /** @param isThermometer of an id */
+    List<Finding> all(Predicate<String> isThermometer) {
+        List<Finding> found = new ArrayList<>();
+        board.alarms().forEach(open -> found.add(alarm(open)));
+        Set<String> alarmed = board.alarms().stream().map(AlarmBoard.Open::name).collect(Collectors.toSet());
+        List<String> quiet = board.quiet().stream().map(AlarmBoard.QuietSensor::name).filter(name -> !alarmed.contains(name)).sorted()
+                .toList();
+        if (!quiet.isEmpty()) {
+            found.add(Finding.trouble(Finding.QUIET, Sentences.some(quiet), "no rule can judge what has fallen quiet: "
+                    + Sentences.some(quiet), "check power, cable or radio"));
+        }
+        board.snoozes().forEach(snooze -> found.add(Finding.trouble(Finding.SNOOZED, snooze.name(), snooze.name() + " is snoozed until "
+                + MOMENT.format(Instant.ofEpochMilli(snooze.until()).atZone(result.zone)),
+                "wait, or end that with peer alarm snooze \"" + snooze.subject() + "\" 0")));
+        board.rules().stream().filter(listed -> listed.sensors() == 0).map(listed -> listed.rule().text())
+                .forEach(rule -> found.add(Finding.trouble("rule_without_sensor", rule, "the rule '" + rule + "' watches no sensor",
+                        "connect the sensor, or correct the rule with peer alarm edit")));
+        tracker.sensors().stream().sorted(Comparator.comparing(sensor -> sensor.name)).forEach(sensor -> {
+            if (!sensor.hasLimits() && sensor.tracks().stream().anyMatch(t -> t.lastSign() != null && isThermometer.test(t.owner.id))) {
+                found.add(Finding.trouble("no_limit", sensor.name, sensor.name + " has rules, but no limit, so no temperature rings",
+                        "add one with peer alarm add (peer alarm suggest has some)"));
+            }
+            sensor.tracks().forEach(track -> farLimit(sensor.name, track).ifPresent(found::add));
+        });
+        List<String> unwatched = board.unwatched().stream().map(result.names::name).sorted().toList();
+        if (!unwatched.isEmpty()) {
+            found.add(Finding.advice(Finding.UNWATCHED, Sentences.some(unwatched), "no rule watches " + Sentences.some(unwatched),
+                    "add limits with peer alarm add (peer alarm suggest has some), or peer hide what does not matter"));
+        }
+        return found;
+    }
+
+    /** An acknowledgement ends the reminders, and not the thaw. */
+    private Finding alarm(AlarmBoard.Open open) {
+        String subject = AlarmBook.subject(open.alarm().source(), result.names);
+        AlarmBoard.Acknowledgement ack = open.acknowledgement();
+        String handling = (open.isSnoozed() ? " (snoozed)" : "") + (ack == null ? ""
+                : " (acknowledged by " + ack.author() + (ack.comment().isEmpty() ? "" : ": " + ack.comment()) + ")");
+        return new Finding("alarm_" + open.alarm().source().kind().word(), Finding.Severity.ALARM, subject, open.alarm().text() + handling,
+                handling.isEmpty() ? "see to it, and say so with peer alarm ack \"" + subject + "\""
+                        : "the alarm stays until its cause is mended, or its rule is removed");
+    }
+
+    /**
+     * All limits of a column count together. One that is far away may be meant, as a frost limit in summer is, and so is only advice.
+     * But a frozen sensor whose upper limit lets it thaw has most likely lost a minus.
+     */
+    private Optional<Finding> farLimit(String name, Track track) {
+        List<Rule> rules = track.rules.onValues().stream().filter(rule -> rule.condition() instanceof Condition.Limits).toList();
+        if (track.newest == null || rules.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Condition.Limits> all = rules.stream().map(rule -> (Condition.Limits) rule.condition()).toList();
+        double low = all.stream().mapToDouble(Condition.Limits::low).max().orElseThrow();
+        double high = all.stream().mapToDouble(Condition.Limits::high).min().orElseThrow();
+        Condition.Limits limits = new Condition.Limits(low, high, low, high);
+        double value = track.newest.value();
+        boolean isCelsius = ColumnMeaning.of(track.rules.quantity()).isCelsius();
+        boolean isFar = isCelsius && RuleAdvice.isFar(limits, value);
+        boolean isSlip = RuleAdvice.allowsEveryPercent(track.rules.quantity(), limits) || isCelsius && RuleAdvice.lacksMinus(limits, value)
+                || isFar && value < 0 && high > 0 && !Double.isFinite(low);
+        return limits.isBad(value) || !isSlip && !isFar ? Optional.empty() : Optional.of(new Finding("limit_far",
+                isSlip ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, name, name + " can hardly ring, since it is far from "
+                        + Sentences.some(rules.stream().map(rule -> "'" + rule.text() + "'").toList()),
+                "check sign and unit with peer alarm edit, or add a nearer limit"));
+    }
+}

@@ -1,0 +1,76 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import sensornet.client.HttpText;
+import sensornet.internal.api.AlarmStatus;
+import sensornet.internal.api.Answer;
+import sensornet.internal.api.PeerClient;
+import sensornet.internal.api.PeerStatus;
+import sensornet.internal.findings.ClockFindings;
+import sensornet.internal.findings.MemberFindings;
+import sensornet.internal.health.Finding;
+import sensornet.internal.health.FindingList;
+
+/** The findings as {@code status} shows them, and its exit code. It may have asked peers of several views, and of earlier releases. */
+record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
+    private static final int MOST_LINES = 20;
+
+    /** @param lists the answers of {@link FindingList#PATH}, in the order of the peers */
+    FindingList findings(List<HttpText.Said> lists) {
+        FindingList all = new FindingList(views().size() == 1 ? List.of() : List.of(Finding.trouble("several_views", "",
+                "they are not in one view: " + String.join(", ", views()), "if that lasts, repair the network between them")));
+        boolean hasList = lists.stream().anyMatch(list -> list.failure() == null);
+        for (int i = 0; i < peers.size(); i++) {
+            PeerStatus peer = peers.get(i);
+            try {
+                all = all.plus(Answer.read(lists.get(i), PeerClient::findings).all());
+            } catch (IOException e) {
+                all = PeerClient.isUnknownRoute(e) ? all.plus(MemberFindings.ofOlderPeer(peer, hasList ? AlarmStatus.NONE : alarms))
+                        : all.plus(MemberFindings.ofStatus(peer)).plus(List.of(Finding.trouble("no_answer", peer.peer().id(),
+                                peer.peer().id() + " does not say whether all is well", e.getMessage())));
+            }
+        }
+        return all.plus(ClockFindings.of(peers.stream().flatMap(status -> status.peer().time().stream()
+                .map(time -> new ClockFindings.HostTime(status.peer().id(), time))).toList(), Instant.now()));
+    }
+
+    /** Scripts act on the exit code, so it keeps to the reasons that it has always had: those in {@code /status} and {@code /alarms}. */
+    boolean fails() {
+        return alarms.isUrgent() || views().size() > 1 || !missing().isEmpty()
+                || peers.stream().anyMatch(peer -> !MemberFindings.ofStatus(peer).isEmpty());
+    }
+
+    /** @param board the lines on alarms, quiet sensors and snoozes, which say more than their findings; empty if there are none */
+    String lines(FindingList findings, String board) {
+        StringBuilder text = new StringBuilder(findings.verdict()).append('\n').append(board);
+        List<String> missing = missing();
+        if (!missing.isEmpty()) {
+            AlarmTables.line(text, "failed and still missing: " + String.join(", ", missing), true);
+        }
+        List<Finding> rest = findings.all().stream()
+                .filter(each -> !each.kind().equals(Finding.HOST_MISSING) || !missing.contains(each.subject()))
+                .filter(each -> board.isEmpty()
+                        || each.severity() != Finding.Severity.ALARM && !List.of(Finding.QUIET, Finding.SNOOZED).contains(each.kind()))
+                .toList();
+        rest.stream().limit(MOST_LINES).forEach(each -> {
+            boolean isAdvice = each.severity() == Finding.Severity.ADVICE;
+            AlarmTables.line(text, (isAdvice ? "advice: " : "") + each.line(), !isAdvice);
+        });
+        if (rest.size() > MOST_LINES) {
+            AlarmTables.line(text, "and " + (rest.size() - MOST_LINES) + " more findings: see doctor", false);
+        }
+        return text.toString();
+    }
+
+    private List<String> views() {
+        return peers.stream().map(PeerStatus::view).map(view -> view.members().isEmpty() ? "none" : view.id() + " of " + view.leader())
+                .distinct().toList();
+    }
+
+    private List<String> missing() {
+        return peers.stream().flatMap(peer -> peer.missing().stream()).distinct().sorted()
+                .filter(host -> peers.stream().noneMatch(peer -> peer.peer().id().equals(host))).toList();
+    }
+}

@@ -1,0 +1,37 @@
+package sensornet.internal.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import sensornet.internal.health.Finding;
+
+/**
+ * What commands decide by in the answer of {@code /alarms}.
+ *
+ * @param limits the rules that set plain limits of a temperature, for all hours and channels
+ * @param findings its alarms and troubles, for a peer that has no list of findings
+ * @param isUrgent whether an alarm waits for somebody, or something keeps one from being told for good
+ */
+public record AlarmStatus(List<LimitRule> limits, List<Channel> channels, List<Finding> findings, boolean isUrgent) {
+    /** Of a release without alarms. */
+    public static final AlarmStatus NONE = new AlarmStatus(List.of(), List.of(), List.of(), false);
+
+    /** @param sensor as the rule spells it */
+    public record LimitRule(String text, String sensor) {
+    }
+
+    public record Channel(String name, List<String> hosts) {
+    }
+
+    public static AlarmStatus read(Answer board) {
+        List<LimitRule> limits = board.each("rules", rule -> rule).stream().filter(rule -> rule.text("quantity").equals("temperature_c")
+                && !(rule.text("low") + rule.text("high")).isEmpty() && (rule.text("during") + rule.text("to")).isEmpty())
+                .map(rule -> new LimitRule(rule.text("rule"), rule.text("sensor"))).toList();
+        List<Finding> found = new ArrayList<>(board.each("alarms", alarm -> new Finding("alarm_" + alarm.text("kind"),
+                Finding.Severity.ALARM, alarm.text("name") + alarm.text("host"), alarm.text("text"), "")));
+        found.addAll(board.each("troubles", trouble -> new Finding("alarm_trouble",
+                trouble.is("serious") ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, "", trouble.text("text"), "")));
+        return new AlarmStatus(limits, board.each("channels", channel -> new Channel(channel.text("name"), channel.texts("hosts"))), found,
+                board.each("alarms", alarm -> alarm.text("state")).contains("raised")
+                        || board.each("troubles", trouble -> trouble.is("serious")).contains(true));
+    }
+}

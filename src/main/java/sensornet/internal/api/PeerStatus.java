@@ -1,0 +1,66 @@
+package sensornet.internal.api;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import sensornet.sensor.SilentSensor;
+
+/**
+ * The answer of {@code /status}. What a peer does not say is an empty text, 0, or a null {@link Number}.
+ *
+ * @param valueless its sensors that have never given a value
+ */
+public record PeerStatus(Self peer, View view, Log log, Load load, List<String> missing, List<SilentSensor> valueless,
+        List<String> warnings, List<String> hints, Election lastElection, List<SensorStatus> sensors, long sensorCount) {
+
+    /** @param notReady why it records nothing */
+    public record Self(String id, String group, String address, String http, String version, String phase, String notReady,
+            Number uptimeSeconds, Optional<Instant> time) {
+    }
+
+    /** It has no members while the peer is in no view. */
+    public record View(long id, String leader, boolean isInForce, boolean isQuorate, List<Member> members) {
+        public boolean records() {
+            return isInForce && isQuorate;
+        }
+
+        public List<String> ids() {
+            return members.stream().map(Member::id).toList();
+        }
+    }
+
+    public record Member(String id, String address, String role, Number last, Number lag) {
+    }
+
+    public record Log(long first, long last, long committed, long delivered) {
+    }
+
+    public record Load(Number rate, Number outboxReadings, Number windowBytes, Number diskOperations) {
+    }
+
+    public record Election(String at, String text) {
+    }
+
+    public static PeerStatus read(Answer status) {
+        Answer peer = status.require("log", "missing").object("peer").require("id", "phase");
+        Answer view = status.object("view");
+        Answer log = status.object("log");
+        Answer queues = status.object("queues");
+        return new PeerStatus(
+                new Self(peer.text("id"), peer.text("group"), peer.text("address"), peer.text("http"), peer.text("version"),
+                        peer.text("phase"), peer.text("not_ready"), peer.number("uptime_seconds"),
+                        Optional.of(peer.text("time")).filter(time -> !time.isEmpty()).map(Instant::parse)),
+                new View(view.whole("id"), view.text("leader"), view.is("in_force"), view.is("quorate"), view.each("members",
+                        each -> new Member(each.text("id"), each.text("address"), each.text("role"), each.number("last"),
+                                each.number("lag")))),
+                new Log(log.whole("first"), log.whole("last"), log.whole("committed"), log.whole("delivered")),
+                new Load(status.object("rates").number("delivered_per_second_10s"), queues.number("outbox_readings"),
+                        queues.number("window_bytes"), queues.number("disk_operations")),
+                status.texts("missing"),
+                status.each("silent_sensors", each -> new SilentSensor(each.text("id"), each.text("source"),
+                        each.text("reason").isEmpty() ? null : each.text("reason"))),
+                status.texts("warnings"), status.texts("hints"),
+                new Election(status.object("last_election").text("at"), status.object("last_election").text("text")),
+                status.each("sensors", SensorStatus::read), status.whole("sensor_count"));
+    }
+}

@@ -1,0 +1,113 @@
+package sensornet.internal.findings;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import sensornet.internal.api.AlarmStatus;
+import sensornet.internal.api.PeerStatus;
+import sensornet.internal.health.Finding;
+import sensornet.logbook.Roster;
+import sensornet.model.Member;
+import sensornet.model.WireVersion;
+import sensornet.sensor.SilentSensor;
+import sensornet.status.Snapshot;
+
+/** What is wrong with the group's view, and what a member knows about itself. */
+public final class MemberFindings {
+    private MemberFindings() {
+    }
+
+    /**
+     * The same on all members.
+     *
+     * @param toMeet what lets this host meet others
+     */
+    public static List<Finding> ofView(Snapshot state, Roster roster, boolean hasRules, String toMeet) {
+        String self = state.self().id();
+        if (!state.isInView()) {
+            return List.of(notRecording(self, state.notReady()));
+        }
+        List<Finding> found = new ArrayList<>();
+        List<Member> members = state.view().members();
+        if (!state.view().quorate()) {
+            found.add(Finding.trouble("below_quorum", "", "the group does not accept readings: below --quorum " + state.quorum() + ": "
+                    + members.size() + " peers", "start the other hosts, or repair the network between them"));
+        }
+        if (members.size() == 1) {
+            found.add(Finding.advice("one_host", self, self + " is alone, so no host takes over when it dies",
+                    "add one with peer setup --join. If others run, " + toMeet));
+        }
+        members.stream().filter(member -> !reports(member)).map(Member::id).forEach(id -> found.add(
+                hasRules && roster.older().contains(id) && roster.keepers().indexOf(id) == 0
+                        ? Finding.trouble("old_release", id, id + " judges the alarms with release 0.3.0, which ignores rules in newer"
+                                + " spellings, such as with weekdays, and misses late excursions", "upgrade " + id)
+                        : oldRelease(id)));
+        return found;
+    }
+
+    /** The remedy for a host that stays alone. */
+    public static String firewall(int broadcastPort, boolean hasMdns, int port, int httpPort) {
+        return "let each host's firewall through UDP " + broadcastPort + (hasMdns ? " and 5353" : "") + ", and TCP "
+                + (port == 0 ? "on a fixed --port" : port) + (httpPort > 0 ? " and " + httpPort : "");
+    }
+
+    /** A report in the name of any other member is from before its downgrade. */
+    public static boolean reports(Member member) {
+        return member.identity().reads(WireVersion.FINDINGS);
+    }
+
+    /** What only this member knows. */
+    public static List<Finding> ofSelf(Snapshot state, Predicate<String> isHidden) {
+        String self = state.self().id();
+        List<Finding> found = new ArrayList<>();
+        if (state.unreachable() != null) {
+            found.add(unreachable(self, state.unreachable()));
+        }
+        state.silent().stream().filter(sensor -> !isHidden.test(sensor.id())).forEach(sensor -> found.add(valueless(self, sensor)));
+        state.missing().keySet().forEach(host -> found.add(Finding.hostMissing(host))); // one that has joined since does not know
+        return found;
+    }
+
+    /** The troubles that {@code /status} has always shown, and for which {@code status} exits with 3. Missing hosts are not among them. */
+    public static List<Finding> ofStatus(PeerStatus status) {
+        String id = status.peer().id();
+        List<Finding> found = new ArrayList<>();
+        if (!status.peer().notReady().isEmpty()) {
+            found.add(status.view().records() ? unreachable(id, status.peer().notReady()) : notRecording(id, status.peer().notReady()));
+        }
+        status.valueless().forEach(sensor -> found.add(valueless(id, sensor)));
+        status.warnings().forEach(warning -> found.add(Finding.trouble("host_warning", id, id + ": " + warning, "")));
+        return found;
+    }
+
+    /** In place of the list of a peer that has none, from its {@code /status} and the group's {@code /alarms}. */
+    public static List<Finding> ofOlderPeer(PeerStatus status, AlarmStatus alarms) {
+        String id = status.peer().id();
+        List<Finding> found = ofStatus(status);
+        found.addAll(alarms.findings());
+        status.missing().forEach(host -> found.add(Finding.hostMissing(host)));
+        status.hints().forEach(hint -> found.add(Finding.advice("host_hint", id, id + ": " + hint, "")));
+        found.add(oldRelease(id));
+        return found;
+    }
+
+    private static Finding oldRelease(String host) {
+        return Finding.advice("old_release", host, host + " runs an earlier release, which reports no findings to the group",
+                "upgrade it");
+    }
+
+    private static Finding notRecording(String host, String why) {
+        return Finding.trouble("not_recording", host, host + " does not accept readings: " + why, "if that lasts, see its log");
+    }
+
+    private static Finding unreachable(String host, String why) {
+        return Finding.trouble("host_unreachable", host, host + " cannot be reached by other hosts: " + why,
+                "check its cable or Wi-Fi, and its --bind");
+    }
+
+    private static Finding valueless(String host, SilentSensor sensor) {
+        return Finding.trouble("no_value", sensor.id(), host + ": sensor " + sensor.id() + " (" + sensor.source()
+                + ") has never given a value" + (sensor.reason() == null ? "" : ": " + sensor.reason()),
+                "check the device and its --sensor; peer sensors lists what is attached");
+    }
+}

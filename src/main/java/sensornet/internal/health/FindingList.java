@@ -1,0 +1,56 @@
+package sensornet.internal.health;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.json.JsonWriter;
+
+/** The group's list, worst first, and the only place that decides whether all is well. It is the answer of {@link #PATH}. */
+public record FindingList(List<Finding> all) {
+    public static final String PATH = "/findings";
+    /** Twice as many as alarms can be open, so that they push out no trouble. */
+    private static final int MAX_LISTED = 2_000;
+
+    /** Findings of one severity keep their order. What several hosts say alike counts once. */
+    public FindingList {
+        all = List.copyOf(all.stream().distinct().sorted(Comparator.comparing(Finding::severity)).limit(MAX_LISTED).toList());
+    }
+
+    public boolean isWell() {
+        return all.stream().allMatch(finding -> finding.severity() == Finding.Severity.ADVICE);
+    }
+
+    public List<Finding> of(Finding.Severity severity) {
+        return all.stream().filter(finding -> finding.severity() == severity).toList();
+    }
+
+    /** Adds those that are about something else. The same matter in other words, as with a newer number, is left out. */
+    public FindingList plus(List<Finding> more) {
+        Set<String> known = all.stream().map(FindingList::matter).collect(Collectors.toSet());
+        return new FindingList(Stream.concat(all.stream(), more.stream().filter(finding -> !known.contains(matter(finding)))).toList());
+    }
+
+    private static String matter(Finding finding) {
+        return finding.severity() + " " + finding.kind() + " " + finding.subject();
+    }
+
+    /** In one sentence, such as "1 open alarm, 2 problems." */
+    public String verdict() {
+        return isWell() ? "All is well." : Stream.of(count(Finding.Severity.ALARM, "open alarm"),
+                count(Finding.Severity.TROUBLE, "problem")).filter(part -> !part.isEmpty()).collect(Collectors.joining(", ", "", "."));
+    }
+
+    private String count(Finding.Severity severity, String noun) {
+        int n = of(severity).size();
+        return n == 0 ? "" : n + " " + noun + (n == 1 ? "" : "s");
+    }
+
+    public String json() {
+        JsonWriter json = new JsonWriter().beginObject().member("well", isWell()).name("findings").beginArray();
+        all.forEach(finding -> json.beginObject().member("kind", finding.kind()).member("severity", finding.severity().word())
+                .member("subject", finding.subject()).member("text", finding.text()).member("remedy", finding.remedy()).endObject());
+        return json.endArray().endObject().toString();
+    }
+}

@@ -1,0 +1,185 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import sensornet.cli.PeerCommand;
+import sensornet.client.HttpText;
+import sensornet.internal.api.PeerClient;
+import sensornet.internal.health.FindingList;
+import sensornet.notify.NtfyServer;
+
+/** One fault a row, and what the five views say of it, on two real peers with a real ntfy and browser. */
+class FindingsIT {
+    private static final String RULE = "fz* above -15";
+
+    @RegisterExtension
+    final Peers peers = new Peers();
+    private final List<PeerProcess> hosts = new ArrayList<>();
+    private NtfyServer ntfy;
+    private HttpServer webhook;
+    private volatile int webhookStatus = 200;
+
+    @FunctionalInterface
+    private interface Step {
+        void on(FindingsIT lab) throws IOException;
+    }
+
+    /**
+     * @param words what each view has to say
+     * @param exit of {@code status}
+     */
+    private record Row(String kind, String words, boolean isWell, int exit, Step fault) {
+        @Override
+        public String toString() {
+            return kind;
+        }
+    }
+
+    static Stream<Row> rows() {
+        return Stream.of(
+                new Row("no_dark", "when all hosts are dead", true, 0, lab -> lab.start(-20, RULE)),
+                new Row("no_value", "has never given a value", false, 3, lab -> lab.start(-20, RULE, "--sensor", "fz9=exec:false")),
+                new Row("channel_failing", "503", false, 0, lab -> {
+                    lab.start(-20, RULE);
+                    lab.webhookStatus = 503;
+                    assertEquals(1, lab.run(lab.hosts.get(0), "alarm", "test").code());
+                }),
+                new Row("no_limit", "fz1 has rules, but no limit", false, 0, lab -> lab.start(18, "fz1 silent for 1h")),
+                new Row("limit_far", "fz1 can hardly ring", false, 0, lab -> lab.start(-20, "fz1 above 15")),
+                new Row("alarm_silent", "silent", false, 0, lab -> {
+                    lab.start(-20, RULE);
+                    lab.change("alarm", "add", "fz1 silent for 1s");
+                    Await.until("it is acknowledged", () -> lab.run(lab.hosts.get(0), "alarm", "ack", "fz1").code() == 0);
+                }),
+                new Row("old_release", "z judges the alarms with release 0.3.0", false, 0, lab -> {
+                    lab.peers.startAt(lab.peers.dir().resolve("data"), "z", OldRelease.V0_3_0.launch(),
+                            lab.options("--sensor", "none")).awaitLogged("leader=z");
+                    lab.start(-20, RULE + " during Mon-Fri UTC");
+                }));
+    }
+
+    @BeforeEach
+    void serve() throws IOException {
+        ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000\n");
+        webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        webhook.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(webhookStatus, -1);
+            exchange.close();
+        });
+        webhook.start();
+    }
+
+    @AfterEach
+    void stop() {
+        Optional.ofNullable(ntfy).ifPresent(NtfyServer::close);
+        Optional.ofNullable(webhook).ifPresent(server -> server.stop(0));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void allViewsSayTheSame(Row row) throws IOException {
+        row.fault().on(this);
+        Await.until("both hosts have one list with " + row.kind(), () -> {
+            FindingList list = findings(hosts.get(0));
+            return list.isWell() == row.isWell() && list.equals(findings(hosts.get(1)))
+                    && list.all().stream().anyMatch(each -> each.kind().equals(row.kind()));
+        });
+        for (PeerProcess host : hosts) {
+            assertSays(row, run(host, "status").out());
+            Jar.Ended doctor = execute(List.of("doctor", "--peer-id", host.id()));
+            assertTrue(doctor.code() == 3 && doctor.out().contains(row.words()), doctor::toString);
+            assertEquals(row.isWell(), doctor.out().lines().allMatch(line -> line.startsWith("advice: ")), doctor::toString);
+        }
+        assertEquals(row.exit(), run(hosts.get(1), "status").code());
+        assertSays(row, run(hosts.get(0), "summary", "show").out());
+        ntfy.reply("status");
+        Await.until("the button is answered", () -> !ntfy.titled("Status").isEmpty());
+        assertSays(row, (String) ntfy.titled("Status").get(0).get("message"));
+        try (Browser browser = new Browser(900, 500)) {
+            browser.open("http://" + hosts.get(0).httpAddress() + "/");
+            browser.awaitText(row.isWell() ? "#health.good" : "#health:is(.warn, .bad)", row.words());
+            browser.screenshot(Path.of("target", "screenshots", "finding-" + row.kind() + ".png"));
+        }
+    }
+
+    private static void assertSays(Row row, String text) {
+        assertTrue(text.contains(row.words()), text);
+        assertEquals(row.isWell(), text.toLowerCase(Locale.ROOT).contains("all is well"), text);
+    }
+
+    /** Host a has the freezer, with a whole day of readings, and its turn to send. Host b stands by. */
+    private void start(int celsius, String rule, String... optionsOfB) throws IOException {
+        PeerProcess a = start("a", "--sensor", "stdin");
+        start("b", optionsOfB.length > 0 ? optionsOfB : new String[] {"--sensor", "none"});
+        a.feed(IntStream.rangeClosed(-150, 0).mapToObj(n -> "{\"timestamp\":\"" + Instant.now().plusSeconds(600L * n)
+                + "\",\"sensor\":\"fz\",\"temperature\":" + celsius + "}").toList());
+        Peers.awaitSameRows(151, hosts);
+        Await.until("the freezer has its name", () -> run(a, "name", "fz", "fz1").code() == 0);
+        change("alarm", "add", rule);
+    }
+
+    private PeerProcess start(String id, String... more) throws IOException {
+        List<String> options = options(more);
+        options.addAll(List.of("--notify", "phone=ntfy://" + ntfy.address() + "/lab?reply=yes",
+                "--notify", "hook=http://127.0.0.1:" + webhook.getAddress().getPort() + "/"));
+        PeerProcess host = peers.startAt(peers.dir().resolve("data"), id, options);
+        host.awaitLogged("Updated group view");
+        hosts.add(host);
+        return host;
+    }
+
+    private List<String> options(String... more) {
+        return Stream.of(Peers.QUICK, List.of("--broadcast-port", "" + peers.broadcastPort()), List.of(more)).flatMap(List::stream)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static FindingList findings(PeerProcess host) {
+        try {
+            return new PeerClient(new HttpText(null), host.httpAddress(), 30_000).get(FindingList.PATH, PeerClient::findings);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void change(String... words) {
+        Jar.Ended ended = run(hosts.get(0), words);
+        assertEquals(0, ended.code(), ended::toString);
+    }
+
+    private Jar.Ended run(PeerProcess host, String... words) {
+        return execute(Stream.concat(Stream.of(words), Stream.of("--peer", host.httpAddress())).toList());
+    }
+
+    /** In this process, which saves some hundred starts of Java. */
+    private Jar.Ended execute(List<String> words) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
+        int code = new PeerCommand(config -> 0, print, print).execute(
+                Stream.concat(words.stream(), Stream.of("--data-dir", peers.dir().resolve("data").toString())).toList(), Map.of());
+        return new Jar.Ended(code, out.toString(StandardCharsets.UTF_8), "");
+    }
+}
