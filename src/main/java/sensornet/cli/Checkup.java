@@ -191,7 +191,7 @@ final class Checkup {
         PeerStatus status = peer.status();
         String id = status.peer().id();
         try {
-            group = peer.get(FindingList.PATH, PeerClient::findings);
+            group = new FindingList(MemberFindings.withReasons(status)).plus(peer.get(FindingList.PATH, PeerClient::findings).all());
         } catch (PeerClient.TooOld e) {
             group = new FindingList(MemberFindings.ofOlderPeer(status, peer.alarms()));
         }

@@ -1,6 +1,7 @@
 package sensornet.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -62,7 +63,8 @@ class FindingsIT {
     static Stream<Row> rows() {
         return Stream.of(
                 new Row("no_dark", "when all hosts are dead", true, 0, lab -> lab.start(-20, RULE)),
-                new Row("no_value", "has never given a value", false, 3, lab -> lab.start(-20, RULE, "--sensor", "fz9=exec:false")),
+                new Row("no_value", "has never given a value", false, 3,
+                        lab -> lab.start(-20, RULE, "--sensor", "fz9=exec:echo bad password hunter2 >&2; exit 1")),
                 new Row("channel_failing", "503", false, 0, lab -> {
                     lab.start(-20, RULE);
                     lab.webhookStatus = 503;
@@ -108,6 +110,7 @@ class FindingsIT {
             return list.isWell() == row.isWell() && list.equals(findings(hosts.get(1)))
                     && list.all().stream().anyMatch(each -> each.kind().equals(row.kind()));
         });
+        assertFalse(findings(hosts.get(0)).json().contains("hunter2"), "what a program prints stays on its host");
         for (PeerProcess host : hosts) {
             assertSays(row, run(host, "status").out());
             Jar.Ended doctor = execute(List.of("doctor", "--peer-id", host.id()));
@@ -122,6 +125,7 @@ class FindingsIT {
         try (Browser browser = new Browser(900, 500)) {
             browser.open("http://" + hosts.get(0).httpAddress() + "/");
             browser.awaitText(row.isWell() ? "#health.good" : "#health:is(.warn, .bad)", row.words());
+            browser.await("all is drawn", "!document.body.matches('.loading')");
             browser.screenshot(Path.of("target", "screenshots", "finding-" + row.kind() + ".png"));
         }
     }

@@ -21,6 +21,7 @@ record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
     FindingList findings(List<HttpText.Said> lists) {
         FindingList all = new FindingList(views().size() == 1 ? List.of() : List.of(Finding.trouble("several_views", "",
                 "they are not in one view: " + String.join(", ", views()), "if that lasts, repair the network between them")));
+        all = all.plus(peers.stream().flatMap(peer -> MemberFindings.withReasons(peer).stream()).toList());
         boolean hasList = lists.stream().anyMatch(list -> list.failure() == null);
         for (int i = 0; i < peers.size(); i++) {
             PeerStatus peer = peers.get(i);

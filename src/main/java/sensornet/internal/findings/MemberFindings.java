@@ -63,7 +63,9 @@ public final class MemberFindings {
         if (state.unreachable() != null) {
             found.add(unreachable(self, state.unreachable()));
         }
-        state.silent().stream().filter(sensor -> !isHidden.test(sensor.id())).forEach(sensor -> found.add(valueless(self, sensor)));
+        // Without the reason: that may quote a program's output, with a password in it, and a report is kept and sent to phones.
+        state.silent().stream().filter(sensor -> !isHidden.test(sensor.id()))
+                .forEach(sensor -> found.add(valueless(self, new SilentSensor(sensor.id(), sensor.source(), null))));
         state.missing().keySet().forEach(host -> found.add(Finding.hostMissing(host))); // one that has joined since does not know
         return found;
     }
@@ -75,9 +77,14 @@ public final class MemberFindings {
         if (!status.peer().notReady().isEmpty()) {
             found.add(status.view().records() ? unreachable(id, status.peer().notReady()) : notRecording(id, status.peer().notReady()));
         }
-        status.valueless().forEach(sensor -> found.add(valueless(id, sensor)));
+        found.addAll(withReasons(status));
         status.warnings().forEach(warning -> found.add(Finding.trouble("host_warning", id, id + ": " + warning, "")));
         return found;
+    }
+
+    /** Its sensors that have never given a value, with the reasons that the group's list leaves out. */
+    public static List<Finding> withReasons(PeerStatus status) {
+        return status.valueless().stream().map(sensor -> valueless(status.peer().id(), sensor)).toList();
     }
 
     /** In place of the list of a peer that has none, from its {@code /status} and the group's {@code /alarms}. */
@@ -108,6 +115,6 @@ public final class MemberFindings {
     private static Finding valueless(String host, SilentSensor sensor) {
         return Finding.trouble("no_value", sensor.id(), host + ": sensor " + sensor.id() + " (" + sensor.source()
                 + ") has never given a value" + (sensor.reason() == null ? "" : ": " + sensor.reason()),
-                "check the device and its --sensor; peer sensors lists what is attached");
+                "check the device, its --sensor and the log of " + host + "; peer sensors lists what is attached");
     }
 }
