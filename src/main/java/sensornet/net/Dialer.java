@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.function.IntSupplier;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
@@ -20,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
 import sensornet.base.Fuse;
 import sensornet.base.RateLimitedLog;
+import sensornet.internal.host.SystemFailure;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.wire.Codec;
@@ -136,7 +136,7 @@ final class Dialer {
             return TlsTransport.explained(e) instanceof HandshakeFailed told ? failed(to, told) : noAnswer(e);
         } catch (ConnectException e) {
             // The same exception also says "timed out": only the message tells them apart (attack F19).
-            boolean refused = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT).contains("refused");
+            boolean refused = SystemFailure.REFUSED.isCauseOf(e);
             return refused ? new DialResult.ConnectionRefused() : new DialResult.NoAnswer(String.valueOf(e.getMessage()));
         } catch (ClosedChannelException e) {
             return new DialResult.NoAnswer("no handshake within " + answerMs + "ms"); // the fuse

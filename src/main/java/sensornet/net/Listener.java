@@ -22,6 +22,7 @@ import sensornet.base.Counters;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.group.PeerEvents;
+import sensornet.internal.host.SystemFailure;
 import sensornet.model.Member;
 
 /**
@@ -95,15 +96,11 @@ final class Listener implements AutoCloseable {
                 server.close();
                 throw e;
             }
-        } catch (BindException e) {
-            String why = String.valueOf(e.getMessage());
-            if (why.contains("in use")) {
+        } catch (IOException e) {
+            if (e instanceof BindException && SystemFailure.PORT_IN_USE.isCauseOf(e)) {
                 throw new NetException("TCP port " + port + " on " + bind.getHostAddress()
                         + " is in use: stop the program that has it, or choose another --port (0 takes any free one)");
             }
-            throw new NetException("cannot listen on " + bind.getHostAddress() + " port " + port + ": " + why
-                    + ": check --bind and --port");
-        } catch (IOException e) {
             throw new NetException("cannot listen on " + bind.getHostAddress() + " port " + port + ": "
                     + e.getMessage() + ": check --bind and --port");
         }

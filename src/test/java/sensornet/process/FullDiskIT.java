@@ -143,6 +143,6 @@ class FullDiskIT {
     private static void assertSaysSoAndEnds(PeerProcess peer) {
         assertEquals(1, peer.exitCode());
         assertEquals(1, peer.stderr().size(), () -> "one line on stderr: " + peer.stderr());
-        assertTrue(peer.stderr().get(0).contains("No space left on device"), peer.stderr().get(0));
+        assertTrue(peer.stderr().get(0).contains(SmallDisk.noSpace()), peer.stderr().get(0));
     }
 }

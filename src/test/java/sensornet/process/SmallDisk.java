@@ -1,5 +1,7 @@
 package sensornet.process;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -53,6 +55,11 @@ final class SmallDisk implements AutoCloseable {
     private void unmount() {
         // Lazily: after a failure there may still be a peer that has files open.
         Commands.tryToRun("umount", "-l", dir.toString());
+    }
+
+    /** "No space left on device", in the system's language. */
+    static String noSpace() {
+        return assertThrows(IOException.class, () -> Files.write(Path.of("/dev/full"), new byte[1])).getMessage();
     }
 
     @Override

@@ -14,9 +14,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** However {@code tail} ends, the next run with the same file goes on where the output stopped. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class TailEndIT {
     private static final int READINGS = 20_000;
     private static final List<String> ALL = IntStream.rangeClosed(1, READINGS).mapToObj(Integer::toString).toList();
@@ -124,7 +127,7 @@ class TailEndIT {
             Jar.Ended full = Jar.run("tail", "--peer", peer.httpAddress(), "--resume", resume.toString());
             assertEquals(ALL, numbers(full.out().lines().toList()));
             assertEquals(1, full.code());
-            assertTrue(full.err().strip().endsWith(resume + ".new (No space left on device): the next run prints the last readings again"), full.err());
+            assertTrue(full.err().strip().endsWith(resume + ".new (" + SmallDisk.noSpace() + "): the next run prints the last readings again"), full.err());
             disk.makeRoom();
             assertEquals(ALL, rest(peer, resume));
             byte[] saved = Files.readAllBytes(resume);

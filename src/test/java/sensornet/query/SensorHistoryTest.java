@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -84,7 +85,7 @@ class SensorHistoryTest {
     }
 
     private static String shown(long time, long count, double mean, double least, double greatest) {
-        return Instant.ofEpochMilli(time) + " " + (count == 0 ? "none" : String.format("%d %.6f %s %s", count, mean, least, greatest));
+        return Instant.ofEpochMilli(time) + " " + (count == 0 ? "none" : String.format(Locale.ROOT, "%d %.6f %s %s", count, mean, least, greatest));
     }
 
     private void checkMany() throws IOException {

@@ -140,7 +140,7 @@ public final class TailCommand implements Subcommand {
     }
 
     private static int ended(TailOutput output, IOException e) throws IOException {
-        if (output.hasFailed() && e.getMessage().contains("pipe")) {
+        if (output.hasLostItsReader()) {
             return OK; // the reader of the pipe has closed it
         }
         throw e;

@@ -14,6 +14,7 @@ import sensornet.export.RowFormat;
 import sensornet.export.RowOutput;
 import sensornet.export.RowOutput.Provenance;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.host.SystemFailure;
 
 /**
  * Prints readings, and then saves how far it has come. So no reading is lost, but one may be printed twice if the process
@@ -143,6 +144,10 @@ final class TailOutput implements ReadingFeed.Sink {
     /** Whether the output accepts no more text. */
     boolean hasFailed() {
         return failure != null;
+    }
+
+    boolean hasLostItsReader() {
+        return failure != null && failure.getCause() != null && SystemFailure.BROKEN_PIPE.isCauseOf(failure.getCause());
     }
 
     /** Everything has been read. */

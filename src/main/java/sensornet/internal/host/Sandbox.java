@@ -8,6 +8,8 @@ public final class Sandbox {
     private static final String VARIABLE = "SENSORNET_SANDBOX";
     private static final Pattern SYMPTOM = Pattern.compile("(?i)permission|not permitted|denied|read-only|no such file|not found"
             + "|does not exist|(cannot|can't|could not|unable to|failed to) open|no new privileges|sudo:|exit code 12[67]|/tmp/|/dev/");
+    /** Where the system does not speak English, every failure of a file or a program may be one. */
+    private static final Pattern FILE_OR_PROGRAM = Pattern.compile("(^|[ '(])/\\w|exit code");
 
     private Sandbox() {
     }
@@ -20,6 +22,10 @@ public final class Sandbox {
 
     /** The failure, with the hint if it looks like one that the sandbox causes. Null stays null. */
     public static String explain(String failure) {
-        return failure != null && SYMPTOM.matcher(failure).find() ? failure + hint() : failure;
+        return failure != null && !hint().isEmpty() && looksLikeSandbox(failure) ? failure + hint() : failure;
+    }
+
+    private static boolean looksLikeSandbox(String failure) {
+        return SYMPTOM.matcher(failure).find() || FILE_OR_PROGRAM.matcher(failure).find() && SystemFailure.isTranslated();
     }
 }

@@ -1,0 +1,125 @@
+package sensornet.internal.host;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.BindException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Failures that Java tells from others only by the system's text, which is in the user's language. To learn that text, each is caused
+ * once on purpose, within this computer. Any thread.
+ */
+public enum SystemFailure {
+    /** Nobody listens on that port. The same exception also stands for "timed out", which proves nothing. */
+    REFUSED("Connection refused"),
+    /** The same exception also stands for a port that only root may have, and for an address of another host. */
+    PORT_IN_USE("in use"),
+    /** The reader has closed its end. */
+    BROKEN_PIPE("pipe");
+
+    /** No system gives up a connection by itself so soon. */
+    private static final int REFUSAL_MS = 500;
+    private static final int MORE_THAN_A_PIPE_HOLDS = 1 << 20;
+
+    private final String english;
+    private volatile List<String> learnt = List.of();
+
+    SystemFailure(String english) {
+        this.english = english;
+    }
+
+    /** False in doubt. */
+    public boolean isCauseOf(Throwable failure) {
+        String text = textOf(failure);
+        return text.contains(english) || texts().contains(text);
+    }
+
+    static boolean isTranslated() {
+        return PORT_IN_USE.texts().stream().anyMatch(text -> !text.contains(PORT_IN_USE.english));
+    }
+
+    /** Without the address or the call that Java may have appended. */
+    private static String textOf(Throwable failure) {
+        return String.valueOf(failure.getMessage()).split(": | \\(", 2)[0];
+    }
+
+    private List<String> texts() {
+        if (learnt.isEmpty()) {
+            try {
+                learnt = switch (this) {
+                    case REFUSED -> dialClosedPort();
+                    case PORT_IN_USE -> bindTwice();
+                    case BROKEN_PIPE -> System.getProperty("os.name", "").startsWith("Windows") ? writeToEndedProgram() : writeToNobody();
+                };
+            } catch (IOException e) {
+                return List.of(); // another failure came first, such as too many open files: the next question tries again
+            }
+        }
+        return learnt;
+    }
+
+    private static ServerSocket listen(int port) throws IOException {
+        return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+    }
+
+    private static List<String> dialClosedPort() throws IOException {
+        SocketAddress closed;
+        try (ServerSocket server = listen(0)) {
+            closed = server.getLocalSocketAddress();
+        }
+        long start = System.nanoTime();
+        try (SocketChannel channel = SocketChannel.open()) {
+            channel.socket().connect(closed, REFUSAL_MS);
+            return List.of();
+        } catch (ConnectException e) {
+            // If this process was paused meanwhile, it may be the system's "timed out".
+            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) < REFUSAL_MS ? List.of(textOf(e)) : List.of();
+        }
+    }
+
+    private static List<String> bindTwice() throws IOException {
+        try (ServerSocket first = listen(0)) {
+            try {
+                listen(first.getLocalPort()).close();
+                return List.of();
+            } catch (BindException e) {
+                return List.of(textOf(e));
+            }
+        }
+    }
+
+    private static List<String> writeToNobody() throws IOException {
+        Pipe pipe = Pipe.open();
+        try (Pipe.SinkChannel sink = pipe.sink()) {
+            pipe.source().close();
+            sink.write(ByteBuffer.allocate(1));
+            return List.of();
+        } catch (IOException e) {
+            return List.of(textOf(e));
+        }
+    }
+
+    /** Java's own pipe is a socket on Windows. A real one has one text if its reader goes during a write, and another afterwards. */
+    private static List<String> writeToEndedProgram() throws IOException {
+        List<String> texts = new ArrayList<>();
+        try (OutputStream pipe = new ProcessBuilder("cmd.exe", "/d", "/c", "exit").start().getOutputStream()) {
+            for (int i = 0; i < 2; i++) {
+                try {
+                    pipe.write(new byte[MORE_THAN_A_PIPE_HOLDS]);
+                } catch (IOException e) {
+                    texts.add(textOf(e));
+                }
+            }
+        }
+        return texts;
+    }
+}
