@@ -83,8 +83,6 @@ public final class Peer {
     private volatile GroupName groupName;
     /** Null without a keystore. */
     private ExpiryWatch expiry;
-    /** Why this peer leaves without being asked; null if it was asked. */
-    private volatile String givenUp;
     private boolean closed;
     /** From now on, there is a group to leave. */
     private volatile boolean hasStarted;
@@ -166,6 +164,8 @@ public final class Peer {
         Member self = whereabouts.network().self();
         LOG.info("Listening on {}, group {}, {} readings from before in {}", self.address(),
                 config.group(), recovered.log().last(), config.peerDir());
+        LOG.info("Rows go to {}, one CSV file for each sensor; --show-election logs how the leader is chosen",
+                config.peerDir().toAbsolutePath());
         Settings settings = HostSpeed.settingsFor(config);
         clock = new PauseAwareClock(); // not earlier: the work before it would count as a pause
         protocol = new PeerProtocol(settings, self, recovered, new RealEffects(),
@@ -371,14 +371,6 @@ public final class Peer {
             listeners.moveTo(next.address());
             return page.address();
         }
-
-        /** As at any other end, readings are first delivered, or kept for the next start. */
-        @Override
-        public void giveUp(String reason) {
-            givenUp = reason;
-            services.sharing().flush();
-            protocol.leave();
-        }
     }
 
     /** Connects the protocol to the network and the store; every call only queues. */
@@ -428,7 +420,7 @@ public final class Peer {
 
         @Override
         public void stop(int code, String reason) {
-            exit.complete(code != 0 || givenUp == null ? new Exit(code, reason) : new Exit(1, givenUp));
+            exit.complete(new Exit(code, reason));
         }
 
         @Override

@@ -37,9 +37,6 @@ final class Whereabouts implements AddressWatch.Bound, ViewListener {
          * @throws IOException the page cannot move: everything stays as it was
          */
         String movePage(BindAddress next) throws IOException;
-
-        /** The address is gone for good; one line. */
-        void giveUp(String reason);
     }
 
     private final PeerConfig config;
@@ -243,8 +240,9 @@ final class Whereabouts implements AddressWatch.Bound, ViewListener {
         }
     }
 
+    /** The peer stays: a laptop gets its address back at home, and without systemd nothing would start the peer again. */
     @Override
     public void giveUp(String reason) {
-        owner.giveUp(reason);
+        LOG.warn("{}", reason);
     }
 }

@@ -16,7 +16,7 @@ import sensornet.base.Threads;
  */
 public final class AddressWatch implements AutoCloseable {
     private static final long LOOK_EVERY_MS = 1_000;
-    /** Seconds that an address without a possible substitute may be gone, while its interface has a link. */
+    /** Seconds that an address without a possible substitute may be gone, while its interface has a link, until advice is given. */
     private static final int GRACE = 15;
     /** Checks with the same result before this peer moves: an interface changes in steps. */
     private static final int TIMES = 2;
@@ -36,7 +36,7 @@ public final class AddressWatch implements AutoCloseable {
         /** Whether no other peer is in this one's view. */
         boolean isAlone();
 
-        /** The address is gone for good; one line. */
+        /** The address seems to be gone for good; one line, once. The watch goes on until it is closed. */
         void giveUp(String reason);
     }
 
@@ -160,12 +160,11 @@ public final class AddressWatch implements AutoCloseable {
         } else {
             trouble = gone();
             tell(trouble + (followsInterface ? "; waiting for another one, and still taking readings"
-                    : "; waiting " + GRACE + "s for it to come back"));
+                    : "; waiting for it to come back, and still taking readings"));
         }
         // Without a link some systems remove the address, and add it again with the link.
         missed = current == BindAddress.NOWHERE || hasNoLink() ? 0 : missed + 1;
-        if (!followsInterface && missed >= GRACE) {
-            closed = true;
+        if (!followsInterface && missed == GRACE) {
             bound.giveUp(trouble + " for " + GRACE + "s: use --bind with an address that stays, or with the interface, whose"
                     + " address is followed (--bind " + (nic == null ? "eth0" : nic) + ")");
         }

@@ -53,9 +53,9 @@ public final class Interfaces {
         return ofKernel().contains(name);
     }
 
-    /** Whether this host has an interface to a network, and no address yet on any. */
+    /** Whether this host has an interface to a network, and no address yet on any. Only Linux tells that it has none but loopback. */
     static boolean awaitsNetwork() throws SocketException {
-        return ofKernel().size() > 1 && NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)
+        return ofKernel().size() != 1 && NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)
                 .allMatch(a -> a.isLoopbackAddress() || a.isLinkLocalAddress());
     }
 

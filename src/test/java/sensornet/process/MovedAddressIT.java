@@ -142,7 +142,7 @@ class MovedAddressIT {
     }
 
     @Test
-    void aFixedAddressMayFlapAndWhenItIsGoneForGoodThePeerEndsWithOneLine() {
+    void aFixedAddressIsAwaitedHoweverLongItIsGone() {
         lan = new Lan(2);
         PeerProcess peer = start(1, "--bind", "10.77.0.1");
         Peers.awaitOneGroup(List.of(peer));
@@ -150,12 +150,15 @@ class MovedAddressIT {
         peer.awaitLogged("the address 10.77.0.1 is gone from " + Lan.INTERFACE);
         lan.ip(1, "addr add 10.77.0.1/24 brd + dev $");
         peer.awaitLogged("10.77.0.1 is back");
-        Peers.awaitOneGroup(List.of(peer, start(2, "--bind", Lan.INTERFACE)));
+        PeerProcess other = start(2, "--bind", Lan.INTERFACE);
+        Peers.awaitOneGroup(List.of(peer, other));
         lan.ip(1, "addr del 10.77.0.1/24 dev $");
         lan.ip(1, "addr add 10.77.0.9/24 brd + dev $");
-        assertEquals(1, peer.exitCode());
-        assertEquals(1, peer.stderr().size(), peer.stderr().toString());
-        assertTrue(peer.stderr().get(0).contains("10.77.0.1 is gone"), peer.stderr().toString());
+        peer.awaitLogged("use --bind with an address that stays");
+        Peers.awaitOneGroup(List.of(other));
+        lan.ip(1, "addr flush dev $");
+        lan.ip(1, "addr add 10.77.0.1/24 brd + dev $");
+        Peers.awaitOneGroup(List.of(peer, other));
     }
 
     @Test
