@@ -1,7 +1,5 @@
 package sensornet.sensor;
 
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -47,9 +45,9 @@ public final class Sensors implements AutoCloseable {
             this(stdin, clock, built, sysfs, new SettledIds());
         }
 
-        /** Not {@code System.in}, whose buffer asks the system after each read whether there is more. */
+        /** A program that runs a peer may have replaced {@code System.in}, to supply readings. */
         static World real(SettledIds ids) {
-            return new World(new FileInputStream(FileDescriptor.in), Clock.systemUTC(), BuildTime.get(), Sysfs.ROOT, ids);
+            return new World(System.in, Clock.systemUTC(), BuildTime.get(), Sysfs.ROOT, ids);
         }
     }
 
