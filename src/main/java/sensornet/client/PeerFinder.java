@@ -14,13 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import sensornet.internal.host.LoopbackMulticast;
 import sensornet.model.Member;
 import sensornet.net.Interfaces;
 import sensornet.wire.Codec;
 import sensornet.wire.Message;
 import sensornet.wire.WireException;
 
-/** Finds the peers of a group with a broadcast on every interface of this machine. */
+/** Finds the peers of a group with a broadcast on every interface of this machine, and a multicast on loopback. */
 public final class PeerFinder {
     /** Makes the question longer than any answer: peers send no answer that is longer than the question. */
     private static final String PADDING = ".".repeat(500);
@@ -56,7 +57,8 @@ public final class PeerFinder {
     public static List<Found> find(String group, int broadcastPort, long millis, Predicate<Member> wanted,
                                    Predicate<List<Found>> enough, Predicate<List<Found>> whole) throws IOException {
         Map<String, Found> found = new TreeMap<>();
-        try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress("0.0.0.0", 0))) {
+        try (DatagramSocket socket = LoopbackMulticast.unbound()) {
+            socket.bind(new InetSocketAddress("0.0.0.0", 0));
             socket.setBroadcast(true);
             ask(socket, group, broadcastPort);
             long asked = System.nanoTime();
@@ -88,6 +90,12 @@ public final class PeerFinder {
         byte[] line = Codec.encode(new Message.WhoIsThere(Message.VERSION, group, PADDING));
         IOException failure = null;
         boolean sent = false;
+        try {
+            LoopbackMulticast.send(socket, line, port);
+            sent = true;
+        } catch (IOException e) {
+            failure = e;
+        }
         for (InetAddress to : broadcasts()) {
             try {
                 socket.send(new DatagramPacket(line, line.length, to, port));

@@ -3,16 +3,21 @@ package sensornet.net;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.group.PeerEvents;
+import sensornet.internal.host.LoopbackMulticast;
 import sensornet.model.Member;
 import sensornet.wire.Codec;
 import sensornet.wire.Message;
@@ -21,11 +26,15 @@ import sensornet.wire.Message;
  * Sends NEW_PEER_REQUEST by subnet-directed broadcast, and answers WHO_IS_THERE. One thread receives and one sends, each
  * with a raw datagram socket. All peers of a host share the port. When a socket fails because the interface went away,
  * this tries to open it again every second.
+ *
+ * <p>A peer on loopback also listens to {@link LoopbackMulticast}, and sends there too while it does not hear its own broadcasts.
+ * The broadcast always goes out, because releases before 0.5.0 know nothing else.
  */
 final class Discovery implements AutoCloseable {
-    private static final int MAX_DATAGRAM = 4_096;
+    static final long REOPEN_MS = 1_000;
     private static final int MAX_QUEUED = 16;
-    private static final long REOPEN_MS = 1_000;
+    /** So many requests in a row that did not come back are no accident. */
+    private static final int UNHEARD_TO_WARN = 6;
     private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);
 
     private final InetAddress bind;
@@ -43,9 +52,15 @@ final class Discovery implements AutoCloseable {
     /** The address of this peer's page, for WHO_IS_THERE; null: nobody is answered yet. */
     private volatile String http;
     private volatile boolean closed;
-    private volatile DatagramSocket receiving;
     private volatile DatagramSocket sending;
-    private Thread receiver;
+    private final boolean isOnLoopback;
+    /** Whether the last broadcast has not come back to this peer. */
+    private volatile boolean isBroadcastLost;
+    /** Requests since the last that came back in either way. */
+    private final AtomicInteger unheard = new AtomicInteger();
+    private volatile DatagramReceiver broadcasts;
+    /** Null beyond loopback, and where the system has none. */
+    private volatile DatagramReceiver multicasts;
     private Thread sender;
 
     Discovery(InetAddress bind, InetSocketAddress broadcast, String group, Member self, PeerEvents events,
@@ -56,18 +71,26 @@ final class Discovery implements AutoCloseable {
         this.self = self;
         this.group = group;
         this.counters = counters;
+        this.isOnLoopback = bind instanceof Inet4Address && bind.isLoopbackAddress() && broadcast.getAddress().isLoopbackAddress();
         this.filter = new DatagramFilter(group, self, counters, new RateLimitedLog(LOG));
     }
 
     /** @throws NetException one line, if the port cannot be opened at the start; later failures are retried */
     void start() throws NetException {
         try {
-            receiving = openReceiving();
+            broadcasts = new DatagramReceiver("discovery-receive", this::openReceiving, packet -> handle(packet, true), counters);
         } catch (IOException e) {
             throw new NetException("cannot receive broadcasts on UDP port " + broadcast.getPort() + ": "
                     + e.getMessage() + ": stop the program that has the port, or choose another --broadcast-port");
         }
-        receiver = Threads.start("discovery-receive", this::receive);
+        if (isOnLoopback) {
+            try {
+                multicasts = new DatagramReceiver("discovery-multicast", () -> LoopbackMulticast.join(broadcast.getPort()),
+                        packet -> handle(packet, false), counters);
+            } catch (IOException e) {
+                LOG.debug("no multicast on loopback: {}", e.getMessage());
+            }
+        }
         sender = Threads.start("discovery-send", this::send);
     }
 
@@ -97,47 +120,20 @@ final class Discovery implements AutoCloseable {
         }
     }
 
-    private void receive() {
-        DatagramPacket packet = new DatagramPacket(new byte[MAX_DATAGRAM], MAX_DATAGRAM);
-        boolean failing = false;
-        while (!closed) {
-            try {
-                DatagramSocket socket = receiving;
-                if (socket == null) {
-                    socket = openReceiving();
-                    receiving = socket;
-                    if (closed) {
-                        socket.close();
-                        return;
-                    }
-                }
-                if (failing) {
-                    failing = false;
-                    LOG.info("receiving broadcasts again");
-                }
-                packet.setLength(MAX_DATAGRAM);
-                socket.receive(packet);
-                handle(packet);
-            } catch (IOException e) {
-                close(receiving);
-                receiving = null;
-                if (closed) {
-                    return;
-                }
-                counters.count("discovery_receive_failed");
-                if (!failing) {
-                    failing = true;
-                    LOG.warn("cannot receive broadcasts: {}; trying again every {}ms", e.getMessage(), REOPEN_MS);
-                }
-                Threads.sleep(REOPEN_MS);
-            }
-        }
-    }
-
-    private void handle(DatagramPacket packet) {
+    private void handle(DatagramPacket packet, boolean isBroadcast) {
         try {
             InetSocketAddress source = (InetSocketAddress) packet.getSocketAddress();
-            Message message = filter.accept(packet.getData(), packet.getLength(), source, System.nanoTime());
+            DatagramSocket own = sending;
+            if (own != null && source.equals(own.getLocalSocketAddress())) {
+                unheard.set(0);
+                if (isBroadcast) {
+                    isBroadcastLost = false;
+                }
+            }
+            Message message;
+            synchronized (filter) {
+                message = filter.accept(packet.getData(), packet.getLength(), source, System.nanoTime());
+            }
             if (message instanceof Message.NewPeerRequest request) {
                 events.onDatagram(request);
             } else if (message != null) {
@@ -161,11 +157,11 @@ final class Discovery implements AutoCloseable {
                     sendAnswer(next);
                     continue;
                 }
-                sending.send(new DatagramPacket(next.line(), next.line().length, next.to()));
+                sendRequest(next.line());
                 if (failing) {
                     failing = false;
                     LOG.info("sending broadcasts to {} again", broadcast);
-                    close(receiving); // some systems do not continue to receive when an interface returns: open a new socket
+                    broadcasts.reopen(); // some systems do not continue to receive when an interface returns: open a new socket
                 }
             } catch (IOException e) {
                 close(sending);
@@ -190,6 +186,26 @@ final class Discovery implements AutoCloseable {
         }
     }
 
+    private void sendRequest(byte[] line) throws IOException {
+        if (isOnLoopback && unheard.getAndIncrement() == UNHEARD_TO_WARN) {
+            LOG.warn("Peers on this computer cannot find each other: nothing that is sent to UDP port {} on loopback arrives."
+                    + " Let it through the firewall, or use --port and --seed", broadcast.getPort());
+        }
+        boolean needsMulticast = isBroadcastLost;
+        isBroadcastLost = true; // until it comes back
+        try {
+            sending.send(new DatagramPacket(line, line.length, broadcast));
+        } catch (IOException e) {
+            if (multicasts == null) {
+                throw e;
+            }
+            needsMulticast = true;
+        }
+        if (needsMulticast && multicasts != null) {
+            LoopbackMulticast.send(sending, line, broadcast.getPort());
+        }
+    }
+
     /** A stranger chooses where an answer goes. If nothing can be sent there, that says nothing about broadcasts. */
     private void sendAnswer(Outgoing answer) {
         try {
@@ -208,25 +224,24 @@ final class Discovery implements AutoCloseable {
      */
     private DatagramSocket openReceiving() throws IOException {
         try {
-            return open(broadcast);
+            // Not DatagramChannel.open(INET): the JDK lets no pure IPv4 socket have 127.255.255.255.
+            return bound(new DatagramSocket(null), broadcast);
         } catch (IOException e) {
             LOG.debug("no socket on {} ({}): taking the wildcard address", broadcast, e.getMessage());
-            return open(new InetSocketAddress(broadcast.getPort()));
+            return bound(new DatagramSocket(null), new InetSocketAddress(broadcast.getPort()));
         }
     }
 
     boolean isBoundToBroadcast() {
-        DatagramSocket socket = receiving;
-        return socket != null && broadcast.getAddress().equals(socket.getLocalAddress());
+        return broadcasts.isBoundTo(broadcast.getAddress());
     }
 
     private DatagramSocket openSending() throws IOException {
-        return open(new InetSocketAddress(bind, 0)); // bound, so that datagrams leave by the chosen interface only
+        DatagramSocket socket = multicasts == null ? new DatagramSocket(null) : LoopbackMulticast.unbound();
+        return bound(socket, new InetSocketAddress(bind, 0)); // bound, so that datagrams leave by the chosen interface only
     }
 
-    private static DatagramSocket open(InetSocketAddress local) throws IOException {
-        // Not DatagramChannel.open(INET): the JDK lets no pure IPv4 socket have 127.255.255.255.
-        DatagramSocket socket = new DatagramSocket(null);
+    private static DatagramSocket bound(DatagramSocket socket, InetSocketAddress local) throws IOException {
         try {
             socket.setReuseAddress(true);
             socket.setBroadcast(true);
@@ -250,11 +265,11 @@ final class Discovery implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        close(receiving);
         close(sending);
-        if (receiver != null) {
+        Stream.of(broadcasts, multicasts).filter(Objects::nonNull).forEach(DatagramReceiver::close);
+        if (sender != null) {
             sender.interrupt();
-            Threads.join(200, receiver, sender);
+            Threads.join(200, sender);
         }
     }
 }
