@@ -30,7 +30,7 @@ public final class AlarmWatcher {
     private static final long LONGEST_REST_MS = Spans.MINUTE;
 
     final AlarmBook book = new AlarmBook();
-    final Presence presence = new Presence(book);
+    final Presence presence;
     final Logbook logbook;
     final Lookback lookback;
     final Tracker tracker;
@@ -55,6 +55,7 @@ public final class AlarmWatcher {
         this.channels = channels;
         this.own = own;
         this.zone = zone;
+        this.presence = new Presence(book, host -> logbook.get(AlarmBook.CHANNELS, host).isPresent());
         this.tracker = new Tracker(lookback, book);
         this.outage = new OutageCheck(tracker, lookback, presence, book);
         this.recording = new RecordingCheck(presence, lookback, tracker);
@@ -121,6 +122,9 @@ public final class AlarmWatcher {
     /** Each stage builds on what the one before has written, so a step makes only the first that has anything to say. */
     private List<Edit> decide(Checked checked, Decisions decisions) {
         Assessment result = checked.result();
+        if (presence.isAway()) { // only its own board shows the rest
+            result.findings.values().removeIf(alarm -> !isOfThisView(alarm.source()));
+        }
         List<Edit> edits = RuleEdit.carryOver(tracker, result);
         if (edits.isEmpty()) {
             edits = decisions.make(presence, checked.missed());
@@ -130,6 +134,11 @@ public final class AlarmWatcher {
             edits = decisions.make(new LateCheck(tracker, lookback, logbook, result).run());
         }
         return edits.isEmpty() ? SensorMemo.edits(tracker, book, presence, result.now) : edits;
+    }
+
+    private boolean isOfThisView(Alarm.Source source) {
+        return source.sensor().isEmpty() ? presence.isMember(source.host())
+                : tracker.tracks(source.sensor()).stream().anyMatch(track -> presence.isMember(track.owner.host()));
     }
 
     private record Checked(Assessment result, List<String> missed) {

@@ -100,11 +100,15 @@ final class OutageCheck {
 
     private Optional<Assessment.Late> find(Assessment result, List<String> members) {
         Now now = result.now;
-        if (members.isEmpty() || !book.starts.keys().containsAll(members)) {
-            return Optional.empty(); // one of an older release may have run all the time
+        if (members.isEmpty() || presence.isAway() || !book.starts.keys().containsAll(members)) {
+            return Optional.empty(); // an absent host, or one of an older release, may have run all the time
         }
-        List<Stamped<HostStart>> starts = members.stream().map(book.starts::get).toList();
-        HostStart last = starts.stream().map(Stamped::value).max(Comparator.comparingLong(HostStart::time)).orElseThrow();
+        // An onlooker that ran on has told nothing.
+        boolean areAllOnlookers = members.stream().allMatch(presence::isOnlooker);
+        List<Stamped<HostStart>> starts = members.stream().filter(host -> areAllOnlookers || !presence.isOnlooker(host))
+                .map(book.starts::get).toList();
+        HostStart last = members.stream().map(book.starts::get).map(Stamped::value)
+                .max(Comparator.comparingLong(HostStart::time)).orElseThrow();
         long from = now.toSteady(last.time() + tracker.arrivals(last.sensor()).clockError);
         long to = starts.stream().mapToLong(start -> start.at(now) - start.value().upMs()).min().orElseThrow();
         if (to - from <= RecordingCheck.LEAST_MS || to < started - CLOCK_SET_MS || endedAnAlarmJustBefore(to, now)

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import sensornet.logbook.Roster;
 
 /** Which hosts are there and since when, as this member has seen it and as the logbook remembers it. All times are steady. */
@@ -18,6 +19,7 @@ final class Presence {
     private static final long MEETING_MS = 10_000;
 
     private final AlarmBook book;
+    private final Predicate<String> hasChannel;
     /** When each host last came or went. */
     private final Map<String, Long> changed = new LinkedHashMap<>();
     /** For how long each member had been away when it came. */
@@ -29,8 +31,9 @@ final class Presence {
     private long unrecordedMs;
     private long viewChanged;
 
-    Presence(AlarmBook book) {
+    Presence(AlarmBook book, Predicate<String> hasChannel) {
         this.book = book;
+        this.hasChannel = hasChannel;
     }
 
     void see(Roster roster, Now now) {
@@ -116,6 +119,19 @@ final class Presence {
 
     boolean isMember(String host) {
         return members.contains(host);
+    }
+
+    /** Whether that host may come and go, and can tell nobody: a laptop that keeps a copy of the record. */
+    boolean isOnlooker(String host) {
+        return book.retired.has(host) && !hasChannel.test(host);
+    }
+
+    /**
+     * Whether this view has only onlookers. Most likely it is they that have left. What they say of the others could be sent only after
+     * their return, by the very hosts that they missed, and those know better.
+     */
+    boolean isAway() {
+        return members.stream().allMatch(this::isOnlooker) && !absent().stream().allMatch(this::isOnlooker);
     }
 
     /** Whether it has been in a view with this member since that started. */

@@ -44,14 +44,21 @@ final class AlarmGroup {
     private int taken;
 
     AlarmGroup start(String... ids) {
-        for (String id : ids) {
-            long started = time;
-            running.put(id, new AlarmMember(logbooks.restart(id, true), lookback(id),
-                    new OwnHost(!withoutKeepData.contains(id), () -> diskWarnings.get(id)), channels,
-                            () -> new Now(time - started, wall(id))));
-        }
+        List.of(ids).forEach(this::boot);
         view(running.keySet().toArray(String[]::new));
         return this;
+    }
+
+    /** It meets nobody. */
+    void restartAlone(String id) {
+        boot(id);
+        view(id);
+    }
+
+    private void boot(String id) {
+        long started = time;
+        running.put(id, new AlarmMember(logbooks.restart(id, true), lookback(id),
+                new OwnHost(!withoutKeepData.contains(id), () -> diskWarnings.get(id)), channels, () -> new Now(time - started, wall(id))));
     }
 
     Lookback lookback(String id) {

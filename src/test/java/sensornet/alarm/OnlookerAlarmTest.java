@@ -1,0 +1,92 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.notify.delivery.ChannelSpec;
+
+/** A Pi with a freezer and a channel, and a retired laptop. */
+class OnlookerAlarmTest {
+    private final AlarmGroup g = new AlarmGroup();
+    private final List<ChannelSpec> channels = g.channels;
+
+    private void start(String rule, List<ChannelSpec> ofLaptop) throws RuleException {
+        g.start("pi");
+        g.channels = ofLaptop;
+        g.start("laptop");
+        g.reports("pi", "freezer", Rule.TEMPERATURE, -20);
+        g.add(rule);
+        g.ask((desk, now) -> desk.retire("laptop", false, now));
+        g.run(10 * MINUTE);
+    }
+
+    private void assertTold(String words) {
+        List<String> news = g.news();
+        assertTrue(news.stream().anyMatch(line -> line.startsWith("raised") && line.contains(words)), news.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"freezer above -15, pi, laptop", "freezer above -15, laptop, pi", "freezer silent for 1m, pi, laptop",
+        "freezer silent for 1m, laptop, pi", "host pi missing for 30s, laptop, pi"})
+    void tripsToAnotherNetworkSendNothing(String rule, String leader, String other) throws RuleException {
+        start(rule, List.of());
+        for (long trip : new long[] {3 * MINUTE, 3 * MINUTE, 3 * MINUTE, 3 * MINUTE, 3 * HOUR}) {
+            g.cut(List.of("pi"), List.of("laptop"));
+            g.run(trip);
+            assertFalse(g.board("laptop").alarms().isEmpty(), "its own page must not look well");
+            g.merge(leader, other);
+            g.run(MINUTE);
+            assertEquals(List.of(), g.news());
+        }
+    }
+
+    @Test
+    void wakingOnAnotherNetworkIsNoPowerCut() throws RuleException {
+        start("freezer above -15", List.of());
+        g.cut(List.of("pi"), List.of("laptop"));
+        g.run(HOUR);
+        g.restartAlone("laptop");
+        g.run(5 * MINUTE);
+        g.merge("pi", "laptop");
+        g.run(5 * MINUTE);
+        assertEquals(List.of(), g.news());
+    }
+
+    @Test
+    void aPowerCutThatTheLaptopSurvivesIsToldAfterwards() throws RuleException {
+        start("freezer above -15", List.of());
+        g.kill("pi");
+        g.run(HOUR);
+        g.channels = channels;
+        g.start("pi");
+        g.run(2 * MINUTE);
+        assertTold("recorded nothing");
+    }
+
+    @Test
+    void withAChannelTheLaptopTellsOfADeadHost() throws RuleException {
+        start("freezer above -15", channels);
+        g.kill("pi");
+        g.run(3 * MINUTE);
+        assertTold("Host pi has been missing");
+    }
+
+    @Test
+    void itsOwnSensorsStayWatched() throws RuleException {
+        start("* silent for 1m", List.of());
+        g.reports("laptop", "box", Rule.TEMPERATURE, 4);
+        g.cut(List.of("pi"), List.of("laptop"));
+        g.run(5 * MINUTE);
+        g.stops("box");
+        g.run(5 * MINUTE);
+        assertEquals(List.of("box"),
+                g.member("laptop").watcher.book.raised.all().stream().map(alarm -> alarm.value().source().sensor()).toList());
+    }
+}
