@@ -5,7 +5,11 @@
 #   scripts/start-peers.sh [N] [peer options]      N defaults to 3; the options go to every peer
 #
 # Without --data-dir and --log-dir the files go to data/ and logs/ of the repository. JAVA_OPTS goes to java.
-set -u
+# macOS has bash 3.2 and the tools of BSD, so nothing newer is used here.
+if [ -z "${BASH_VERSION-}" ]; then
+    exec bash "$0" "$@"
+fi
+set -u +o posix
 shopt -s nullglob
 
 usage() {
@@ -41,7 +45,7 @@ prefix() {
             printf '%s\n' "${line##* at }" >"$notes/$name.page"
         fi
         if [[ $line == *"Updated group view: "*"members=["*"]"* ]]; then
-            ids=${line##*members=[}
+            ids=${line##*"members=["}
             ids=${ids%%]*}
             ids=${ids//[^,]/}
             ((${#ids} + 1 == count)) && : >"$notes/$name.view"
@@ -91,6 +95,11 @@ stop_all() {
         sleep 0.05
     done
     rm -rf "$notes"
+    # After an error in this script, bash 3.2 would exit with the code of the line above.
+    if ((finished == 0)); then
+        say "failed in bash $BASH_VERSION: start each peer in a terminal of its own, with java -jar target/peer.jar" >&4
+        exit 1
+    fi
 }
 
 # Reports peers that ended by themselves.
@@ -151,22 +160,29 @@ export PEER_DATA_DIR=${PEER_DATA_DIR:-$root/data} PEER_LOG_DIR=${PEER_LOG_DIR:-$
 data=$(option_value --data-dir "$PEER_DATA_DIR" "$@")
 logs=$(option_value --log-dir "$PEER_LOG_DIR" "$@")
 
-notes=$(mktemp -d) || exit 1
-declare -A names=() ended=()
+notes=$(mktemp -d "${TMPDIR:-/tmp}/start-peers.XXXXXX") || exit 1
+exec 4>&2
+# Both by pid.
+names=()
+ended=()
+finished=0
 failed=0
 asked=0
 trap 'asked=1' INT TERM HUP PIPE
 trap stop_all EXIT
 
 # A closed terminal sends its signal to our whole process group. If the peers were in it, the second one, from stop_all, would end them
-# at once, before they have left cleanly. macOS has no setsid.
+# at once, before they have left cleanly. macOS has no setsid, but job control also gives each a group of its own.
 apart=$(command -v setsid)
 for ((i = 1; i <= count && asked == 0; i++)); do
-    exec {pipe}> >(prefix "peer$i")
-    ${apart:+setsid} "$root/scripts/peer" --peer-id "peer$i" "$@" </dev/null >&"$pipe" 2>&1 &
+    exec 3> >(prefix "peer$i") || exit 1
+    [[ -n $apart ]] || set -m
+    ${apart:+setsid} "$root/scripts/peer" --peer-id "peer$i" "$@" </dev/null >&3 2>&1 3>&- 4>&- &
     names[$!]=peer$i
-    exec {pipe}>&-
+    set +m
+    exec 3>&-
 done
+((asked == 1 || ${#names[@]} == count)) || exit 1
 
 # Hides the shell's own messages about killed children; ours go to stdout.
 exec 2>/dev/null
@@ -199,4 +215,5 @@ while ((asked == 0)); do
 done
 # Exit code 0 after a signal, or if all peers ended cleanly by themselves.
 ((asked == 1)) && failed=0
+((asked == 1 || ${#ended[@]} == count)) && finished=1
 exit "$failed"

@@ -9,9 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code scripts/start-peers.sh}, the first thing that a newcomer runs. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU timeout")
 class LauncherIT {
     @RegisterExtension
     final Peers peers = new Peers();
@@ -68,6 +71,23 @@ class LauncherIT {
         Await.until("the script has ended", () -> !timeout.isAlive());
         String said = text(console);
         assertTrue(said.contains("Peer peer1 has left the network") && !said.contains("a second signal: "), said);
+    }
+
+    /** No bash 3.2 is at hand, so this looks for what came later, and for options that only GNU's tools have. */
+    @Test
+    void theScriptsUseNothingThatAMacLacks() throws IOException {
+        String later = "(declare|local|typeset) -\\w*[Agnlu]|exec \\{|mapfile|readarray|coproc|wait -n|&>>|\\|&|;&|\\[\\[ -v|BASHPID|EPOCH"
+                + "|\\$\\{\\w+(\\^|,|@|\\[-)|readlink -|realpath|sed -[ir]|stat -c|date -d|grep -\\w*P|mktemp -d\\)";
+        for (String script : List.of("scripts/start-peers.sh", "scripts/peer")) {
+            assertEquals(List.of(), Files.readAllLines(Path.of(script)).stream().filter(l -> l.matches("(?! *#).*(" + later + ").*")).toList());
+        }
+    }
+
+    @Test
+    void anErrorInTheScriptIsSaidAndIsNoSuccess() {
+        String said = Commands.output("bash", "-c", "bash -c \"$(sed 's/^apart=.*/exit 0/; s/^script=.*/script=$0/' $0)\" $0; echo \"code $?\"",
+                "scripts/start-peers.sh");
+        assertTrue(said.startsWith("start-peers: failed in bash ") && said.endsWith("code 1"), said);
     }
 
     @Test

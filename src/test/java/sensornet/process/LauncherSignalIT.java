@@ -7,9 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ctrl-C reaches every process of the launcher, also those that it has started only to ask them something. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU timeout")
 class LauncherSignalIT {
     /** The signal goes to the whole process group at the worst moment: while the launcher asks which peers run. */
     private static final String INTERRUPTED = """
