@@ -16,11 +16,11 @@ if [ ! -f "$out/classpath" ] || [ pom.xml -nt "$out/classpath" ]; then
     mvn -q -B -Pbench dependency:build-classpath -Dmdep.outputFile="$out/classpath" -Dmdep.includeScope=test \
         >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }
 fi
-previous=734ff02a
-if [ ! -f "$out/peer-0.3.0.jar" ] && git cat-file -e $previous 2>/dev/null; then
+previous=09dd3bfd
+if [ ! -f "$out/peer-0.4.0.jar" ] && git cat-file -e $previous 2>/dev/null; then
     git archive --prefix=previous/ $previous | tar -x -C "$out"
     mvn -q -B -f "$out/previous" -Dmaven.test.skip package >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }
-    mv "$out/previous/target/peer.jar" "$out/peer-0.3.0.jar"
+    mv "$out/previous/target/peer.jar" "$out/peer-0.4.0.jar"
     rm -rf "$out/previous"
 fi
 # Uses the product's jar, because another build may be writing target/classes. Compiled by javac, because Maven has no

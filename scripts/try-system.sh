@@ -11,7 +11,7 @@
 set -euo pipefail
 
 steps=(setup options sandbox restart java_update hang power_cut no_network upgrade)
-last_release=734ff02a
+last_release=09dd3bfd
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 work=$(realpath -m "${GUEST_DIR:-$root/target/guest}")
 unit=sensornet-peer@guest
@@ -168,7 +168,7 @@ step_upgrade() {
     fresh_hosts
     check 'the last release installs' guest "dpkg -i /share/old.deb; peer key --output /root/group.key
         install -m 640 -g sensornet /root/group.key /etc/sensornet
-        ln /home/pi/value /srv/value # that release cannot read a home
+        ln /home/pi/value /srv/value
         printf 'PEER_%s\n' GROUP=lab BIND=eth0 'SENSOR=freezer=exec:cat /srv/value' SENSOR_INTERVAL=5s \
             'NOTIFY=run:cat >>/var/lib/sensornet/siren' >>/etc/sensornet/peer.env
         systemctl enable --now $unit"

@@ -11,7 +11,7 @@ abstract class Contender {
     /** The product as it is, with its default options. */
     static final Contender OURS = ours("ours");
     /** The release before this one, which scripts/bench.sh builds from the history. */
-    static final Contender PREVIOUS = ours("0.3.0");
+    static final Contender PREVIOUS = ours("0.4.0");
     static final Contender OURS_TLS = ours("ours-tls", "--tls-keystore", Certificates.DIR + "/{id}.p12", "--tls-password-file",
             Certificates.DIR + "/{id}.password");
     static final Contender OURS_FSYNC = ours("ours-fsync", "--fsync");

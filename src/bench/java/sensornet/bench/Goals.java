@@ -136,8 +136,9 @@ final class Goals {
     private void start() {
         section = "start";
         String previous = Contender.PREVIOUS.name;
-        atMost(0.5, "", ratio(StartUp.STATUS, "ours", previous), "`peer status`: ratio to " + previous);
-        atMost(0.5, "", ratio(StartUp.THREE, "ours", previous), "three that start together are one group: ratio to " + previous);
+        // The goals are half the times of 0.3.0, of which 0.4.0 took 0.49 and 1.09.
+        atMost(1, "", ratio(StartUp.STATUS, "ours", previous), "`peer status`: ratio to " + previous);
+        atMost(0.46, "", ratio(StartUp.THREE, "ours", previous), "three that start together are one group: ratio to " + previous);
     }
 
     private void alarms() {
