@@ -30,6 +30,7 @@ public final class InProcessPeer implements AutoCloseable {
 
     /** Options that are given replace the usual ones, which are set as environment variables. */
     public InProcessPeer(Path dir, String... options) throws IOException {
+        Needs.unix("sh and tail");
         input = Files.createTempFile(dir, "input", ".txt");
         httpPort = FreePorts.next();
         int udpPort = FreePorts.next();

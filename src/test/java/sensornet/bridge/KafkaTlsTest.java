@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.Needs;
 import sensornet.bridge.kafka.KafkaTarget;
 import sensornet.tls.TestCa;
 
@@ -73,6 +74,7 @@ class KafkaTlsTest {
 
     @Test
     void aCertificateForAnotherHostIsStillRefused() throws Exception {
+        Needs.linux("a second loopback address");
         start("127.0.0.2", "TLSv1.3");
         var answer = client.listTopics().names();
         assertThrows(IOException.class, this::nextSession);

@@ -6,8 +6,11 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** One storm of the chaos run: {@code scripts/chaos.sh} makes longer ones, from other seeds, in both modes. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs network namespaces")
 class ChaosIT {
     private static final long SEED = Long.getLong("chaos.seed", 1);
 

@@ -19,6 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
+import sensornet.Needs;
 import sensornet.internal.findings.MachineFindings;
 import sensornet.internal.setup.HostFindings;
 import sensornet.process.Await;
@@ -46,6 +47,7 @@ class DoctorCommandTest {
 
     @Test
     void eachFaultGetsALineAlthoughThePeerDoesNotStart() throws Exception {
+        Needs.unix("file modes");
         GroupKey.random().write(dir.resolve("key"));
         Files.setPosixFilePermissions(dir.resolve("key"), PosixFilePermissions.fromString("rw-r--r--"));
         Files.writeString(Files.createDirectories(dir.resolve("sys/devices/platform/soc/soc:firmware")).resolve("get_throttled"), "50000");

@@ -13,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.CommandSpec;
+import sensornet.Needs;
 import sensornet.cli.command.ManCommand;
 
 /** What is generated from the options: help, completion, manual. */
@@ -65,6 +66,7 @@ class DocumentsTest {
 
     /** What bash would offer, sorted. */
     private static String complete(Path script, String line) throws Exception {
+        Needs.linux("bash 4");
         String[] words = line.split(" ");
         String command = "compopt() { :; }; source " + script + "; COMP_WORDS=(" + line + "); COMP_CWORD=" + (words.length - 1) + "; COMP_LINE='" + line
                 + "'; _complete_peer; printf '%s\\n' \"${COMPREPLY[@]}\" | sort | tr '\\n' ' '";

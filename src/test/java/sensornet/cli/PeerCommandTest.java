@@ -26,6 +26,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.Needs;
 import sensornet.PeerConfig;
 import sensornet.PeerFailure;
 import sensornet.group.Priority;
@@ -277,6 +278,7 @@ class PeerCommandTest {
 
     @Test
     void aDirectoryIsNotFoundIdenticalWithItself() throws IOException {
+        Needs.unix("symbolic links");
         Path peer = Files.createDirectories(dir.resolve("data/p"));
         Files.writeString(peer.resolve("journal"), "");
         Path link = Files.createSymbolicLink(dir.resolve("link"), peer);

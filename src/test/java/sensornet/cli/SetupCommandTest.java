@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.internal.setup.JoinLine;
 import sensornet.sensor.SensorSpec;
@@ -24,6 +26,7 @@ import sensornet.tls.GroupKey;
 import sensornet.tls.SecretFiles;
 
 /** Everything up to the files. No peer is started here; {@code WalkIT} does that. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs sysfs and file modes")
 class SetupCommandTest {
     private static final String NTFY = "ntfy://127.0.0.1:1/lab";
 

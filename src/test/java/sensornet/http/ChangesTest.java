@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import sensornet.Needs;
 import sensornet.base.Counters;
 import sensornet.cli.ChangeTarget;
 import sensornet.cli.UsageException;
@@ -84,6 +85,7 @@ class ChangesTest {
 
     @Test
     void anAddressThatGuessesWaitsAndOthersDoNot() throws IOException {
+        Needs.linux("a second loopback address");
         long[] now = {0};
         WrongTokens wrong = new WrongTokens(() -> now[0]);
         InetAddress guesser = InetAddress.getByName("127.0.0.2");

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import sensornet.Needs;
 import sensornet.base.Counters;
 
 class HttpFrontTest {
 
     @Test
     void withoutTlsThePageIsUsuallyForThisMachineOnly() throws IOException {
+        Needs.linux("a second loopback address");
         InetAddress lan = InetAddress.getByName("192.0.2.7");
         InetAddress second = InetAddress.getByName("127.0.0.2");
         assertEquals("127.0.0.1", HttpFront.usually(lan, false).getHostAddress());
@@ -35,6 +37,7 @@ class HttpFrontTest {
 
     @Test
     void theNamesOfThisHostAreAnsweredAndOthersAreNot() throws IOException {
+        Needs.linux("/proc");
         String name = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
         assertTrue(OwnNames.include(name) && OwnNames.include(name.toUpperCase(Locale.ROOT) + ".:8080"));
         assertTrue(OwnNames.include(name.replaceFirst("\\..*", "") + ".local:80"));
@@ -80,6 +83,7 @@ class HttpFrontTest {
     }
 
     private static long files() throws IOException {
+        Needs.linux("/proc");
         try (Stream<Path> all = Files.list(Path.of("/proc/self/fd"))) {
             return all.count();
         }

@@ -19,12 +19,15 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.Counters;
 import sensornet.client.HttpText;
 import sensornet.tls.Impostor;
 import sensornet.tls.TestCa;
 
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs a second loopback address")
 class HttpsFrontTest {
     private static final TestCa CA = new TestCa("group");
     private static final String TOKEN = "0123456789abcdef";

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import sensornet.Needs;
 import sensornet.base.Counters;
 import sensornet.client.HttpText;
 import sensornet.tls.GroupKey;
@@ -39,6 +40,7 @@ class KeyedFrontTest {
     }
 
     private String plain(String request, String header) throws IOException {
+        Needs.linux("a second loopback address");
         int port = Integer.parseInt(front.address().replaceAll(".*:", ""));
         try (Socket phone = new Socket(front.host(), port, InetAddress.getByName("127.0.0.9"), 0)) {
             phone.getOutputStream().write((request + " HTTP/1.1\r\nHost: lab.local:80\r\nConnection: close\r\n" + header + "\r\n\r\n")

@@ -11,12 +11,15 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import sensornet.base.Counters;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.wire.Codec;
 import sensornet.wire.Message;
 
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs broadcast on loopback")
 class DiscoveryTest {
     private final List<Discovery> open = new ArrayList<>();
     private final Counters counters = new Counters();

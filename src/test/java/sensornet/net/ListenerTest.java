@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import sensornet.Needs;
 import sensornet.base.Counters;
 import sensornet.model.Identity;
 import sensornet.model.Member;
@@ -271,6 +272,7 @@ class ListenerTest {
     /** Somebody connects again and again, faster than a TLS handshake on a small host is done. */
     @Test
     void aHostThatConnectsTooOftenPushesOutOnlyItself() throws Exception {
+        Needs.linux("a second loopback address");
         Listener listener = listener(new Listener.Limits(512, 8, 60_000));
         RawClient slow = client(listener);
         for (int i = 0; i < 50; i++) {

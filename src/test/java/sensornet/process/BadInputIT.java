@@ -15,9 +15,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Rubbish from sensors and from the network is refused and counted, and harms nobody. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs broadcast on loopback")
 class BadInputIT {
     @RegisterExtension
     final Peers peers = new Peers();

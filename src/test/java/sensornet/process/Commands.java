@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Assumptions;
+import sensornet.Needs;
 
 /** Commands of the system that tests need: signals, mounts, network namespaces. */
 final class Commands {
@@ -20,6 +21,7 @@ final class Commands {
 
     /** What it printed; fails the test if the command does. */
     static String output(String... command) {
+        Needs.unix("the commands of a shell");
         Result result = execute(command);
         if (result.code != 0) {
             throw new AssertionError(String.join(" ", command) + ": " + result.output);

@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import sensornet.json.JsonReader;
 
 /** The two promises of CONTRIBUTING.md. What is expected comes from running each earlier release, not from a copy of its output. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs broadcast on loopback, for earlier releases")
 class CompatibilityIT {
     private static final List<String> SAME_BYTES = List.of("/healthz", "/readyz", "/readings", "/readings?from=3&limit=2",
             "/readings?format=json", "/readings?format=influx", "/readings?from=2&_=1700000000000");

@@ -10,10 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A peer as a service manager sees it. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
 class DaemonIT {
     @RegisterExtension
     final Peers peers = new Peers();

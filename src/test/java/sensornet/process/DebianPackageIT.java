@@ -9,8 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** {@code target/sensornet_VERSION_all.deb}, judged by Debian's own tools. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs dpkg")
 class DebianPackageIT {
     private static final List<String> NAMESPACES = List.of("unshare", "--mount", "--pid", "--fork", "--kill-child");
 

@@ -26,9 +26,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Strangers in numbers: real peers go on, stay small, and count what they refuse. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
 class HostileIT {
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 

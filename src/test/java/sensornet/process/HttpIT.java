@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.json.JsonReader;
 
 /** What a peer says over HTTP. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class HttpIT {
     /** Each client keeps its connection, and a peer takes only 64. */
     private static final java.net.http.HttpClient CLIENT = java.net.http.HttpClient.newHttpClient();

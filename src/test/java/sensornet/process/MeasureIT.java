@@ -9,10 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.sensor.device.FakeSysfs;
 
 /** Peers that measure: devices of a made sysfs tree, and real programs. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class MeasureIT {
     @RegisterExtension
     final Peers peers = new Peers();

@@ -11,8 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs a second loopback address")
 class MembershipIT {
     @RegisterExtension
     final Peers peers = new Peers();

@@ -27,12 +27,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.FreePorts;
 import sensornet.cli.PeerCommand;
 import sensornet.json.JsonReader;
 
 /** The same day goes in through {@code stdin}, {@code listen:} and {@code import}, and must mean the same at every output. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class OneMeaningIT {
     private static final Instant DAY = Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(2));
     private static final String SPAN = "&from=" + DAY + "&to=" + DAY.plus(Duration.ofDays(1));

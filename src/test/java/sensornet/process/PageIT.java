@@ -14,10 +14,13 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.tls.GroupKey;
 
 /** The page in a real browser. The pictures are left in {@code target/screenshots}; the documentation shows some of them. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class PageIT {
     private static final Path PICTURES = Path.of("target", "screenshots");
     private static final int WIDTH = 1180;

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 
 /** One real {@code java -jar target/peer.jar}; seen from outside only, as a user sees it. */
 final class PeerProcess {
@@ -131,7 +132,11 @@ final class PeerProcess {
 
     /** As a power cut of the whole room: none of them sees another one die first. */
     static void kill9(List<PeerProcess> peers) {
-        signal("KILL", peers);
+        if (OS.WINDOWS.isCurrentOs()) {
+            peers.forEach(peer -> peer.process.toHandle().destroyForcibly());
+        } else {
+            signal("KILL", peers);
+        }
         peers.forEach(PeerProcess::exitCode);
     }
 

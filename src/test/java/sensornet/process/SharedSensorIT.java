@@ -15,9 +15,12 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three peers with {@code shared=true}. The models in {@code sensornet.shared} have the rates and the times. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class SharedSensorIT {
     @RegisterExtension
     final Peers peers = new Peers();

@@ -10,11 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.cli.PeerCommand;
 import sensornet.tls.GroupKey;
 
 /** A lab's second month in a real browser: places, list and wall, and each everyday change. Pictures go to {@code target/screenshots}. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class SixtySensorsIT {
     @RegisterExtension
     final Peers peers = new Peers();

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import sensornet.Needs;
 
 /** A command in a pseudo-terminal, with the test as its user. Java cannot make one, so this needs python3. */
 final class TerminalSession implements AutoCloseable {
@@ -20,6 +21,7 @@ final class TerminalSession implements AutoCloseable {
     private int seen;
 
     TerminalSession(Path dir, String... command) throws IOException {
+        Needs.unix("a pseudo-terminal");
         screen = Files.createTempFile(dir, "screen", ".txt");
         process = new ProcessBuilder(Stream.concat(Stream.of("python3", "-c", SCRIPT), Stream.of(command)).toList())
                 .redirectErrorStream(true).redirectOutput(screen.toFile()).start();

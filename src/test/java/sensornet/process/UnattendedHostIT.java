@@ -9,11 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What happens to a host that nobody looks after, as far as it shows without systemd; {@code scripts/try-system.sh} has the rest. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs unshare")
 class UnattendedHostIT {
     @RegisterExtension
     final Peers peers = new Peers();

@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Peers of the release before, which cannot read further quantities, beside present ones. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs broadcast on loopback, for earlier releases")
 class UpgradeIT {
     private static final int READINGS_A_SECOND_EACH = 200;
     private static final String TIME = "2024-01-01T00:00:00Z";

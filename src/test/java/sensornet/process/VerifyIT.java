@@ -10,9 +10,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code verify} on the directories of real peers. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class VerifyIT {
     @RegisterExtension
     final Peers peers = new Peers();

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.Needs;
 import sensornet.sensor.device.FakeSysfs;
 
 /** Release 0.1.0 called the first of several unnamed sensors {@code p-1}. */
@@ -28,6 +29,7 @@ class FirstSensorIdTest {
 
     @Test
     void aProgramKeepsItsOptionsAndTheIdsThatItsLinesName() {
+        Needs.unix("sh");
         assertEquals(List.of("p-1", "2"), idAndTemperature(first("exec:echo ,,1,,", Set.of("p-1"), "p-1:temperature-offset=1")));
         assertEquals("p-1", first("follow:echo '{\"id\":1,\"temp\":1}'", Set.of("p-1")).get(1));
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import sensornet.Needs;
 
 /** A serial device: a pseudo-terminal of the kernel, with a link in place of the one in {@code /dev/serial/by-id}. */
 public final class Pty implements AutoCloseable {
@@ -29,6 +30,7 @@ public final class Pty implements AutoCloseable {
 
     /** Plugs in a device that sends at 115,200 baud. Skips the test without python3. */
     public Pty(Path link) {
+        Needs.linux("serial ports");
         this.link = link;
         Process started = null;
         try {

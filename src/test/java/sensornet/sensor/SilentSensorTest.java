@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.Needs;
 
 class SilentSensorTest {
     @Test
     void aSensorIsSilentUntilItsFirstValueAndSaysWhatIsWrong(@TempDir Path dir) {
+        Needs.unix("sh");
         String command = "exec:test -e " + dir.resolve("ready") + " && echo '{\"temperature\":20.5}'";
         try (Measuring peer = new Measuring(dir, List.of("attic=" + command, "hall=mock", "input=stdin", "follow=follow:exit 7", "nobody=none"))) {
             List<String> all = List.of("attic", "input", "follow");

@@ -14,9 +14,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code scripts/make-certs.sh}, with the real keytool. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
 class MakeCertsTest {
     @TempDir
     Path temp;

@@ -160,8 +160,10 @@ public final class TestCa {
         try (OutputStream out = Files.newOutputStream(file)) {
             store.store(out, PASSWORD.toCharArray());
             Files.writeString(password, PASSWORD + "\n");
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-            Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
+            if (dir.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+                Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
+            }
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException(e);
         }

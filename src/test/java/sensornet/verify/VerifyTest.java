@@ -19,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.Needs;
 import sensornet.csvfile.CsvHeader;
 import sensornet.store.DataDirectory;
 import sensornet.store.log.JournalSamples;
@@ -32,6 +33,7 @@ class VerifyTest {
 
     @Test
     void directoriesWithTheSameRowsAreIdenticalAndTheHashIsThatOfTheRowsInOrder() throws Exception {
+        Needs.unix("symbolic links");
         Path a = record("a", 10, 3);
         Path b = record("b", 10, 3);
         Files.createDirectory(b.resolve("old.csv"));

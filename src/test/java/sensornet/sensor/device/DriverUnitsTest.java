@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.Needs;
 import sensornet.sensor.Eventually;
 import sensornet.sensor.Measuring;
 
@@ -74,6 +75,7 @@ class DriverUnitsTest {
 
     @Test
     void serialPortsAreListedOnceByTheirLastingNames() throws Exception {
+        Needs.unix("symbolic links");
         Path byId = Files.createDirectories(dir.resolve("dev/serial/by-id"));
         Files.createSymbolicLink(byId.resolve("usb-Uno"), Files.createFile(dir.resolve("dev/ttyACM0")));
         Files.createFile(dir.resolve("dev/ttyUSB0"));

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import sensornet.Needs;
 
 /** A tree as Linux shows it in {@code /sys}: devices hang in the hierarchy of the hardware, buses and classes link there. */
 public final class FakeSysfs {
     final Path root;
 
     public FakeSysfs(Path root) {
+        Needs.linux("sysfs");
         this.root = root;
     }
 

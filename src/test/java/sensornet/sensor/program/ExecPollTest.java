@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.sensor.Eventually;
 import sensornet.sensor.Logged;
@@ -19,6 +21,7 @@ import sensornet.sensor.Measuring;
 import sensornet.sensor.source.Texts;
 
 /** Real programs, run by running sensors. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class ExecPollTest {
     @TempDir
     Path dir;

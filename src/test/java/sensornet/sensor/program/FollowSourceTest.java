@@ -13,6 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.sensor.Eventually;
 import sensornet.sensor.Logged;
@@ -22,6 +24,7 @@ import sensornet.sensor.Sensors;
 import sensornet.sensor.source.SensorOptions;
 
 /** Real programs, followed by running sensors. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class FollowSourceTest {
     private static final String TIME = "2026-03-01T06:00:00.000Z";
 
