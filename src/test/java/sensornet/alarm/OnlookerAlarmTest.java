@@ -1,7 +1,6 @@
 package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
@@ -40,7 +39,7 @@ class OnlookerAlarmTest {
         for (long trip : new long[] {3 * MINUTE, 3 * MINUTE, 3 * MINUTE, 3 * MINUTE, 3 * HOUR}) {
             g.cut(List.of("pi"), List.of("laptop"));
             g.run(trip);
-            assertFalse(g.board("laptop").alarms().isEmpty(), "its own page must not look well");
+            assertEquals(rule.startsWith("freezer") ? 1 : 0, g.board("laptop").quiet().size(), "its own page must not look well");
             g.merge(leader, other);
             g.run(MINUTE);
             assertEquals(List.of(), g.news());

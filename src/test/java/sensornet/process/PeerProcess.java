@@ -194,7 +194,7 @@ final class PeerProcess {
     // ---- what it shows
 
     List<String> stderr() {
-        return lines(errors);
+        return lines(errors).stream().map(line -> new String(line.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)).toList();
     }
 
     List<String> log() {
