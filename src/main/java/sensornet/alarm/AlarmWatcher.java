@@ -122,7 +122,7 @@ public final class AlarmWatcher {
     /** Each stage builds on what the one before has written, so a step makes only the first that has anything to say. */
     private List<Edit> decide(Checked checked, Decisions decisions) {
         Assessment result = checked.result();
-        if (presence.isAway()) {
+        if (presence.isAway() || !result.isDue(presence.settledFrom())) {
             result.findings.values().removeIf(alarm -> !isOfThisView(alarm.source()));
         }
         List<Edit> edits = RuleEdit.carryOver(tracker, result);

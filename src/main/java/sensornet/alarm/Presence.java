@@ -30,6 +30,8 @@ final class Presence {
     private long recordingChanged;
     private long unrecordedMs;
     private long viewChanged;
+    /** When this member last ceased to be {@linkplain #isAway away}. The other hosts and their rows may take a moment more. */
+    private long returned = Now.LONG_AGO;
 
     Presence(AlarmBook book, Predicate<String> hasChannel) {
         this.book = book;
@@ -67,7 +69,9 @@ final class Presence {
             }
         }
         away.keySet().retainAll(next);
+        boolean wasAway = isAway();
         members = next;
+        returned = wasAway && !isAway() ? now.steady() : returned;
         changed.keySet().removeAll(changed.keySet().stream().filter(host -> !next.contains(host))
                 .limit(Math.max(0, changed.size() - MAX_HOSTS)).toList());
     }
@@ -87,6 +91,11 @@ final class Presence {
 
     long started() {
         return started;
+    }
+
+    /** From when a member that was away may judge the others again. */
+    long settledFrom() {
+        return returned + START_GRACE_MS;
     }
 
     /** No host ran for that long before the start. */

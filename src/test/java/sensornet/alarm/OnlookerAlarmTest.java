@@ -47,6 +47,20 @@ class OnlookerAlarmTest {
     }
 
     @Test
+    void hostsMayComeBackOneByOneAndOneThatStaysAwayIsMissed() throws RuleException {
+        g.start("slow", "dead");
+        start("freezer above -15", List.of());
+        g.cut(List.of("pi", "slow", "dead"), List.of("laptop"));
+        g.run(3 * MINUTE);
+        g.freeze("dead");
+        g.merge("laptop", "pi");
+        g.view("laptop", "pi", "slow");
+        assertEquals(List.of(), g.news());
+        g.run(2 * MINUTE);
+        assertTold("Host dead has been missing");
+    }
+
+    @Test
     void wakingOnAnotherNetworkIsNoPowerCut() throws RuleException {
         start("freezer above -15", List.of());
         g.cut(List.of("pi"), List.of("laptop"));
