@@ -97,6 +97,11 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return notifier;
     }
 
+    /** What is wrong with the channels of this host. */
+    List<Finding> channelFindings() {
+        return notifier.channelFindings();
+    }
+
     private Set<String> channelNames() {
         return notifier.channelNames();
     }
@@ -220,7 +225,8 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
             throw new ChangeRefused(409, "no host of the group has a channel: start the peers with --notify URL");
         }
         Notice notice = Notice.test(UUID.randomUUID().toString(), System.currentTimeMillis(),
-                "This is a test by " + author + ". Alarms will reach you this way.");
+                "This is a test by " + author + ". Alarms will reach you this way."
+                        + " Try it once with the phone as it is at night: locked, and in Do Not Disturb.");
         LogbookChanges.append(logbook, author, List.of(notice.edit())); // the receipts say more than a confirmation
         long deadline = thread.now().steady() + TEST_MS;
         List<Receipt> receipts = List.of();

@@ -12,11 +12,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.alarm.Notice;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
+import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.SummaryHooks;
@@ -130,6 +132,12 @@ public final class Notifier implements AutoCloseable {
         return state.health(hushed, now());
     }
 
+    /** No API. What is wrong with the channels of this host. It does not block, and a text stays the same while its fault lasts. */
+    public List<Finding> channelFindings() {
+        return Stream.concat(state.findings().stream(),
+                senders.keySet().stream().sorted().flatMap(id -> senders.get(id).findings(id).stream())).toList();
+    }
+
     /** What has become of the message with that key, on each channel. Empty for a moment after it was handed over. */
     public List<Receipt> receipts(String key) {
         return state.receipts(key);
@@ -211,8 +219,9 @@ public final class Notifier implements AutoCloseable {
     private void log(Send send, SendResult result) {
         String id = send.channel().id();
         if (!result.isSent()) {
-            limited.warn(id, (send.errand() instanceof Errand.Listen ? "Could not listen for the buttons of " : "Could not send to ") + id
-                    + ": " + result.problem());
+            String key = send.errand() instanceof Errand.Prove ? "proof " + id : id; // a proof must not hide the line of an alarm
+            limited.warn(key, (send.errand() instanceof Errand.Listen ? "Could not listen for the buttons of "
+                    : send.errand() instanceof Errand.Prove ? "Could not reach " : "Could not send to ") + id + ": " + result.problem());
         } else if (send.errand() instanceof Errand.Tell tell) {
             LOG.info("Sent to {}: {}", id, tell.memo().title());
         } else if (!send.notices().isEmpty()) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import sensornet.FreePorts;
 import sensornet.base.Threads;
 import sensornet.json.JsonReader;
@@ -24,12 +25,13 @@ import sensornet.json.JsonReader;
 public final class NtfyServer implements AutoCloseable {
     private final int port = FreePorts.next();
     private final Process process;
+    private final Path config;
 
     /** @param settings further lines of its configuration */
     public NtfyServer(Path directory, String settings) throws IOException {
         assumeTrue(Arrays.stream(System.getenv("PATH").split(File.pathSeparator)).anyMatch(d -> Files.isExecutable(Path.of(d, "ntfy"))),
                 "ntfy is not installed");
-        Path config = Files.writeString(directory.resolve("ntfy.yml"), "listen-http: \"" + address() + "\"\n" + settings);
+        config = Files.writeString(directory.resolve("ntfy.yml"), "listen-http: \"" + address() + "\"\n" + settings);
         ProcessBuilder builder = new ProcessBuilder("ntfy", "serve", "--config", config.toString()).redirectErrorStream(true)
                 .redirectOutput(directory.resolve("ntfy.out").toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("NTFY_"));
@@ -46,15 +48,28 @@ public final class NtfyServer implements AutoCloseable {
         throw new IOException("ntfy does not listen: " + Files.readString(directory.resolve("ntfy.out")));
     }
 
+    /** Runs a command such as {@code ntfy access} on the files of this server. A new user gets the password {@code pw}. */
+    public void administer(String command, String... words) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("ntfy", command, "--config", config.toString()),
+                Stream.of(words)).toList());
+        builder.environment().keySet().removeIf(name -> name.startsWith("NTFY_"));
+        builder.environment().put("NTFY_PASSWORD", "pw");
+        assertEquals(0, builder.start().onExit().join().exitValue());
+    }
+
     public String address() {
         return "127.0.0.1:" + port;
     }
 
     /** The messages of the topic {@code lab} with that title, also those that are scheduled. */
     public List<Map<?, ?>> titled(String title) {
-        try (InputStream in = URI.create("http://" + address() + "/lab/json?poll=1&scheduled=1").toURL().openStream()) {
+        return poll("scheduled=1").stream().filter(message -> title.equals(message.get("title"))).toList();
+    }
+
+    public List<Map<?, ?>> poll(String query) {
+        try (InputStream in = URI.create("http://" + address() + "/lab/json?poll=1&" + query).toURL().openStream()) {
             return new String(in.readAllBytes(), UTF_8).lines().<Map<?, ?>>map(line -> (Map<?, ?>) JsonReader.read(line, Double::valueOf))
-                    .filter(message -> title.equals(message.get("title"))).toList();
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -79,6 +79,29 @@ class RealServersIT {
         assertTrue(limited.problem().startsWith("HTTP 429, limit reached") && limited.retryAfterMs() > 0, limited.toString());
     }
 
+    private static SendResult prove(Sender sender) {
+        return sender.perform(new Errand.Prove(), new ErrandContext());
+    }
+
+    @Test
+    void aProofFindsWhatNtfyWouldRefuseAndCostsNoMessage() throws IOException {
+        try (NtfyServer ntfy = new NtfyServer(directory, "visitor-message-daily-limit: 1\nauth-default-access: read-only\nauth-file: "
+                + directory.resolve("users.db"))) {
+            ntfy.administer("user", "add", "anna");
+            Sender phone = sender("ntfy://anna:pw@" + ntfy.address() + "/lab?reply=yes");
+            assertEquals(SendResult.refused("HTTP 403, forbidden"), prove(phone));
+            ntfy.administer("access", "anna", "lab", "write");
+            assertEquals(SendResult.refused("HTTP 401, unauthorized"), prove(sender("ntfy://anna:typo@" + ntfy.address() + "/lab")));
+            assertTrue(prove(phone).isSent());
+            assertEquals("buttons_refused", phone.findings("c").get(0).kind());
+            ntfy.administer("access", "everyone", "lab-reply", "write");
+            assertEquals(SendResult.SENT, prove(phone));
+            assertEquals("buttons_local", phone.findings("c").get(0).kind());
+            assertEquals(List.of(), ntfy.poll("scheduled=1"));
+            assertEquals(SendResult.SENT, phone.send(ONE, ""));
+        }
+    }
+
     @Test
     void renewalsReplaceEachOtherAndSlowDownBeforeTheyCostAnAlarm() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(directory, "visitor-message-daily-limit: 12\nvisitor-request-limit-burst: 20")) {
@@ -133,6 +156,7 @@ class RealServersIT {
         assertTrue(((String) mail.get("MessageID")).startsWith(saying("f", "").key()), mail.toString());
         SendResult unknown = sender(url + "bob@example.org").send(ONE, "");
         assertEquals(SendResult.Verdict.REFUSED, unknown.verdict(), unknown.toString());
+        assertEquals(unknown, prove(sender(url + "bob@example.org")));
         assertEquals(SendResult.refused("the server offers no STARTTLS: check the port and mode="),
                 sender("mailtos://anna:pw@" + smtp + "?to=anna@example.org").send(ONE, ""));
     }
@@ -155,6 +179,8 @@ class RealServersIT {
                         + " invalid"), sender("mailtos://anna:wrong" + rest).send(ONE, ""));
                 assertFalse(sender("mailtos://anna:p%2Fw" + rest.replace("127.0.0.1", "localhost")).send(ONE, "").isSent(), "another name");
                 assertEquals(SendResult.SENT, sender("mailtos://anna:p%2Fw" + rest).send(ONE, ""));
+                assertEquals(SendResult.SENT, prove(sender("mailtos://anna:p%2Fw" + rest)));
+                assertEquals(SendResult.Verdict.REFUSED, prove(sender("mailtos://anna:wrong" + rest)).verdict());
             } finally {
                 SSLContext.setDefault(usual);
             }

@@ -94,4 +94,19 @@ class AlarmIT {
             assertEquals("raised", states(webhook).get(0));
         }
     }
+
+    @Test
+    void aTestNamesAStandbyHostThatCannotReachTheChannel() throws IOException {
+        try (StandIn webhook = new StandIn(); StandIn standby = new StandIn()) {
+            PeerProcess first = peers.start("a", "--notify", "ops=http://" + webhook.address());
+            Peers.awaitOneGroup(List.of(first));
+            Peers.awaitOneGroup(List.of(first, peers.start("b", "--notify", "ops=http://" + standby.address())));
+            Jar.Ended test = alarm("test");
+            assertTrue(test.code() == 0 && test.err().contains("at night"), test.toString());
+            standby.close();
+            test = alarm("test");
+            assertTrue(test.code() == 1 && test.out().matches("(?s).*ops +sent +a.*ops +failed +b +the server cannot.*"), test.toString());
+            assertEquals(List.of(2, 0), List.of(webhook.requests().size(), standby.requests().size()));
+        }
+    }
 }

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
@@ -62,7 +63,7 @@ public final class AlarmCommand implements Subcommand {
                 .type(String.class).paramLabel("WHEN").description("A day, a time, or how far back. Default: 30d.")
                 .build()), "RULE", "In quotes.")
                 .usageMessage().footer(grammar());
-        add(spec, changing("test", "Sends a message through every channel, and says which got it."));
+        add(spec, changing("test", "Sends a message through every channel, and lets every host prove that it could."));
         return spec;
     }
 
@@ -146,7 +147,7 @@ public final class AlarmCommand implements Subcommand {
                         + URLEncoder.encode(RuleParser.parse(rule(line)).text(), StandardCharsets.UTF_8), AlarmTables::trial, out);
             }
             default -> {
-                return test(line, out);
+                return test(line, out, err);
             }
         }
         return change(line, "/alarms/" + word, body, out);
@@ -198,14 +199,22 @@ public final class AlarmCommand implements Subcommand {
         return GroupQuestion.show(line, path, path.equals("/alarms") ? ASK_MS : READ_MS, table, out);
     }
 
-    private static int test(ParseResult line, PrintStream out) throws UsageException, IOException {
+    private static int test(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
         List<Map<?, ?>> receipts = GroupQuestion.post(line, "/alarms/test", "{}", answer -> {
             out.print(AlarmTables.receipts(answer.members()));
             return AlarmTables.objects(answer.members(), "receipts");
         });
-        if (receipts.isEmpty() || receipts.stream().anyMatch(receipt -> !"sent".equals(receipt.get("status")))) {
+        Set<Object> reached = receipts.stream().filter(receipt -> "sent".equals(receipt.get("status")))
+                .map(receipt -> receipt.get("channel")).collect(Collectors.toSet());
+        if (receipts.isEmpty() || receipts.stream().anyMatch(receipt -> !reached.contains(receipt.get("channel")))) {
             throw new IOException("not every channel has got the test message: check its --notify on the hosts that have it");
         }
+        if (receipts.size() > reached.size()) {
+            throw new IOException("the test message was sent, but not every host could take over: check the network and the options of "
+                    + Table.printable(receipts.stream().filter(receipt -> !"sent".equals(receipt.get("status")))
+                            .map(receipt -> String.valueOf(receipt.get("host"))).distinct().collect(Collectors.joining(", "))));
+        }
+        err.println("Try it once with the phone as it is at night: locked, and in Do Not Disturb.");
         return PeerCommand.OK;
     }
 }

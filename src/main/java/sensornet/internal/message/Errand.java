@@ -14,6 +14,13 @@ public sealed interface Errand {
     record Listen() implements Errand {
     }
 
+    /**
+     * Tries this host's way to the service, as far as that goes without a message. If it works but has found something that the owner
+     * may mend at the server, {@code retryAfterMs} of the result says when to look again.
+     */
+    record Prove() implements Errand {
+    }
+
     /** Asks how much of the daily quota is left. The answer is a {@link ServiceAnswer.Quota}. */
     record AskQuota() implements Errand {
     }

@@ -11,6 +11,9 @@ abstract class BulletinSender implements Sender {
     /** @param link the address of the page, or empty */
     abstract SendResult post(Bulletin bulletin, String link);
 
+    /** See {@link Errand.Prove}. */
+    abstract SendResult prove();
+
     @Override
     public final SendResult send(List<Notice> notices, String link) {
         return post(new Bulletin(notices), link);
@@ -18,6 +21,9 @@ abstract class BulletinSender implements Sender {
 
     @Override
     public SendResult perform(Errand errand, Errand.Context context) {
+        if (errand instanceof Errand.Prove) {
+            return prove();
+        }
         return errand instanceof Errand.Tell tell ? post(new Bulletin(tell.memo()), context.link()) : SendResult.SENT;
     }
 }

@@ -48,6 +48,11 @@ abstract class ChatSender extends BulletinSender {
         return new ChannelTraits(service, ChannelUrl.fingerprint(destination()), false, 0);
     }
 
+    @Override
+    SendResult prove() {
+        return new WebCall(uri, "", null).reach();
+    }
+
     /** @param said the service's own words, which may repeat a part of the URL */
     SendResult judge(WebCall.Reply reply, Object said) {
         if (reply.status() / 100 == 2 && reply.body().strip().startsWith("<")) {

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import sensornet.alarm.Notice;
 import sensornet.base.Threads;
 import sensornet.internal.host.Programs;
@@ -21,6 +23,9 @@ import sensornet.notify.delivery.SendResult;
  */
 final class CommandSender implements Sender {
     private static final long LIMIT_MS = 30_000;
+    /** A first word that the shell takes as it stands, and that defines no function. */
+    private static final Pattern PROGRAM = Pattern.compile(
+            "\\s*([\\p{L}\\w./][\\p{L}\\w./+-]*|'[^']+'|\"[^\"$`\\\\]+\")(?=[\\s;]|$)(?!\\s*\\()");
 
     private final String command;
     private final long limitMs;
@@ -52,7 +57,18 @@ final class CommandSender implements Sender {
 
     @Override
     public SendResult perform(Errand errand, Errand.Context context) {
+        if (errand instanceof Errand.Prove) {
+            return findProgram();
+        }
         return errand instanceof Errand.Tell tell && tell.memo().isSummary() ? run(NoticeJson.of(tell.memo())) : SendResult.SENT;
+    }
+
+    /** Asks the shell for the program, and does not run it. Some shells find a path also if it is not executable. */
+    private SendResult findProgram() {
+        Matcher program = PROGRAM.matcher(command);
+        return File.separatorChar != '/' || !program.lookingAt() ? SendResult.SENT : new CommandSender("p=" + program.group(1)
+                + "; case $p in */*) [ -e \"$p\" ] || exit 127; [ -x \"$p\" ] || exit 126;; *) command -v \"$p\" || exit 127;; esac",
+                limitMs).run("");
     }
 
     private SendResult run(String json) {

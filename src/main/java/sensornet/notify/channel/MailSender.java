@@ -54,6 +54,11 @@ final class MailSender extends BulletinSender {
         return mail(bulletin, link, "", null);
     }
 
+    @Override
+    SendResult prove() {
+        return new SmtpCall(account, null).prove(to);
+    }
+
     /** Whatever goes wrong with the attachment, the text still goes. */
     @Override
     public SendResult perform(Errand errand, Errand.Context context) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import sensornet.alarm.Notice;
+import sensornet.internal.health.Finding;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
@@ -24,6 +25,7 @@ final class NtfySender extends BulletinSender {
     private final NtfyEndpoint topic;
     private final NtfyQuota quota;
     private final NtfySchedule schedule;
+    private final NtfyProof proof;
     private final ChannelTraits traits;
     private final String priority;
     private final String tags;
@@ -39,6 +41,7 @@ final class NtfySender extends BulletinSender {
         click = url.parameter("click");
         traits = new ChannelTraits(Kind.NTFY.word(), ChannelUrl.fingerprint(topic.uri.toString()), url.isOn("reply"),
                 NtfySchedule.parse(url.parameter("dark")));
+        proof = new NtfyProof(topic, traits);
         require((tags + click).matches("[ -~]{0,400}"), "tags= and click= must be ASCII, and 400 characters together at most");
     }
 
@@ -86,6 +89,21 @@ final class NtfySender extends BulletinSender {
     public String advice() {
         boolean costly = server().equals(NtfyEndpoint.HOSTED) && traits.darkMs() > 0 && traits.darkMs() < HOSTED_DARK_MS;
         return costly ? "so short a dark= uses up the free daily quota of ntfy.sh, and is then stretched: choose dark=45m" : "";
+    }
+
+    @Override
+    SendResult prove() {
+        return proof.prove();
+    }
+
+    @Override
+    public List<Finding> findings(String channel) {
+        List<Finding> found = new ArrayList<>(proof.findings(channel));
+        if (!priority.matches("max|urgent|5")) {
+            found.add(Finding.advice("low_priority", channel, "alarms on channel " + channel + " have a priority below 5, and do not pass"
+                    + " Do Not Disturb", "write priority=5 into its URL, and allow that in the app"));
+        }
+        return found;
     }
 
     WebCall request(List<Notice> notices, String link) {

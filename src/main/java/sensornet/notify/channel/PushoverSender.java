@@ -147,6 +147,12 @@ final class PushoverSender extends BulletinSender {
         return result.verdict() == Verdict.FORBIDDEN ? SendResult.SENT : result; // Pushover no longer knows the receipt
     }
 
+    @Override
+    SendResult prove() {
+        return new WebCall(uri.resolve("users/validate.json"), FORM, "token=" + token + "&user=" + user)
+                .send(reply -> reply.declinesQuestion() ? SendResult.SENT : judge(reply, json -> SendResult.SENT));
+    }
+
     private URI receipt(ServiceAnswer.Emergency emergency, String rest) {
         return uri.resolve("receipts/" + URLEncoder.encode(emergency.receipt(), UTF_8) + rest);
     }

@@ -2,6 +2,7 @@ package sensornet.notify.channel;
 
 import java.util.List;
 import sensornet.alarm.Notice;
+import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.notify.delivery.ChannelSpec;
@@ -41,5 +42,10 @@ public interface Sender {
     /** No API. What the owner should change in a URL that works, or empty. */
     default String advice() {
         return "";
+    }
+
+    /** No API. What is wrong beside the way to the service, by its URL and its last proof. It does not block. */
+    default List<Finding> findings(String channel) {
+        return List.of();
     }
 }

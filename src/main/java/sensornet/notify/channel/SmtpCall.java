@@ -33,6 +33,8 @@ import sensornet.notify.delivery.SendResult;
 final class SmtpCall {
     private static final int LIMIT_MS = 30_000;
     private static final int ATTACHMENT_MS = 120_000;
+    /** Less than {@code alarm test} waits. */
+    private static final int PROOF_MS = 20_000;
     private static final int CONNECT_MS = 10_000;
     private static final int MAX_ANSWERS = 256 * 1024;
 
@@ -45,18 +47,41 @@ final class SmtpCall {
         this.file = file;
     }
 
+    /** What is said after the login. */
+    @FunctionalInterface
+    private interface Dialogue {
+        void hold(Session session, SMTPTransport transport) throws MessagingException, IOException;
+    }
+
     SendResult send(String to, String id, String subject, String text) {
+        return call(to, file == null ? LIMIT_MS : ATTACHMENT_MS, (session, transport) -> {
+            MimeMessage mail = mail(session, to, id, subject, text);
+            transport.sendMessage(mail, mail.getAllRecipients());
+        });
+    }
+
+    /** Stops before the mail itself. A server that relays only for some hosts says so at the receiver; a 4xx there is greylisting. */
+    SendResult prove(String to) {
+        return call(to, PROOF_MS, (session, transport) -> {
+            transport.issueCommand("MAIL FROM:<" + account.from + ">", 250);
+            if (transport.simpleCommand("RCPT TO:<" + to + ">") >= 500) {
+                throw new SMTPSendFailedException("RCPT", transport.getLastReturnCode(), transport.getLastServerResponse(), null, null,
+                        null, null);
+            }
+        });
+    }
+
+    private SendResult call(String to, int limitMs, Dialogue dialogue) {
         long began = System.nanoTime();
         try (Socket socket = WebConnection.dial(WebConnection.addresses(account.host, account.port), BoundedSocket::new,
                 began + CONNECT_MS * 1_000_000L);
-                Fuse fuse = Fuse.lit(socket, began + (file == null ? LIMIT_MS : ATTACHMENT_MS) * 1_000_000L)) {
+                Fuse fuse = Fuse.lit(socket, began + limitMs * 1_000_000L)) {
             Session session = Session.getInstance(properties(socket));
             SMTPTransport transport = new SMTPTransport(session, null);
             try {
-                MimeMessage mail = mail(session, to, id, subject, text);
                 boolean login = !account.password.isEmpty();
                 transport.connect(account.host, account.port, login ? account.login : null, login ? account.password : null);
-                transport.sendMessage(mail, mail.getAllRecipients());
+                dialogue.hold(session, transport);
             } catch (MessagingException e) {
                 return fuse.isBurnt() ? SendResult.failed(Problems.TIMEOUT) : judge(e, transport.getLastReturnCode(), to);
             }

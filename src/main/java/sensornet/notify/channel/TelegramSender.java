@@ -81,20 +81,28 @@ final class TelegramSender extends BulletinSender {
 
     @Override
     SendResult post(Bulletin bulletin, String link) {
-        return request(bulletin, link).send(reply -> {
-            Map<?, ?> json = reply.json();
-            if (reply.status() == 200 && Boolean.TRUE.equals(json.get("ok"))) {
-                return SendResult.SENT;
-            }
-            String said = Problems.quote(json.get("description"), secret);
-            if (json.get("parameters") instanceof Map<?, ?> parameters && parameters.get("retry_after") instanceof Double seconds) {
-                return SendResult.failed(reply.problem(said), (long) (seconds * 1_000));
-            }
-            if (json.get("parameters") instanceof Map<?, ?> parameters && parameters.get("migrate_to_chat_id") instanceof Double id) {
-                return SendResult.refused(reply.problem(said + ": write the new chat id " + id.longValue() + " into the URL"));
-            }
-            return reply.status() / 100 == 2 ? SendResult.failed(reply.problem(said.isEmpty() ? "but not from Telegram" : said))
-                    : reply.result(said);
-        });
+        return request(bulletin, link).send(this::judge);
+    }
+
+    @Override
+    SendResult prove() {
+        return new WebCall(uri.resolve("getChat?chat_id=" + chat), "", null)
+                .send(reply -> reply.declinesQuestion() ? SendResult.SENT : judge(reply));
+    }
+
+    private SendResult judge(WebCall.Reply reply) {
+        Map<?, ?> json = reply.json();
+        if (reply.status() == 200 && Boolean.TRUE.equals(json.get("ok"))) {
+            return SendResult.SENT;
+        }
+        String said = Problems.quote(json.get("description"), secret);
+        if (json.get("parameters") instanceof Map<?, ?> parameters && parameters.get("retry_after") instanceof Double seconds) {
+            return SendResult.failed(reply.problem(said), (long) (seconds * 1_000));
+        }
+        if (json.get("parameters") instanceof Map<?, ?> parameters && parameters.get("migrate_to_chat_id") instanceof Double id) {
+            return SendResult.refused(reply.problem(said + ": write the new chat id " + id.longValue() + " into the URL"));
+        }
+        return reply.status() / 100 == 2 ? SendResult.failed(reply.problem(said.isEmpty() ? "but not from Telegram" : said))
+                : reply.result(said);
     }
 }

@@ -59,6 +59,11 @@ final class WebCall {
             return passing ? SendResult.failed(problem, retryAfterMs) : SendResult.refused(problem);
         }
 
+        /** Whether the way works although the question was not answered: a relay may know only messages, or the server is busy. */
+        boolean declinesQuestion() {
+            return status == 404 || status == 405 || status == 429 || status == 501;
+        }
+
         String problem(String detail) {
             return "HTTP " + status + (detail.isEmpty() ? "" : ", " + detail);
         }
@@ -111,6 +116,19 @@ final class WebCall {
     SendResult send(Function<Reply, SendResult> judge, int limitMs) {
         try (WebConnection connection = WebConnection.open(uri, environment, limitMs)) {
             return judge.apply(Reply.of(connection.exchange(method, headers, body)));
+        } catch (IOException e) {
+            return SendResult.failed(Problems.of(e));
+        }
+    }
+
+    /**
+     * Connects, with TLS if the URL has it, and asks nothing: any request might sound a siren, or count as a ping. Only a proxy for plain
+     * HTTP needs one to try the server, and gets it for another path.
+     */
+    SendResult reach() {
+        try (WebConnection connection = WebConnection.open(uri.resolve("/.well-known/sensornet"), environment, LIMIT_MS)) {
+            int status = connection.isForwarded() ? connection.exchange("OPTIONS", Map.of(), null).status : 0;
+            return status == 407 || status >= 502 ? SendResult.failed("through the proxy, HTTP " + status) : SendResult.SENT;
         } catch (IOException e) {
             return SendResult.failed(Problems.of(e));
         }

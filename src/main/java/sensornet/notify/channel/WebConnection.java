@@ -114,6 +114,11 @@ final class WebConnection implements Closeable {
         return uri.getScheme().equalsIgnoreCase("https");
     }
 
+    /** Whether it ends at a proxy, which connects to the server only for a request. */
+    boolean isForwarded() {
+        return way.proxy.type() == Proxy.Type.HTTP && !isSecure();
+    }
+
     private void secure(ChannelUrl.Server server) throws IOException {
         if (way.proxy.type() == Proxy.Type.HTTP) {
             write("CONNECT " + server, Map.of("Host", server.toString(), "Proxy-Authorization", way.authorization), "");
@@ -133,7 +138,7 @@ final class WebConnection implements Closeable {
 
     /** @param body null if there is none */
     WebResponse exchange(String method, Map<String, String> headers, String body) throws IOException {
-        boolean forwarded = way.proxy.type() == Proxy.Type.HTTP && !isSecure();
+        boolean forwarded = isForwarded();
         Map<String, String> all = new LinkedHashMap<>();
         all.put("Host", uri.getRawAuthority().replaceFirst(isSecure() ? ":443$" : ":80$", ""));
         all.put("User-Agent", "Sensornet");

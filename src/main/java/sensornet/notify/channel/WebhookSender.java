@@ -63,6 +63,9 @@ public final class WebhookSender implements Sender {
 
     @Override
     public SendResult perform(Errand errand, Errand.Context context) {
+        if (errand instanceof Errand.Prove) {
+            return new WebCall(uri, "", null).reach();
+        }
         return errand instanceof Errand.Tell tell && tell.memo().isSummary() ? post(tell.memo().key(), NoticeJson.of(tell.memo()))
                 : SendResult.SENT;
     }

@@ -16,8 +16,9 @@ import sensornet.logbook.LogbookEvent;
  * by how long they have been running.
  *
  * @param channels by id
+ * @param proves whether it answers a test with a {@link ChannelProof}; releases before 0.5.0 do not
  */
-record ChannelOffer(Map<String, Entry> channels) {
+record ChannelOffer(Map<String, Entry> channels, boolean proves) {
     static final String KIND = "channels";
 
     /**
@@ -39,6 +40,7 @@ record ChannelOffer(Map<String, Entry> channels) {
                     traits.service(), traits.target(), traits.hasButtons(), traits.darkMs())
                     .map(String::valueOf).collect(Collectors.joining(" ")));
         }
+        fields.put("proves", Boolean.toString(proves));
         fields.put(Edit.SUMMARY, Notice.line(host + " has the channels " + String.join(", ", channels.keySet()), 500));
         return Edit.put(KIND, host, fields);
     }
@@ -60,6 +62,6 @@ record ChannelOffer(Map<String, Entry> channels) {
                 // A kind of a later release: the hosts that know it serve it.
             }
         }
-        return Optional.of(new ChannelOffer(channels));
+        return Optional.of(new ChannelOffer(channels, Boolean.parseBoolean(event.field("proves"))));
     }
 }

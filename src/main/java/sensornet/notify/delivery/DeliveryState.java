@@ -1,5 +1,6 @@
 package sensornet.notify.delivery;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,8 +8,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
+import sensornet.internal.health.Finding;
+import sensornet.internal.message.DoneMark;
 import sensornet.logbook.Roster;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
@@ -27,6 +31,9 @@ public final class DeliveryState {
     private final Map<String, Routing.Route> routes = new HashMap<>();
     /** By channel. Filled in before the state is handed out. */
     final Map<String, Turn> failedErrands = new HashMap<>();
+    /** These two as well. The marks are by key. */
+    final Map<String, Seen<DoneMark>> marks = new HashMap<>();
+    final List<Finding> findings = new ArrayList<>();
 
     DeliveryState(Roster roster, List<Seen<ChannelOffer>> offers, List<Seen<Turn>> turns, List<Seen<Notice>> messages,
             List<Seen<SendRecord>> records) {
@@ -86,13 +93,19 @@ public final class DeliveryState {
                 .filter(due -> due.at() <= now && !(inRounds && due.notice().state() == State.REMINDER)).count();
     }
 
-    /** One for each channel that the message is for; none if there is no such message. */
+    /** No API. What this host has found wrong with its own channels. */
+    public List<Finding> findings() {
+        return List.copyOf(findings);
+    }
+
+    /** One for each channel that the message is for, and for a test one for each host that fails; none if there is no such message. */
     public List<Receipt> receipts(String key) {
         for (AlarmMessages alarm : alarms) {
             for (Seen<Notice> message : alarm.messages()) {
                 if (message.key().equals(key)) {
                     return channels.values().stream().filter(c -> c.concerns(alarm, route(alarm)))
-                            .map(c -> c.receipt(message.value())).toList();
+                            .flatMap(c -> alarm.isTest() ? ChannelProof.receipts(c, message.value(), this).stream()
+                                    : Stream.of(c.receipt(message.value()))).toList();
                 }
             }
         }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import sensornet.internal.message.DoneMark;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
@@ -32,14 +33,18 @@ final class ErrandPlanner {
     private static final int SLOWER = 2;
     private static final int SLOWER_IF_REFUSED = 30;
     private static final int MAX_EDITS = 500;
+    /** Between the proofs of ntfy topics: a server allows few requests at a time, and alarms need them. */
+    private static final long STAGGER_MS = 15_000;
 
     private final Logbook logbook;
     private final DarkDuty dark;
     private final List<Duty> duties;
     private final Map<String, Lane> lanes = new HashMap<>();
     private final Map<String, QuotaWatch> quotas = new LinkedHashMap<>();
+    private final Map<String, ChannelProof> proofs = new LinkedHashMap<>();
     private final Map<String, Job> jobs = new LinkedHashMap<>();
     private final KindReader<Turn> turnReader = new KindReader<>(TURN, Turn::of);
+    private final KindReader<DoneMark> markReader = new KindReader<>(DoneMark.KIND, DoneMark::of);
     private List<Seen<Turn>> turns = List.of();
     /** Of the duties that have work, by key. */
     private final Map<String, Rota> rotas = new HashMap<>();
@@ -72,6 +77,7 @@ final class ErrandPlanner {
         duties = List.of(new ListenDuty(), dark, new MemoDuty(), new EmergencyDuty(hushed));
         for (Lane lane : own) {
             lanes.put(lane.spec.id(), lane);
+            proofs.put(lane.spec.id(), new ChannelProof(lane, lane.spec.kind() == Kind.NTFY ? quotas.size() * STAGGER_MS : 0));
             if (lane.spec.kind() == Kind.NTFY) {
                 quotas.put(lane.spec.id(), new QuotaWatch(lane));
             }
@@ -84,9 +90,16 @@ final class ErrandPlanner {
         }
     }
 
-    /** Also adds the failures of errands to the state. */
+    boolean proves() {
+        return !proofs.isEmpty();
+    }
+
+    /** Also adds the marks, the findings and the failures of errands to the state. */
     void read(DeliveryState state, Duty.Reading reading) {
         turns = reading.of(turnReader);
+        proofs.values().forEach(proof -> proof.finding(state.roster.self()).ifPresent(state.findings::add));
+        // A mark is removed after its memo: in this order no memo is seen without it.
+        reading.of(markReader).forEach(mark -> state.marks.put(mark.key(), mark));
         duties.forEach(duty -> duty.read(reading));
         rotas.clear();
         Map<String, String> channelOf = new TreeMap<>();
@@ -119,6 +132,7 @@ final class ErrandPlanner {
         offer = ownOffer;
         List<Send> sends = new ArrayList<>();
         quotas.values().forEach(quota -> quota.next(wake).ifPresent(sends::add));
+        proofs.values().forEach(proof -> proof.next(state, wake).ifPresent(sends::add));
         jobs.values().forEach(job -> next(job, state, wake).ifPresent(sends::add));
         if (state.roster.isWatcher()) {
             Stream<Edit> idle = turns.stream().filter(turn -> !rotas.containsKey(turn.key()) && wake.hasCome(turn.at() + FORGET_MS))
@@ -172,7 +186,13 @@ final class ErrandPlanner {
 
     /** Any request has ended: the answer to an alarm may begin a duty. */
     void finished(Send send, SendResult result, long now) {
-        if (send.errand() instanceof Errand.AskQuota) {
+        ChannelProof proof = proofs.get(send.channel().id());
+        if (proof != null && (send.errand() == null || send.errand() instanceof Errand.Tell)) {
+            proof.observe(result, now);
+        }
+        if (proof != null && send.errand() instanceof Errand.Prove) {
+            append(proof.finished(result, logbook.roster().self(), now));
+        } else if (send.errand() instanceof Errand.AskQuota) {
             quotas.get(send.channel().id()).finished(result);
         } else if (send.errand() != null) {
             jobs.values().stream().filter(job -> send.equals(job.running)).forEach(job -> finished(job, result, now));

@@ -29,11 +29,9 @@ final class MemoDuty implements Duty {
     /** One tap may acknowledge many alarms, whose events arrive one by one. */
     private static final long GATHER_MS = 300;
 
-    private final KindReader<DoneMark> markReader = new KindReader<>(DoneMark.KIND, DoneMark::of);
     private final KindReader<Memo> memoReader = new KindReader<>(Memo.KIND, Memo::of);
     private final KindReader<String> ackReader = new KindReader<>(ACKNOWLEDGED, event -> Optional.of("acknowledged by " + event.author()
             + (event.field("comment").isEmpty() ? "" : " (" + event.field("comment") + ")")));
-    private Map<String, Seen<DoneMark>> marks = Map.of();
     private Map<String, Seen<String>> acks = Map.of();
     private List<Seen<Memo>> memos = List.of();
     /** By channel: what to record when the memo under way has arrived. */
@@ -49,10 +47,8 @@ final class MemoDuty implements Duty {
         return "a message that is no alarm";
     }
 
-    /** A mark is removed after its memo: in this order no memo is seen without it. */
     @Override
     public void read(Reading reading) {
-        marks = reading.of(markReader).stream().collect(Collectors.toMap(Seen::key, mark -> mark));
         acks = reading.of(ackReader).stream().collect(Collectors.toMap(Seen::key, ack -> ack));
         memos = reading.of(memoReader);
     }
@@ -73,7 +69,7 @@ final class MemoDuty implements Duty {
 
     private List<Memo> unsent(ChannelState channel, DeliveryState state, long now) {
         return memos.stream().filter(memo -> now < expiresAt(memo) && memo.clock() > channel.firstClock).map(Seen::value)
-                .filter(memo -> !marks.containsKey(markKey(channel, memo.key())) && isFor(channel, memo, state)).toList();
+                .filter(memo -> !state.marks.containsKey(markKey(channel, memo.key())) && isFor(channel, memo, state)).toList();
     }
 
     private boolean isFor(ChannelState channel, Memo memo, DeliveryState state) {
@@ -82,13 +78,14 @@ final class MemoDuty implements Duty {
         }
         Routing.Route route = state.routing.route(memo.to());
         return route.named().contains(channel) || memo.isSummary() && route.named().isEmpty() && channel.traits.isReadByPeople()
-                && route.standIns().contains(channel) && marks.values().stream().noneMatch(mark -> mark.value().about().equals(memo.key()));
+                && route.standIns().contains(channel)
+                && state.marks.values().stream().noneMatch(mark -> mark.value().about().equals(memo.key()));
     }
 
     private List<AlarmMessages> acknowledged(ChannelState channel, DeliveryState state, long now) {
         return acks.isEmpty() || !channel.traits.isReadByPeople() ? List.of() : state.alarms.stream().filter(alarm -> {
             Seen<String> ack = acks.get(alarm.id());
-            Seen<DoneMark> mark = marks.get(markKey(channel, alarm.id()));
+            Seen<DoneMark> mark = state.marks.get(markKey(channel, alarm.id()));
             return ack != null && now < ack.since() + ACKNOWLEDGED_MS && !alarm.isOver() && channel.wasTold(alarm)
                     && (mark == null || !mark.value().value().equals(ack.value()));
         }).toList();
@@ -128,7 +125,7 @@ final class MemoDuty implements Duty {
         memos.forEach(memo -> present.add(memo.value().key()));
         state.alarms.forEach(alarm -> present.add(alarm.id()));
         return Stream.concat(memos.stream().filter(memo -> wake.hasCome(expiresAt(memo))).map(memo -> Edit.remove(Memo.KIND, memo.key())),
-                marks.values().stream().filter(mark -> !present.contains(mark.value().about()) && wake.hasCome(mark.at() + BRIEF_MS))
+                state.marks.values().stream().filter(mark -> !present.contains(mark.value().about()) && wake.hasCome(mark.at() + BRIEF_MS))
                         .map(mark -> Edit.remove(DoneMark.KIND, mark.key())));
     }
 }

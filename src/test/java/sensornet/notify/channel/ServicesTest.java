@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static sensornet.notify.Notices.cleared;
 import static sensornet.notify.Notices.late;
 import static sensornet.notify.Notices.raised;
@@ -12,7 +13,10 @@ import static sensornet.notify.Notices.sender;
 import static sensornet.notify.Notices.unresolved;
 
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -20,9 +24,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.alarm.Notice;
+import sensornet.internal.health.Finding;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
@@ -95,6 +101,36 @@ class ServicesTest {
             assertTrue(ntfy.perform(new Errand.Renew(null, 30_000), context).problem().contains("update ntfy"));
         }
         assertEquals(List.of("/lab-probe"), server.requests().stream().map(StandIn.Got::target).toList());
+    }
+
+    @Test
+    void aProofCallsNoSirenAndSendsNoMessage(@TempDir Path directory) throws IOException {
+        Errand prove = new Errand.Prove();
+        server.answer(200, "{\"ok\":true,\"status\":1}");
+        List<Sender> senders = List.of(sender("http://" + server.address()), WebhookSender.ping("http://" + server.address() + "/p"),
+                relayed("discord://1/t"), relayed("tgram://1:t/7"), relayed("pover://ukey@atoken"));
+        senders.forEach(each -> assertEquals(SendResult.SENT, each.perform(prove, context)));
+        assertEquals(List.of("/bot1:t/getChat?chat_id=7", "/1/users/validate.json"),
+                server.requests().stream().map(StandIn.Got::target).toList());
+        server.close();
+        senders.forEach(each -> assertEquals("the server cannot be reached", each.perform(prove, context).problem()));
+
+        assumeTrue(File.separatorChar == '/', "a command is proved only with a POSIX shell");
+        Path rang = directory.resolve("has rung");
+        for (String command : List.of("touch '%s'", "A=1 touch '%s'", "if true; then touch '%s'; fi", "\"$(touch '%s')\"", "f () { :; }")) {
+            assertEquals(SendResult.SENT, sender("run:" + command.formatted(rang)).perform(prove, context), command);
+        }
+        assertFalse(Files.exists(rang));
+        assertTrue(sender("run:no-such-siren on").perform(prove, context).problem().contains("not found"));
+        assertTrue(sender("run:'" + Files.createFile(rang) + "'").perform(prove, context).problem().contains("not executable"));
+    }
+
+    @Test
+    void aUrlAloneShowsWhatWillNotWakeAnybody() {
+        Map.of("localhost/t?reply=yes&dark=45m", "[buttons_local, dark_local, low_priority]", "[::1]/t?reply=yes&priority=5",
+                "[buttons_local]", "pi.local/t?reply=yes&dark=45m&priority=max", "[dark_local]", "a.invalid/t?dark=45m&priority=5", "[]")
+                .forEach((url, kinds) -> assertEquals(kinds,
+                        sender("ntfy://" + url).findings("c").stream().map(Finding::kind).toList().toString()));
     }
 
     @Test

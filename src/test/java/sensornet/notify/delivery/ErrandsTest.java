@@ -13,12 +13,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import sensornet.alarm.Notice;
+import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.DoneMark;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
+import sensornet.notify.Receipt;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.Delivery.Send;
 
@@ -140,5 +142,52 @@ class ErrandsTest {
         group.run(HOUR);
         assertEquals(List.of("c", "b", "b"), group.errands(Errand.AskReceipt.class).stream().map(SendingGroup.Try::host).toList());
         assertEquals(1, group.errands(Errand.StopRepeats.class).size());
+    }
+
+    private List<String> findings(String host) {
+        return group.nodes.get(host).state.findings().stream().map(Finding::text).toList();
+    }
+
+    @Test
+    void eachHostProvesItsWayDailyABlipIsNoTroubleAndAFaultKeepsItsWordsUntilItEnds() {
+        group.service = (host, send) -> host.equals("a") && (group.now < 6_000 || group.now > HOUR && group.now < 26 * HOUR)
+                ? SendResult.failed("down in hour " + group.now / HOUR) : SendResult.SENT;
+        startThree(false, 0, HOOK);
+        group.run(10_000);
+        assertEquals(List.of(3, List.of()), List.of(group.tries.size(), findings("a")));
+        group.run(26 * HOUR - MINUTE);
+        assertEquals(List.of("a cannot reach channel hook (down in hour 24)"), findings("a"));
+        group.run(3 * MINUTE);
+        assertEquals(List.of(), findings("a"));
+        assertEquals(6, group.errands(Errand.Prove.class).size());
+    }
+
+    @Test
+    void aWrongPasswordIsRarelyTriedAgain() {
+        group.service = (host, send) -> SendResult.refused("wrong password");
+        startThree(false, 0, BOSS);
+        group.run(HOUR);
+        assertEquals(3 * 5, group.tries.size());
+    }
+
+    @Test
+    void aTestNamesTheStandbyThatFailsAndWaitsForNoHostThatCannotProve() {
+        startThree(false, 0, HOOK);
+        group.traits.clear();
+        group.start("old", HOOK);
+        group.run(HOUR);
+        group.service = (host, send) -> host.equals("a") ? SendResult.failed("no route") : SendResult.SENT;
+        Notice test = Notice.test("t", 0, "test");
+        group.hand(test);
+        group.run(group.requestMs);
+        assertEquals(List.of("SENT c", "WAITING b", "WAITING a"),
+                group.any().state.receipts(test.key()).stream().map(receipt -> receipt.status() + " " + receipt.host()).toList());
+        group.run(group.requestMs);
+        assertEquals(List.of(new Receipt("hook", Receipt.Status.SENT, "c", ""),
+                new Receipt("hook", Receipt.Status.FAILED, "a", "no route")), group.any().state.receipts(test.key()));
+        assertEquals(1, findings("a").size());
+        group.run(HOUR);
+        assertEquals(List.of("test"), group.received("hook"));
+        assertEquals(List.of(), group.any().logbook.all(DoneMark.KIND));
     }
 }

@@ -1,0 +1,87 @@
+package sensornet.notify.channel;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import sensornet.internal.health.Finding;
+import sensornet.internal.message.ChannelTraits;
+import sensornet.notify.delivery.SendResult;
+
+/** Finds out, without a message, whether this host may write to a topic, and whether its buttons and {@code dark=} can work. */
+final class NtfyProof {
+    private static final Double DELAY_WITHOUT_CACHE = 40_002.0;
+    private static final Double TOO_MANY_LOGINS = 42_909.0;
+    private static final long AGAIN_MS = 300_000;
+    private static final Pattern LOOPBACK = Pattern.compile("(.*\\.)?localhost\\.?|127\\.[\\d.]+|0\\.0\\.0\\.0|\\[[0:]*1?]");
+    private static final Pattern LOCAL_NAME = Pattern.compile("[\\w-]+|.*\\.(local|lan|internal|home\\.arpa)\\.?");
+
+    private final NtfyEndpoint topic;
+    private final ChannelTraits traits;
+    private final String host;
+    private volatile boolean hasLocalAddress;
+    private volatile boolean refusesButtons;
+
+    NtfyProof(NtfyEndpoint topic, ChannelTraits traits) {
+        this.topic = topic;
+        this.traits = traits;
+        host = ChannelUrl.Server.of(topic.uri).host();
+    }
+
+    SendResult prove() {
+        hasLocalAddress |= traits.darkMs() > 0 && !host.equals(NtfyEndpoint.HOSTED) && WebConnection.addresses(host, 1).stream()
+                .allMatch(address -> !address.isUnresolved() && isLocal(address.getAddress()));
+        SendResult result = rehearsal(topic.call(URI.create(topic.uri + "/publish"), null)).send(this::judge);
+        if (!result.isSent() || !traits.hasButtons()) {
+            return result;
+        }
+        // As a phone does it: without a login.
+        rehearsal(new WebCall(URI.create(topic.replies() + "/publish"), "", null)).send(reply -> {
+            if (reply.status() < 429) {
+                refusesButtons = reply.status() == 401 || reply.status() == 403;
+            }
+            return SendResult.SENT;
+        });
+        return refusesButtons ? new SendResult(SendResult.Verdict.SENT, "", AGAIN_MS) : result;
+    }
+
+    /**
+     * The server cannot delay a message that it may not keep. It says so after it has checked the login and the right to write, and
+     * before it counts the message or tells a phone.
+     */
+    private static WebCall rehearsal(WebCall call) {
+        return call.header("X-Delay", "1h").header("X-Cache", "no").header("X-Priority", "min");
+    }
+
+    private SendResult judge(WebCall.Reply reply) {
+        Object code = reply.json().get("code");
+        return DELAY_WITHOUT_CACHE.equals(code) || reply.declinesQuestion() && !TOO_MANY_LOGINS.equals(code) ? SendResult.SENT
+                : topic.judge(reply);
+    }
+
+    private static boolean isLocal(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        boolean isUniqueLocal = bytes.length > 4 && (bytes[0] & 0xfe) == 0xfc;
+        return address.isLoopbackAddress() || address.isSiteLocalAddress() || address.isLinkLocalAddress() || isUniqueLocal;
+    }
+
+    /** An address only suggests where a server stands and who reads it, so what follows from it is advice. Any thread. */
+    List<Finding> findings(String channel) {
+        List<Finding> found = new ArrayList<>();
+        boolean isLoopback = LOOPBACK.matcher(host).matches();
+        if (refusesButtons) {
+            found.add(Finding.trouble("buttons_refused", channel, "the server refuses the buttons of channel " + channel
+                    + ", which send no login (HTTP 401 or 403)", "on the server, run: ntfy access everyone TOPIC-reply write"));
+        }
+        if (traits.hasButtons() && isLoopback) {
+            found.add(Finding.advice("buttons_local", channel, "the buttons of channel " + channel + " point to localhost, which on a"
+                    + " phone is the phone itself", "in --notify, give the server the address that the phone uses"));
+        }
+        if (traits.darkMs() > 0 && (isLoopback || hasLocalAddress || LOCAL_NAME.matcher(host).matches())) {
+            found.add(Finding.advice("dark_local", channel, "dark= of channel " + channel + " is on a server in the local network, which"
+                    + " a power cut stops too", "put dark= on a server outside the building, or use --ping"));
+        }
+        return found;
+    }
+}
