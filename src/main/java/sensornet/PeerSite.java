@@ -10,6 +10,7 @@ import sensornet.base.Counters;
 import sensornet.catalog.Catalog;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
+import sensornet.internal.message.SensorLabel;
 import sensornet.internal.message.WatchedSite;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
@@ -55,6 +56,12 @@ final class PeerSite implements WatchedSite {
     }
 
     @Override
+    public SensorLabel label(String sensor) {
+        Catalog names = catalog.get();
+        return new SensorLabel(names.name(sensor), names.place(sensor).orElse(""));
+    }
+
+    @Override
     public List<String> acknowledge(List<String> ids, String by) {
         return alarms.get().acknowledgeExactly(ids, by);
     }
@@ -79,7 +86,7 @@ final class PeerSite implements WatchedSite {
             ColumnMeaning meaning = ColumnMeaning.of(column);
             if (!value.isEmpty() && amounts.size() < MOST_QUANTITIES && (amounts.isEmpty() || !meaning.isHousekeeping())) {
                 amounts.add((column.equals(Rule.TEMPERATURE) ? "" : meaning.label() + " ")
-                        + meaning.amount(Double.parseDouble(value), scale));
+                        + meaning.reading(Double.parseDouble(value), scale));
             }
         });
         Instant now = Instant.now();

@@ -292,6 +292,6 @@ final class Assessment {
     }
 
     String amount(double value, String quantity) {
-        return ColumnMeaning.of(quantity).amount(value, scale);
+        return ColumnMeaning.of(quantity).reading(value, scale);
     }
 }

@@ -81,14 +81,26 @@ public final class Sentences {
 
     /** "at -12.5 °C", or "open". */
     static String at(double value, String quantity, TemperatureScale scale) {
-        return state(value, quantity).orElseGet(() -> "at " + ColumnMeaning.of(quantity).amount(value, scale));
+        return state(value, quantity).orElseGet(() -> "at " + ColumnMeaning.of(quantity).reading(value, scale));
+    }
+
+    private static String at(double value, Rule rule, TemperatureScale scale) {
+        return state(value, rule.quantity()).orElseGet(() -> "at " + reading(value, rule, scale));
+    }
+
+    /** A value that rounds as its limit does keeps its digits: "at -15 °C, above -15 °C" would look like a mistake. */
+    private static String reading(double value, Rule rule, TemperatureScale scale) {
+        ColumnMeaning meaning = ColumnMeaning.of(rule.quantity());
+        String rounded = meaning.reading(value, scale);
+        return rule.condition() instanceof Condition.Limits limits && (rounded.equals(meaning.reading(limits.low(), scale))
+                || rounded.equals(meaning.reading(limits.high(), scale))) ? meaning.amount(value, scale) : rounded;
     }
 
     /** What stands between the sensor and "since 03:12". */
     static String breach(Rule rule, Excursion excursion, double newest, TemperatureScale scale) {
         String passed = passed(rule, excursion.last().value(), scale);
         return badState(rule).isPresent() ? " has been " + passed
-                : " is " + at(newest, rule.quantity(), scale) + ", " + passed + (excursion.isIntermittent() ? MOSTLY : "");
+                : " is " + at(newest, rule, scale) + ", " + passed + (excursion.isIntermittent() ? MOSTLY : "");
     }
 
     /** Such as ", rising 4 °C an hour"; empty for NaN, and for anything but a temperature. */
@@ -109,7 +121,7 @@ public final class Sentences {
 
     /** What follows the sensor when its alarm clears. */
     static String recovery(Rule rule, double value, double worst, String lasted, TemperatureScale scale) {
-        String at = at(value, rule.quantity(), scale);
+        String at = at(value, rule, scale);
         return (rule.condition() instanceof Condition.Unchanged ? " changes again and is " + at + ","
                 : badState(rule).isPresent() ? " is " + at + " again" : " is back " + at) + " after " + lasted
                 + (Double.isNaN(worst) ? "" : " " + passed(rule, worst, scale) + worst(rule, worst, scale));
@@ -117,7 +129,7 @@ public final class Sentences {
 
     private static String worst(Rule rule, double worst, TemperatureScale scale) {
         return rule.condition() instanceof Condition.Limits && badState(rule).isEmpty()
-                ? "; the worst was " + ColumnMeaning.of(rule.quantity()).amount(worst, scale) : "";
+                ? "; the worst was " + reading(worst, rule, scale) : "";
     }
 
     /** "Freezer 1" for the temperature, else such as "tank (level)". The word for a state is left to the sentence. */

@@ -138,7 +138,7 @@ final class SetupCommand implements Subcommand {
             String last = values.get(values.size() - 1);
             PathText.checkLetters(opt.flag, String.join(" ", values));
             if (opt.isRepeatable()) {
-                options.add(opt, values);
+                options.add(opt, opt == Opt.NOTIFY ? values.stream().map(SetupQuestions::loud).toList() : values);
             } else if (opt == Opt.KEY_FILE) {
                 options.useKeys(GroupKey.read(PathText.of(opt.flag + " " + last, last))); // a copy that the service can read
             } else if (PATHS.contains(opt) && !last.isBlank()) {

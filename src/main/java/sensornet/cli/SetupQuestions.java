@@ -194,11 +194,24 @@ final class SetupQuestions {
 
     /** A bare server gets a new topic. */
     private String addChannel(String answer) throws IOException {
-        String channel = answer.replaceFirst("^(?:http|ntfy(?=s?://.*[.:]))(s?://[^/?]+)/?$", "ntfy$1/" + newTopic());
+        String channel = loud(answer.replaceFirst("^(?:http|ntfy(?=s?://.*[.:]))(s?://[^/?]+)/?$", "ntfy$1/" + newTopic()));
         return options.attempt(() -> {
             options.add(Opt.NOTIFY, List.of(channel));
             return channel;
         });
+    }
+
+    /** Gives an ntfy URL that names no priority the only one that can pass Do Not Disturb. */
+    static String loud(String channel) {
+        return channel.matches("(?is)\\s*([^=:/]*=)?ntfys?://.*") && !has(channel, "priority=") ? with(channel, "priority=5") : channel;
+    }
+
+    private static boolean has(String url, String parameter) {
+        return url.matches("(?is).*[?&]" + parameter + ".*");
+    }
+
+    private static String with(String url, String setting) {
+        return url.strip() + (url.contains("?") ? "&" : "?") + setting;
     }
 
     private void offerExtras(String channel) throws IOException {
@@ -206,13 +219,15 @@ final class SetupQuestions {
             return;
         }
         String withButtons = offer(channel, "reply=", "yes", "Buttons to acknowledge from anywhere? Whoever knows the topic can use them.");
-        String whole = offer(withButtons, "dark=", "45m", "A message when all hosts have been gone for 45 minutes, as in a power cut?");
+        // The renewals for one topic take 96 of the 250 messages that ntfy.sh allows a whole site in a day.
+        boolean isOnlyOne = NtfyTopic.in(channel).size() == 1 && options.all(Opt.NOTIFY).stream().noneMatch(each -> has(each, "dark="));
+        String whole = !isOnlyOne ? withButtons
+                : offer(withButtons, "dark=", "45m", "A message when all hosts have been gone for 45 minutes, as in a power cut?");
         options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().map(each -> each.equals(channel) ? whole : each).toList());
     }
 
     private String offer(String url, String parameter, String value, String question) throws IOException {
-        return url.contains(parameter) || !prompter.agrees(question, true) ? url
-                : url + (url.contains("?") ? "&" : "?") + parameter + value;
+        return has(url, parameter) || !prompter.agrees(question, true) ? url : with(url, parameter + value);
     }
 
     private void summary() throws IOException {

@@ -2,17 +2,23 @@ package sensornet.notify;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.alarm.Notice;
 import sensornet.base.Threads;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
+import sensornet.internal.message.SensorLabel;
 import sensornet.internal.message.SummaryHooks;
 import sensornet.notify.channel.Sender;
 import sensornet.notify.delivery.Delivery.Send;
@@ -30,7 +36,8 @@ final class ChannelRequest implements Errand.Context {
     private boolean isAborted;
 
     /** What all requests of a notifier share. */
-    record Surroundings(String group, Supplier<String> link, TapHandler taps, Supplier<SummaryHooks> summaries) {
+    record Surroundings(String group, Supplier<String> link, TapHandler taps, Supplier<SummaryHooks> summaries,
+            Function<String, SensorLabel> labels, Supplier<List<Notice>> ringing) {
     }
 
     ChannelRequest(Send send, Sender sender, Surroundings around) {
@@ -45,7 +52,7 @@ final class ChannelRequest implements Errand.Context {
                 return sender.perform(send.errand(), this);
             }
             if (sender.traits().isReadByPeople()) {
-                return sender.send(Stream.concat(send.notices().stream(), send.stillOpen().stream()).toList(), link());
+                return sender.tell(Stream.concat(send.notices().stream(), send.stillOpen().stream()).toList(), this);
             }
             SendResult result = sender.send(send.notices(), link());
             // If the reminder fails, both come again: a siren must not stay off.
@@ -63,6 +70,18 @@ final class ChannelRequest implements Errand.Context {
     @Override
     public String link() {
         return around.link.get();
+    }
+
+    @Override
+    public SensorLabel label(String sensor, String host) {
+        return sensor.isEmpty() ? new SensorLabel(host, "") : around.labels.apply(sensor);
+    }
+
+    @Override
+    public Map<String, SensorLabel> ringing() {
+        Map<String, SensorLabel> ringing = new LinkedHashMap<>();
+        around.ringing.get().forEach(notice -> ringing.put(notice.alarm(), label(notice.sensor(), notice.host())));
+        return ringing;
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +22,7 @@ import sensornet.base.Threads;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
+import sensornet.internal.message.SensorLabel;
 import sensornet.internal.message.SummaryHooks;
 import sensornet.internal.message.WatchedSite;
 import sensornet.logbook.Logbook;
@@ -79,7 +81,7 @@ public final class Notifier implements AutoCloseable {
         this.logbook = logbook;
         this.hushed = hushed;
         around = new ChannelRequest.Surroundings(site == null ? "" : site.group(), link, new TapHandler(logbook, site, () -> summaries),
-                () -> summaries);
+                () -> summaries, site == null ? id -> SensorLabel.NONE : site::label, this::ringing);
         settings.destinations().forEach(destination -> senders.put(destination.spec().id(), destination.sender()));
         Map<String, ChannelTraits> traits = new HashMap<>();
         senders.forEach((id, sender) -> traits.put(id, sender.traits()));
@@ -155,6 +157,12 @@ public final class Notifier implements AutoCloseable {
                     Send send = new Send(ChannelSpec.of(channel.getKey(), channel.getValue().kind(), 0), List.of(notice));
                     log(send, new ChannelRequest(send, channel.getValue(), around).run());
                 })).toArray(Thread[]::new));
+    }
+
+    private List<Notice> ringing() {
+        List<Notice> all = logbook.all(Notice.KIND).stream().flatMap(event -> Notice.of(event).stream()).toList();
+        Set<String> over = all.stream().filter(n -> n.state() == Notice.State.CLEARED).map(Notice::alarm).collect(Collectors.toSet());
+        return all.stream().filter(n -> n.state() == Notice.State.RAISED && !over.contains(n.alarm()) && !hushed.test(n.alarm())).toList();
     }
 
     private long now() {

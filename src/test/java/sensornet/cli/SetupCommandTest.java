@@ -75,7 +75,9 @@ class SetupCommandTest {
             assertTrue(out.contains(expected), expected + " in " + out);
         }
         assertEquals(List.of("hwmon:28-0000075d1a2b"), options("a").all(Opt.SENSOR));
-        assertTrue(options("a").get(Opt.NOTIFY, "").matches("ntfy://127.0.0.1:1/sensornet-\\w{20}\\?reply=yes&dark=45m"), out);
+        assertTrue(options("a").get(Opt.NOTIFY, "").matches("ntfy://127.0.0.1:1/sensornet-\\w{20}\\?priority=5&reply=yes&dark=45m"), out);
+        assertFalse(setup("a", "4\nno\nhttp://127.0.0.1:1\n\n\n").contains("45 minutes"), "dark= is offered on one topic only");
+        assertTrue(options("a").all(Opt.NOTIFY).get(1).endsWith("?priority=5&reply=yes"));
         assertFalse(SecretFiles.isOpenToOthers(dir.resolve("a/group.key")) || SecretFiles.isOpenToOthers(dir.resolve("a/peer.env")));
     }
 
@@ -94,7 +96,7 @@ class SetupCommandTest {
         setup("b", first, "--yes", "--join");
         assertEquals(read("a/group.key"), read("b/group.key"));
         assertEquals(options("a").check().settings(), options("b").check().settings());
-        assertEquals(List.of(NTFY), options("b").all(Opt.NOTIFY));
+        assertEquals(List.of(NTFY + "?priority=5"), options("b").all(Opt.NOTIFY));
         assertEquals(List.of("none"), options("b").all(Opt.SENSOR));
         assertNotEquals(options("a").peerId(), options("b").peerId());
 
@@ -125,8 +127,8 @@ class SetupCommandTest {
         String key = read("a/group.key");
         setup("a", "", "--yes", "--sensor", "mock", "--notify", NTFY);
         assertEquals(own, read("a/peer.env"));
-        setup("a", "", "--notify", NTFY + "?reply=yes", "--notify", "anna=" + NTFY + "2");
-        assertEquals(own.replace(NTFY, "'" + NTFY + "?reply=yes,anna=" + NTFY + "2'"), read("a/peer.env"));
+        setup("a", "", "--notify", NTFY + "?priority=3", "--notify", "anna=" + NTFY + "2");
+        assertEquals(own.replace(NTFY, NTFY + "?priority=3,anna=" + NTFY + "2"), read("a/peer.env"));
         String awkward = "door=exec:echo \"$X\" | cut -d, -f'2'";
         setup("a", "", "--sensor", awkward);
         assertEquals(List.of("mock", awkward), options("a").all(Opt.SENSOR));

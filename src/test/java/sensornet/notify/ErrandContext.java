@@ -2,16 +2,20 @@ package sensornet.notify;
 
 import java.io.Closeable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
+import sensornet.internal.message.SensorLabel;
 import sensornet.internal.message.SummaryHooks;
 
 /** The surroundings of an errand, for tests of one sender. */
 public final class ErrandContext implements Errand.Context {
     public final List<ButtonTap> taps = new ArrayList<>();
+    public final Map<String, SensorLabel> ringing = new HashMap<>();
     public String report = "<p>Kühlraum</p>";
 
     @Override
@@ -22,6 +26,16 @@ public final class ErrandContext implements Errand.Context {
     @Override
     public String link() {
         return "";
+    }
+
+    @Override
+    public SensorLabel label(String sensor, String host) {
+        return new SensorLabel("Freezer " + sensor.replaceFirst("^0+", ""), "Kühlraum");
+    }
+
+    @Override
+    public Map<String, SensorLabel> ringing() {
+        return ringing;
     }
 
     @Override

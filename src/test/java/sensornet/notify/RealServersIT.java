@@ -40,6 +40,7 @@ import sensornet.internal.message.ServiceAnswer;
 import sensornet.json.JsonReader;
 import sensornet.notify.channel.Sender;
 import sensornet.notify.delivery.SendResult;
+import sensornet.process.Await;
 
 /** A real ntfy without an upstream, and a real mailpit without its version check, both on loopback. */
 @Timeout(120)
@@ -125,6 +126,62 @@ class RealServersIT {
                     .orElseThrow();
             assertTrue(limited.problem().contains("daily") && limited.retryAfterMs() >= 1_800_000, limited.toString());
         }
+    }
+
+    @Test
+    void aPushHoldsTheNamesOfTwentyFiveAlarmsAndNoLaterMessageTakesAcknowledgeAway() throws IOException {
+        try (NtfyServer ntfy = new NtfyServer(directory, "")) {
+            Sender phone = sender("ntfy://" + ntfy.address() + "/lab?reply=yes&priority=5");
+            ErrandContext context = new ErrandContext();
+            for (int count : List.of(25, 900)) {
+                phone.tell(IntStream.rangeClosed(1, count).mapToObj(i -> saying("%016d".formatted(i), TEXT + " <&>")).toList(), context);
+            }
+            context.ringing.put("a1", context.label("1", ""));
+            phone.tell(List.of(Notices.cleared("2")), context);
+            String summary = "Day\nOpen: Freezer 1 is at -5 °C" + "\nFreezer 3: -22 to -19.5 °C".repeat(498);
+            phone.perform(new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", summary, "", true, "")), context);
+            phone.tell(List.of(Notices.cleared("2"), raised("1")), context);
+            for (String message : get(ntfy.address(), "/lab/json?poll=1").split("\n")) {
+                assertTrue(message.getBytes(UTF_8).length < 1_750, message); // with the server's own fields; a push holds it twice
+            }
+            List<Map<?, ?>> got = ntfy.poll("");
+            assertEquals(List.of(5.0, 5.0, 3.0, 2.0, 5.0), got.stream().map(message -> message.get("priority")).toList());
+            assertTrue(((String) got.get(0).get("message")).endsWith("Freezer 24, Freezer 25"), got.get(0).toString());
+            assertTrue(got.get(0).get("actions").toString().contains("%016d".formatted(25)));
+            assertNull(got.get(2).get("actions"));
+            assertTrue(got.get(3).get("actions").toString().matches(".*ack a1.*Checked.*"));
+            String shown = (String) got.get(3).get("message");
+            assertTrue(shown.contains("and " + (501 - shown.lines().count()) + " more"), shown);
+            assertEquals("1 alarm: Freezer 1 (Kühlraum); 1 cleared", got.get(4).get("title"));
+        }
+    }
+
+    @Test
+    void anAppThatCatchesUpGetsOnlyADarkMessageThatWasRenewedAfterItsLastAlarm() throws IOException {
+        try (NtfyServer ntfy = new NtfyServer(directory, "visitor-request-limit-burst: 100000")) {
+            Sender phone = sender("ntfy://" + ntfy.address() + "/lab");
+            phone.perform(new Errand.Renew(new ServiceAnswer.Scheduled("early", Long.MAX_VALUE, 0), 11_000), new ErrandContext());
+            Errand renew = new Errand.Renew(new ServiceAnswer.Scheduled("renewed", Long.MAX_VALUE, 0), 11_000);
+            phone.perform(renew, new ErrandContext());
+            phone.send(ONE, "");
+            phone.perform(renew, new ErrandContext());
+            Await.until("both have gone out", () -> ntfy.poll("").size() == 3);
+            assertEquals(List.of("renewed"), ntfy.poll("since=" + ntfy.titled("Alarm").get(0).get("id")).stream()
+                    .map(message -> message.get("sequence_id")).toList());
+        }
+    }
+
+    @Test
+    void aReportOutlastsAPassingFaultOfTheMailServer() throws IOException {
+        String smtp = freeAddress();
+        String api = mailpit(smtp, "--enable-chaos", "--chaos-triggers", "Recipient:451:50");
+        Sender mail = sender("mailto://" + smtp + "?from=lab@example.org");
+        Errand summary = new Errand.Tell(new Memo(Notice.digest(""), "s", "Month: all is well", "Month: all is well.", "", true, "token"));
+        for (int i = 0; i < 25; i++) {
+            mail.perform(summary, new ErrandContext());
+        }
+        assertEquals(List.of("Month: all is well 1.0"), ((List<?>) object(get(api, "/api/v1/messages")).get("messages")).stream()
+                .map(got -> ((Map<?, ?>) got).get("Subject") + " " + ((Map<?, ?>) got).get("Attachments")).distinct().toList());
     }
 
     @Test

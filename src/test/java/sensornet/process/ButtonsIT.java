@@ -1,6 +1,7 @@
 package sensornet.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -36,16 +37,20 @@ class ButtonsIT {
             Peers.awaitSameRows(1, all);
             assertEquals(0, Jar.run("alarm", "add", "freezer above -15", "--data-dir", peers.dir().resolve("data").toString(),
                     "--broadcast-port", "" + peers.broadcastPort()).code());
-            all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-12,\"humidity\":40}"));
-            Map<?, ?> alarm = await(ntfy, "Alarm");
+            assertEquals(0, Jar.run("place", "freezer", "Cellar", "--data-dir", peers.dir().resolve("data").toString(),
+                    "--broadcast-port", "" + peers.broadcastPort()).code());
+            all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-12.031,\"humidity\":40}"));
+            Map<?, ?> alarm = await(ntfy, "Alarm: freezer (Cellar)");
+            assertTrue(((String) alarm.get("message")).startsWith("freezer is at -12 °C"), alarm.toString());
             for (String pattern : List.of("ack *", "ack freezer", "ack")) {
                 ntfy.reply(pattern);
             }
             ntfy.tap(alarm, "Status");
             ntfy.tap(alarm, "Status");
             String status = (String) await(ntfy, "Status").get("message");
-            assertTrue(status.startsWith("ALARM: freezer is at -12") && status.contains("\nfreezer: -12 °C, humidity 40 %")
+            assertTrue(status.contains("ALARM: freezer is at -12") && status.contains("\nfreezer: -12 °C, humidity 40 %")
                     && !status.contains("acknowledged"), status);
+            assertNull(await(ntfy, "Status").get("actions"), "on iOS they would replace Acknowledge");
             await(ntfy, "The site is dark");
             assertEquals(1, ntfy.titled("The site is dark").size());
 

@@ -1,6 +1,7 @@
 package sensornet.internal.message;
 
 import java.io.Closeable;
+import java.util.Map;
 import java.util.Optional;
 
 /** A request to a service that carries no alarm. Errands run beside the alarms of their channel, and never hold one up. */
@@ -45,13 +46,19 @@ public sealed interface Errand {
     record StopRepeats(ServiceAnswer.Emergency emergency) implements Errand {
     }
 
-    /** What a sender may need for an errand. */
+    /** What a sender may need for an errand or a message. */
     interface Context {
         /** The name of the group. */
         String group();
 
         /** The address of the page, or empty. */
         String link();
+
+        /** Of the sensor, or without one of the host. Both may be empty. */
+        SensorLabel label(String sensor, String host);
+
+        /** The open alarms that are neither acknowledged nor snoozed, by id. */
+        Map<String, SensorLabel> ringing();
 
         /** Empty if there is none, or if it cannot be made in time. */
         Optional<SummaryHooks.Attachment> attachment(Memo memo);

@@ -4,11 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Makes text fit a message. */
 public final class MessageText {
     /** Room for the line that counts what was left out. */
     private static final int RESERVE = 60;
+    private static final Pattern MORE = Pattern.compile("\\.\\.\\. and (\\d{1,9}) more: see the page, or peer alarm list");
 
     private MessageText() {
     }
@@ -40,11 +43,18 @@ public final class MessageText {
             }
             room -= line.getBytes(UTF_8).length + 1;
             if (room < 0) {
-                lines.add("... and " + (all.size() - lines.size()) + " more: see the page, or peer alarm list");
+                lines.add(more(all.size() - lines.size(), all.get(all.size() - 1)));
                 break;
             }
             lines.add(line);
         }
         return lines;
+    }
+
+    /** The line that counts the lines left out. The {@code last} of them may be such a count, of an earlier cut. */
+    public static String more(int lines, String last) {
+        Matcher earlier = MORE.matcher(last);
+        return "... and " + (earlier.matches() ? lines - 1 + Integer.parseInt(earlier.group(1)) : lines)
+                + " more: see the page, or peer alarm list";
     }
 }

@@ -6,6 +6,9 @@ import java.util.List;
 public interface WatchedSite {
     String group();
 
+    /** It does not block, since alarms wait for it. */
+    SensorLabel label(String sensor);
+
     /** Acknowledges those alarms that have exactly these ids, are open, and are not acknowledged yet. Returns their ids. */
     List<String> acknowledge(List<String> alarms, String by);
 

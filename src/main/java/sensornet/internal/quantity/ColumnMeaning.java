@@ -2,6 +2,7 @@ package sensornet.internal.quantity;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -147,6 +148,16 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
     public String amount(double value, TemperatureScale scale) {
         double seen = shownUnit(scale) == unit ? value : Math.rint(shown(value, scale) * 10) / 10;
         return digits(seen) + (unit == UnitOfMeasure.NONE ? "" : " " + symbol(scale));
+    }
+
+    /** A measured value, rounded as {@code value} of the page rounds it: 21.4 °C, 1013.7 hPa, 3.27 V, 0.125 mm. */
+    public String reading(double value, TemperatureScale scale) {
+        double size = Math.abs(value);
+        if (!Double.isFinite(value) || shownUnit(scale) != unit || size < 0.001) {
+            return amount(value, scale);
+        }
+        int decimals = size >= 10 || symbol(scale).matches("°[CF]|%") ? 1 : size >= 1 ? 2 : 3;
+        return amount(BigDecimal.valueOf(value).setScale(decimals, RoundingMode.HALF_UP).doubleValue(), scale);
     }
 
     private static String digits(double value) {

@@ -115,7 +115,7 @@ public record SummaryText(String title, String text) {
         if (low.isPresent() && high.isPresent()) {
             return label + (low.equals(high) ? low.get() : low.get() + " and " + high.get());
         }
-        return label + quantity.amount(figures.min(), scale).replaceFirst(" .*", "") + " to " + quantity.amount(figures.max(), scale);
+        return label + quantity.reading(figures.min(), scale).replaceFirst(" .*", "") + " to " + quantity.reading(figures.max(), scale);
     }
 
     /** The lines so far, and what the first line will count. */

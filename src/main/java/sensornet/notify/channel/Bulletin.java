@@ -1,24 +1,36 @@
 package sensornet.notify.channel;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.MessageText;
+import sensornet.internal.message.SensorLabel;
 
 /** One message for people, made of a memo, of one notice or of a burst. It has one line for each alarm, the most pressing first. */
 final class Bulletin {
+    /** For the names in a title, and again for their places. */
+    private static final int MAX_NAMES = 64;
+    private static final int MAX_SUBJECT = 150;
+
     private final List<Line> lines = new ArrayList<>();
     private final String key;
-    private final String title;
+    /** What kind of message it is, such as "Alarm"; or the counts, such as "2 alarms" and "1 cleared". */
+    private final List<String> heading;
+    private final Supplier<Map<String, SensorLabel>> ringing;
 
     /** What a line says, in the order of the message. */
     enum News {
@@ -42,48 +54,62 @@ final class Bulletin {
     }
 
     /** @param alarms those that the line stands for and that can be acknowledged */
-    private record Line(News news, String text, List<String> alarms) {
+    private record Line(News news, String text, List<String> alarms, SensorLabel label) {
+    }
+
+    /** @param alarms the open ones that the text shows: an acknowledgement covers only what the person saw */
+    record Excerpt(String text, List<String> alarms) {
     }
 
     Bulletin(List<Notice> notices) {
+        this(notices, notice -> SensorLabel.NONE, Map::of);
+    }
+
+    /** @param ringing see {@code Errand.Context} */
+    Bulletin(List<Notice> notices, Function<Notice, SensorLabel> labels, Supplier<Map<String, SensorLabel>> ringing) {
+        this.ringing = ringing;
         Map<String, Map<String, List<Notice>>> bySubject = new LinkedHashMap<>();
         notices.forEach(notice -> bySubject.computeIfAbsent(notice.subject(), subject -> new LinkedHashMap<>())
                 .computeIfAbsent(notice.alarm(), alarm -> new ArrayList<>()).add(notice));
-        bySubject.values().forEach(alarms -> addSubject(alarms.values()));
+        bySubject.values().forEach(alarms -> addSubject(alarms.values(), labels.apply(alarms.values().iterator().next().get(0))));
         lines.sort(Comparator.comparing(Line::news));
         key = notices.size() == 1 ? notices.get(0).key()
                 : Notice.digest(notices.stream().map(Notice::key).sorted().collect(Collectors.joining()));
-        title = lines.size() == 1 ? news().title : counts();
+        heading = lines.size() == 1 ? List.of(news().title) : counts();
     }
 
-    Bulletin(Memo memo) {
+    /** A summary can acknowledge the alarms of the sensors that its sentences are about. In its list, a colon follows a name. */
+    Bulletin(Memo memo, Supplier<Map<String, SensorLabel>> ringing) {
+        this.ringing = ringing;
+        Map<String, SensorLabel> open = memo.isSummary() ? ringing.get() : Map.of();
         for (String line : memo.text().split("\n", -1)) {
-            lines.add(new Line(memo.isSummary() ? News.SUMMARY : News.MEMO, line, List.of()));
+            List<String> named = open.keySet().stream().filter(id -> line.contains(" " + open.get(id).name() + " ")).toList();
+            lines.add(new Line(memo.isSummary() ? News.SUMMARY : News.MEMO, line, named, SensorLabel.NONE));
         }
         key = memo.key();
-        title = memo.title();
+        heading = List.of(memo.title());
     }
 
     /** Every excursion gets its line, but the end of an alarm is left out while another of its subject is open. */
-    private void addSubject(Collection<List<Notice>> alarms) {
+    private void addSubject(Collection<List<Notice>> alarms, SensorLabel label) {
         List<List<Notice>> open = alarms.stream().filter(alarm -> last(alarm).state() != State.CLEARED && !alarm.get(0).late()).toList();
         for (List<Notice> alarm : alarms) {
             Notice first = alarm.get(0);
             Notice last = last(alarm);
             if (first.late()) {
-                lines.add(new Line(News.PAST, first.text(), List.of()));
+                lines.add(new Line(News.PAST, first.text(), List.of(), label));
             } else if (last.state() == State.CLEARED && first.state() == State.RAISED && (open.isEmpty() || !last.unresolved())) {
                 String was = first.text().replaceFirst(" is ", " was ").replaceFirst("\\.$", "");
-                lines.add(new Line(News.PAST, open.isEmpty() ? was + ". Then: " + last.text() : "Before that: " + was, List.of()));
+                lines.add(new Line(News.PAST, open.isEmpty() ? was + ". Then: " + last.text() : "Before that: " + was, List.of(), label));
             } else if (open.isEmpty()) {
-                lines.add(new Line(last.unresolved() ? News.UNRESOLVED : News.CLEARED, last.text(), List.of()));
+                lines.add(new Line(last.unresolved() ? News.UNRESOLVED : News.CLEARED, last.text(), List.of(), label));
             }
         }
         if (!open.isEmpty()) { // several only after a merge, and then they are the same trouble
             List<Notice> newest = last(open);
             State state = newest.get(0).state();
             lines.add(new Line(state == State.TEST ? News.TEST : state == State.RAISED ? News.RAISED : News.REMINDER, last(newest).text(),
-                    open.stream().map(alarm -> alarm.get(0).alarm()).toList()));
+                    open.stream().map(alarm -> alarm.get(0).alarm()).toList(), label));
         }
     }
 
@@ -91,8 +117,7 @@ final class Bulletin {
         return list.get(list.size() - 1);
     }
 
-    /** Such as "2 alarms, 1 cleared". */
-    private String counts() {
+    private List<String> counts() {
         Map<String, Integer> counts = new LinkedHashMap<>();
         lines.forEach(line -> counts.merge(line.news.counted, 1, Integer::sum));
         List<String> parts = new ArrayList<>();
@@ -100,7 +125,7 @@ final class Bulletin {
             String plural = n == 1 ? "" : "s";
             parts.add(n + " " + (word.endsWith("alarm") ? word + plural : parts.isEmpty() ? "alarm" + plural + " " + word : word));
         });
-        return String.join(", ", parts) + (lines.stream().allMatch(line -> line.news == News.REMINDER) ? " continue" : "");
+        return lines.stream().allMatch(line -> line.news == News.REMINDER) ? List.of(parts.get(0) + " continue") : parts;
     }
 
     /** The same for a copy. */
@@ -120,30 +145,92 @@ final class Bulletin {
 
     /** Whether it should make no sound at all. */
     boolean isQuiet() {
-        return news() == News.MEMO;
+        return news() == News.MEMO || news() == News.SUMMARY;
     }
 
+    /** Whether any alarm of the group waits for its acknowledgement. */
+    boolean isAnyRinging() {
+        return !ringing.get().isEmpty();
+    }
+
+    /** Such as "2 alarms: Freezer 1, Freezer 2 (Cellar); 1 cleared". A locked phone may show nothing else. */
     String title() {
-        return title;
+        List<Line> first = lines.stream().filter(line -> line.news.counted.equals(news().counted)).toList();
+        String names = listed(first, SensorLabel::name);
+        return names.isEmpty() ? String.join(", ", heading) : heading.get(0) + ": " + names + places(first)
+                + (heading.size() == 1 ? "" : "; " + String.join(", ", heading.subList(1, heading.size())));
     }
 
-    String firstLine() {
-        return lines.get(0).text;
+    /** For a mail. The first line names the sensor, and that of a summary is its title. */
+    String subject() {
+        String start = String.join(", ", heading);
+        String line = lines.get(0).text;
+        return MessageText.line(line.startsWith(start) && isQuiet() ? start : start + ": " + line, MAX_SUBJECT)
+                + places(lines.subList(0, 1));
+    }
+
+    private static String places(List<Line> some) {
+        String places = listed(some, SensorLabel::place);
+        return places.isEmpty() ? "" : " (" + places + ")";
+    }
+
+    /** Ends after a whole name, since a cut "Freezer 12" reads as another freezer. */
+    private static String listed(List<Line> some, Function<SensorLabel, String> part) {
+        StringBuilder list = new StringBuilder();
+        for (String name : some.stream().map(Line::label).map(part).filter(text -> !text.isEmpty()).distinct().toList()) {
+            if (!list.isEmpty() && list.length() + name.length() > MAX_NAMES) {
+                return list + ", ...";
+            }
+            list.append(list.isEmpty() ? "" : ", ").append(MessageText.line(name, MAX_NAMES));
+        }
+        return list.toString();
     }
 
     /** One sentence a line, within that many bytes of UTF-8. */
     String text(int maxBytes) {
-        return String.join("\n", fitting(maxBytes));
+        return excerpt(maxBytes).text();
     }
 
-    private List<String> fitting(int maxBytes) {
-        return MessageText.fit(lines.stream().map(Line::text).toList(), maxBytes);
+    Excerpt excerpt(int maxBytes) {
+        return excerpt(excerpt -> excerpt.text().getBytes(UTF_8).length <= maxBytes);
     }
 
-    /** The ids of the open alarms in {@link #text}: an acknowledgement covers only what the person saw. */
-    List<String> shownAlarms(int maxBytes) {
-        List<String> shown = fitting(maxBytes);
-        return IntStream.range(0, shown.size()).filter(i -> i == 0 || shown.get(i).equals(lines.get(i).text))
-                .mapToObj(lines::get).flatMap(line -> line.alarms.stream()).limit(ButtonTap.MAX_IDS).toList();
+    /** The most that fits. Open alarms lose their sentences before any loses its name, and the rest is counted. */
+    Excerpt excerpt(Predicate<Excerpt> fits) {
+        int nameable = (int) lines.stream().takeWhile(line -> line.news.compareTo(News.REMINDER) <= 0 && !line.label.name().isEmpty())
+                .count();
+        int named = most(nameable, n -> fits.test(excerpt(1, n, Memo.MAX_BYTES)));
+        int whole = most(lines.size(), n -> fits.test(excerpt(n, named, Memo.MAX_BYTES)));
+        return excerpt(whole, named, Math.max(MAX_NAMES, most(Memo.MAX_BYTES, n -> n < MAX_NAMES || fits.test(excerpt(whole, named, n)))));
+    }
+
+    /** The first {@code whole} lines with at most that many chars each, and then names, up to the line {@code named}. */
+    private Excerpt excerpt(int whole, int named, int maxChars) {
+        int shown = Math.max(whole, named);
+        List<String> text = new ArrayList<>(lines.stream().limit(whole).map(line -> MessageText.line(line.text, maxChars)).toList());
+        if (shown > whole) {
+            text.add(lines.subList(whole, shown).stream().map(line -> line.label.name() + (line.news == News.PAST ? " (past)" : ""))
+                    .distinct().collect(Collectors.joining(", ", "Also: ", "")));
+        }
+        if (shown < lines.size()) {
+            text.add(MessageText.more(lines.size() - shown, last(lines).text));
+        }
+        return new Excerpt(String.join("\n", text),
+                lines.stream().limit(shown).flatMap(line -> line.alarms.stream()).distinct().limit(ButtonTap.MAX_IDS).toList());
+    }
+
+    /** The greatest number up to {@code limit} that fits, and at least 1. */
+    private static int most(int limit, IntPredicate fits) {
+        int low = limit > 1 && fits.test(limit) ? limit : 1;
+        int high = limit;
+        while (high - low > 1) {
+            int middle = (low + high) >>> 1;
+            if (fits.test(middle)) {
+                low = middle;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 }

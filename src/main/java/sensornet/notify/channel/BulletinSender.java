@@ -20,10 +20,15 @@ abstract class BulletinSender implements Sender {
     }
 
     @Override
+    public final SendResult tell(List<Notice> notices, Errand.Context context) {
+        return post(new Bulletin(notices, notice -> context.label(notice.sensor(), notice.host()), context::ringing), context.link());
+    }
+
+    @Override
     public SendResult perform(Errand errand, Errand.Context context) {
         if (errand instanceof Errand.Prove) {
             return prove();
         }
-        return errand instanceof Errand.Tell tell ? post(new Bulletin(tell.memo()), context.link()) : SendResult.SENT;
+        return errand instanceof Errand.Tell tell ? post(new Bulletin(tell.memo(), context::ringing), context.link()) : SendResult.SENT;
     }
 }

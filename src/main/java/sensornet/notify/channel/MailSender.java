@@ -3,6 +3,8 @@ package sensornet.notify.channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import sensornet.alarm.Notice;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.SummaryHooks;
@@ -12,10 +14,15 @@ import sensornet.notify.delivery.SendResult;
 /** One receiver of mail. The mail library is behind {@link SmtpCall}, so it is loaded when the first mail is sent. */
 final class MailSender extends BulletinSender {
     private static final int MAX_BYTES = 100_000;
-    private static final int MAX_SUBJECT = 150;
+    /** With the pauses between them, these tries outlast greylisting. */
+    private static final int TRIES_IF_DEFERRED = 30;
+    /** Some servers just hang up on a mail that is too large. */
+    private static final int TRIES = 3;
 
     final MailAccount account;
     private final String to;
+    /** How often in a row a mail with a report has not gone out. */
+    private final AtomicInteger failures = new AtomicInteger();
 
     private MailSender(MailAccount account, String to) {
         this.account = account;
@@ -59,22 +66,27 @@ final class MailSender extends BulletinSender {
         return new SmtpCall(account, null).prove(to);
     }
 
-    /** Whatever goes wrong with the attachment, the text still goes. */
+    /** After a passing fault the whole mail is tried again. If the attachment cannot go, the text still does. */
     @Override
     public SendResult perform(Errand errand, Errand.Context context) {
         if (!(errand instanceof Errand.Tell tell) || tell.memo().attachment().isEmpty()) {
             return super.perform(errand, context);
         }
-        Bulletin bulletin = new Bulletin(tell.memo());
-        return context.attachment(tell.memo()).map(file -> mail(bulletin, context.link(), "", file)).filter(SendResult::isSent)
+        Bulletin bulletin = new Bulletin(tell.memo(), Map::of);
+        SendResult result = context.attachment(tell.memo()).map(file -> mail(bulletin, context.link(), "", file))
+                .filter(whole -> whole.isSent() || whole.verdict() == SendResult.Verdict.FAILED
+                        && failures.incrementAndGet() < (SmtpCall.isDeferred(whole) ? TRIES_IF_DEFERRED : TRIES))
                 .orElseGet(() -> mail(bulletin, context.link(), "\nThe report could not be attached: get it with peer report.\n", null));
+        if (result.isSent()) {
+            failures.set(0);
+        }
+        return result;
     }
 
     private SendResult mail(Bulletin bulletin, String link, String note, SummaryHooks.Attachment file) {
-        String subject = Notice.line(bulletin.title() + ": " + bulletin.firstLine(), MAX_SUBJECT);
         String text = bulletin.text(MAX_BYTES) + "\n" + note + (link.isEmpty() ? "" : "\n" + link + "\n");
         // Mail servers drop a second mail with the same id: right for a copy, but wrong for another receiver in the same mailbox.
         String id = bulletin.key() + "." + Notice.digest(destination()).substring(0, 8);
-        return new SmtpCall(account, file).send(to, id, subject, text);
+        return new SmtpCall(account, file).send(to, id, bulletin.subject(), text);
     }
 }

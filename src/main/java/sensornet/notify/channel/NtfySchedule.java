@@ -16,6 +16,8 @@ final class NtfySchedule {
     private static final long LEAST_MS = 30_000;
     /** What ntfy allows by default. */
     private static final long MOST_MS = 3 * 86_400_000L;
+    /** A short quota stretches the time up to this. A later message would save no freezer. */
+    private static final long STRETCHED_MS = 3 * 3_600_000L;
     private static final SendResult TOO_OLD = SendResult.refused("the server cannot replace a scheduled message (no sequence_id in its"
             + " answer): update ntfy to 2.16 or later and restart the peers, or leave dark= out");
 
@@ -51,14 +53,14 @@ final class NtfySchedule {
         // Android rings only once for an id. Each follows from the last, so that hosts which start apart replace each other's message.
         ServiceAnswer.Scheduled last = renew.last();
         String id = last != null && !hasGoneOut(last) ? last.id() : "dark-" + Notice.digest(last == null ? group : last.id());
-        long affordable = quota.affordableMs();
-        long extra = Math.max(0, affordable - renew.darkMs() / 3);
+        long usual = renew.darkMs() / 3;
+        long extra = Math.max(0, Math.min(quota.affordableMs() - usual, STRETCHED_MS - renew.darkMs()));
         long delayMs = Math.min(MOST_MS, renew.darkMs() + extra) / 1_000 * 1_000;
         String text = "The group " + group + " has not been heard for " + DurationText.words(delayMs)
                 + ". Its power or its internet may be down, or it has stopped recording. No alarm can reach you.";
         SendResult result = schedule(topic.uri, id, delayMs, text);
         return !result.isSent() ? result
-                : new SendResult(new ServiceAnswer.Scheduled(id, quota.serverMs() + delayMs, extra > 0 ? affordable : 0));
+                : new SendResult(new ServiceAnswer.Scheduled(id, quota.serverMs() + delayMs, extra > 0 ? usual + extra : 0));
     }
 
     /** Deleting a message that has gone out would take it off the phones. */

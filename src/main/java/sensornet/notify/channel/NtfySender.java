@@ -17,8 +17,13 @@ import sensornet.notify.delivery.SendResult;
 
 /** Sends to one topic of ntfy. */
 final class NtfySender extends BulletinSender {
-    /** At 4,096 bytes ntfy turns the text into an attachment, or refuses it. */
-    private static final int MAX_BYTES = 4_000;
+    /**
+     * For all that we put into a message. A push has 4,000 bytes of JSON, and holds each field twice, for Android and for iOS. The server
+     * cuts only Android's text, and if that is not enough, no push comes.
+     */
+    private static final int PUSH_BYTES = 1_500;
+    /** What the server adds to three buttons. */
+    private static final int BUTTON_IDS_BYTES = 120;
     /** With a shorter {@code dark=}, its renewals take more than half of the 250 messages a day of ntfy.sh. */
     private static final long HOSTED_DARK_MS = 35 * 60_000;
 
@@ -113,15 +118,24 @@ final class NtfySender extends BulletinSender {
     private WebCall request(Bulletin bulletin, String link) {
         String title = bulletin.title();
         boolean isPlain = title.matches("[ -~]*") && !title.contains("=?");
-        return topic.call(topic.uri, bulletin.text(MAX_BYTES))
+        String beside = title + tags + (click.isEmpty() ? link : click);
+        boolean isAnyRinging = traits.hasButtons() && bulletin.isAnyRinging();
+        Bulletin.Excerpt shown = bulletin.excerpt(excerpt -> jsonBytes(beside + excerpt.text() + buttons(bulletin, excerpt, isAnyRinging))
+                <= PUSH_BYTES - (traits.hasButtons() ? BUTTON_IDS_BYTES : 0));
+        return topic.call(topic.uri, shown.text())
                 .header("X-Title", isPlain ? title : "=?UTF-8?B?" + Base64.getEncoder().encodeToString(title.getBytes(UTF_8)) + "?=")
                 .header("X-Priority", bulletin.isUrgent() || priority.matches("min|low|1|2") ? priority
                         : bulletin.isQuiet() ? "low" : "default")
                 .header("X-Tags", tags.isEmpty() ? icon(bulletin) : tags)
                 .header("X-Click", click.isEmpty() ? link : click)
-                .header("X-Actions", traits.hasButtons() ? buttons(bulletin) : "")
+                .header("X-Actions", buttons(bulletin, shown, isAnyRinging))
                 // A copy replaces the first on the phone. With the id of the alarm, the all-clear would erase the alarm.
                 .header("X-Sequence-ID", bulletin.key());
+    }
+
+    /** As the server writes it into JSON. */
+    private static int jsonBytes(String text) {
+        return text.getBytes(UTF_8).length + text.chars().map(c -> "<>&".indexOf(c) >= 0 ? 5 : "\"\\\n".indexOf(c) >= 0 ? 1 : 0).sum();
     }
 
     private static String icon(Bulletin bulletin) {
@@ -133,10 +147,16 @@ final class NtfySender extends BulletinSender {
         };
     }
 
-    /** They carry no login, since everybody who reads the topic would see it. */
-    private String buttons(Bulletin bulletin) {
+    /**
+     * They carry no login, since everybody who reads the topic would see it. iOS gives all notifications the buttons of the last message
+     * that had any: so while an alarm waits, a message that cannot acknowledge has none.
+     */
+    private String buttons(Bulletin bulletin, Bulletin.Excerpt shown, boolean isAnyRinging) {
+        List<String> alarms = shown.alarms();
+        if (!traits.hasButtons() || alarms.isEmpty() && isAnyRinging) {
+            return "";
+        }
         JsonWriter json = new JsonWriter().beginArray();
-        List<String> alarms = bulletin.shownAlarms(MAX_BYTES);
         if (!alarms.isEmpty()) {
             button(json, "Acknowledge", ButtonTap.Button.ACKNOWLEDGE.body(alarms));
         }

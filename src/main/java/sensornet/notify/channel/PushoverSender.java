@@ -123,7 +123,7 @@ final class PushoverSender extends BulletinSender {
 
     @Override
     SendResult post(Bulletin bulletin, String link) {
-        List<String> alarms = bulletin.news() == Bulletin.News.TEST ? List.of() : bulletin.shownAlarms(MAX_BYTES);
+        List<String> alarms = bulletin.news() == Bulletin.News.TEST ? List.of() : bulletin.excerpt(MAX_BYTES).alarms();
         return call(request(bulletin, link), json -> {
             if (json.get("info") instanceof String info && !info.isBlank()) { // such as that the user has no active device
                 return SendResult.refused("HTTP 200, but " + Problems.quote(info, token, user));

@@ -29,6 +29,11 @@ public interface Sender {
      */
     SendResult send(List<Notice> notices, String link);
 
+    /** No API. As {@link #send}, for people: the context has the names and places for the title. */
+    default SendResult tell(List<Notice> notices, Errand.Context context) {
+        return send(notices, context.link());
+    }
+
     /** No API. */
     default ChannelTraits traits() {
         return new ChannelTraits(kind().word(), ChannelUrl.fingerprint(destination() + " " + server()), false, 0);

@@ -146,6 +146,11 @@ final class SmtpCall {
         return mail;
     }
 
+    /** Whether the server has asked for a later try. With 452 it lacks the room, which a smaller mail may find. */
+    static boolean isDeferred(SendResult result) {
+        return result.problem().matches("SMTP 4(?!52).*");
+    }
+
     /** In SMTP 4xx is a passing fault, and 5xx a lasting one. */
     private SendResult judge(MessagingException failure, int lastCode, String to) {
         Exception cause = failure.getNextException() instanceof SMTPAddressFailedException address ? address : failure;

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
+import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.ServiceAnswer;
-import sensornet.internal.time.DurationText;
 import sensornet.logbook.Edit;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
@@ -22,6 +22,8 @@ final class DarkDuty implements Duty {
     private static final String KIND = "notify.dark";
     /** Longer than ntfy keeps a scheduled message. */
     private static final long FORGET_MS = 4 * 24 * 3_600_000L;
+    /** Between the renewals that follow messages, once these would halve the reserve of the quota. */
+    private static final long SPARING_MS = 3_600_000;
 
     private final Predicate<Wake> recording;
     private final KindReader<ServiceAnswer.Scheduled> reader = new KindReader<>(KIND, event -> Optional.of(
@@ -30,6 +32,11 @@ final class DarkDuty implements Duty {
     private List<Seen<ServiceAnswer.Scheduled>> scheduled = List.of();
     /** By target. A host that is new to the duty renews at once: it cannot trust its clock to say how old the message is. */
     private final Map<String, Long> renewAt = new HashMap<>();
+    /** By target: when this host began its last renewal, and the last one that followed a message. */
+    private final Map<String, Long> renewedAt = new HashMap<>();
+    private final Map<String, Long> followedAt = new HashMap<>();
+    /** By target: when this host learnt of the last message, which any host may have sent. */
+    private final Map<String, Long> postedAt = new HashMap<>();
 
     DarkDuty(Predicate<Wake> recording) {
         this.recording = recording;
@@ -63,9 +70,10 @@ final class DarkDuty implements Duty {
     }
 
     /** What the owner should know if the message would come later than asked. */
-    Optional<String> delay(String target) {
-        return on(target).stream().filter(message -> message.renewMs() > 0).findFirst().map(message ->
-                "to keep a reserve of the daily quota for alarms, dark= is renewed only every " + DurationText.words(message.renewMs()));
+    Optional<Finding> delay(Lane lane) {
+        return on(lane.traits.target()).stream().filter(message -> message.renewMs() > 0).findFirst().map(message -> Finding.trouble(
+                "dark_stretched", lane.spec.id(), "the daily quota of channel " + lane.spec.id() + " is short, so dark= is stretched, and"
+                + " a power cut is told only after up to 3 h", "keep dark= on one topic only; the quota is back at midnight UTC"));
     }
 
     @Override
@@ -82,8 +90,23 @@ final class DarkDuty implements Duty {
             renewAt.remove(target);
             return Optional.of(new Errand.Unschedule(messages.get(0)));
         }
-        return wake.hasCome(renewAt.getOrDefault(target, Long.MIN_VALUE)) && recording.test(wake)
+        return (isOvertaken(lane, state, wake) || wake.hasCome(renewAt.getOrDefault(target, Long.MIN_VALUE))) && recording.test(wake)
                 ? Optional.of(new Errand.Renew(messages.isEmpty() ? null : messages.get(0), darkMs)) : Optional.empty();
+    }
+
+    /** An app catches up on what was posted after its last message. So it never gets a scheduled one that is not the last to be posted. */
+    private boolean isOvertaken(Lane lane, DeliveryState state, Wake wake) {
+        String target = lane.traits.target();
+        state.channels.values().stream().filter(channel -> channel.traits.target().equals(target) || channel.spec.equals(lane.spec))
+                .flatMap(channel -> Stream.concat(MemoDuty.sent(channel, state), state.records.stream().filter(record ->
+                        record.value().channel().equals(channel.spec.id()) && record.value().verdict() == SendResult.Verdict.SENT)))
+                .forEach(sent -> postedAt.merge(target, sent.at(), Math::max));
+        return hasNewPost(target) && (lane.pacing.quotaLeft >= ServiceAnswer.Quota.RESERVE
+                || wake.hasCome(followedAt.getOrDefault(target, Long.MIN_VALUE) + SPARING_MS));
+    }
+
+    private boolean hasNewPost(String target) {
+        return postedAt.getOrDefault(target, Long.MIN_VALUE) > renewedAt.getOrDefault(target, Long.MAX_VALUE);
     }
 
     @Override
@@ -94,6 +117,10 @@ final class DarkDuty implements Duty {
         if (errand instanceof Errand.Unschedule cancel) {
             edits.add(Edit.remove(KIND, target + " " + cancel.message().id()));
         } else if (errand instanceof Errand.Renew renew && answer instanceof ServiceAnswer.Scheduled message) {
+            if (hasNewPost(target)) {
+                followedAt.put(target, begunAt);
+            }
+            renewedAt.put(target, begunAt);
             renewAt.put(target, begunAt + Math.max(renew.darkMs() / 3, message.renewMs()));
             edits.add(Edit.put(KIND, target + " " + message.id(),
                     Map.of("id", message.id(), "due", Long.toString(message.dueMs()), "renew", Long.toString(message.renewMs()))));

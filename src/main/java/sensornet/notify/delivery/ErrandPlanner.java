@@ -117,8 +117,7 @@ final class ErrandPlanner {
                 }
             }
         }
-        state.channels.forEach((id, channel) -> dark.delay(channel.traits.target())
-                .ifPresent(delay -> state.failedErrands.put(id, new Turn("", 0, 0, 0, 0, delay, false, ""))));
+        lanes.values().forEach(lane -> dark.delay(lane).ifPresent(state.findings::add));
         turns.stream().filter(turn -> rotas.containsKey(turn.key())).forEach(turn -> rotas.get(turn.key()).turn = turn);
         channelOf.forEach((key, channel) -> {
             if (rotas.get(key).isFailing()) {

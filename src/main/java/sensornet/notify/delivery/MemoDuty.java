@@ -62,6 +62,12 @@ final class MemoDuty implements Duty {
         return "sent " + channel.spec.id() + " " + about;
     }
 
+    /** The marks of what that channel has got. */
+    static Stream<Seen<DoneMark>> sent(ChannelState channel, DeliveryState state) {
+        String prefix = markKey(channel, "");
+        return state.marks.values().stream().filter(mark -> mark.key().startsWith(prefix));
+    }
+
     /** A status that is old by the wall clock is dropped; a summary is not lost to a wrong clock. */
     private static long expiresAt(Seen<Memo> memo) {
         return memo.value().isSummary() ? memo.at() + SUMMARY_MS : memo.since() + BRIEF_MS;

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,9 +80,24 @@ class ServicesTest {
     @Test
     void buttonsHaveAValidTopicNoLoginAndOnlyTheAlarmsThatAreShown() {
         WebCall call = ((NtfySender) sender("ntfy://tk_secret@box/" + "t".repeat(64) + "?reply=yes"))
-                .request(IntStream.range(0, 9).mapToObj(i -> saying("a" + i, "x".repeat(800))).toList(), "");
+                .request(IntStream.range(0, 9).mapToObj(i -> saying("a" + i, "x".repeat(220))).toList(), "");
         String buttons = call.headers.get("X-Actions");
         assertTrue(buttons.matches(".*\"http://box/\\w{58}-reply\".*\"ack a0 a1 a2 a3\".*") && !buttons.contains("secret"), buttons);
+    }
+
+    @Test
+    void anExcerptFitsAndNamesOrCountsEveryAlarm() {
+        Random random = new Random(1);
+        for (int round = 0; round < 200; round++) {
+            int count = 1 + random.nextInt(100);
+            int maxBytes = 400 + random.nextInt(3_000);
+            List<Notice> notices = IntStream.range(0, count)
+                    .mapToObj(i -> saying("[" + i + "]", "[" + i + "] " + "冷".repeat(random.nextInt(1 + random.nextInt(400))))).toList();
+            Bulletin.Excerpt shown = new Bulletin(notices, notice -> context.label(notice.sensor(), ""), Map::of).excerpt(maxBytes);
+            assertTrue(shown.text().getBytes(UTF_8).length <= maxBytes, shown.text());
+            assertEquals(notices.stream().map(Notice::alarm).filter(shown.text()::contains).toList(), shown.alarms());
+            assertTrue(shown.alarms().size() == count || shown.text().contains("and " + (count - shown.alarms().size()) + " more"));
+        }
     }
 
     @Test
@@ -91,6 +107,21 @@ class ServicesTest {
         new NtfyReplies(1_000_000, context::tapped).read(new ByteArrayInputStream(lines.getBytes(UTF_8)));
         assertEquals(List.of("UNKNOWN false", "UNKNOWN false", "STATUS false", "STATUS true"),
                 context.taps.stream().map(tap -> tap.button() + " " + tap.isFresh()).toList());
+    }
+
+    @Test
+    void aShortQuotaStretchesDarkToThreeHoursAtMost() {
+        NtfyEndpoint topic = new NtfyEndpoint(new ChannelUrl("ntfy://box/lab"), "http://" + server.address(), "lab");
+        NtfyQuota quota = new NtfyQuota(topic);
+        NtfySchedule schedule = new NtfySchedule(topic, quota, "5");
+        Errand.Renew renew = new Errand.Renew(new ServiceAnswer.Scheduled("probe", Long.MAX_VALUE, 0), 45 * 60_000);
+        server.answer(200, "{\"id\":\"x\",\"sequence_id\":\"probe\"}");
+        schedule.renew(renew, "lab");
+        for (int left = 250; left > 58; left--) {
+            quota.published(new WebCall.Reply(200, 0, "{}", 12 * 3_600_000));
+        }
+        assertEquals(150 * 60_000, ((ServiceAnswer.Scheduled) schedule.renew(renew, "lab").answer()).renewMs());
+        assertEquals("10800s", server.last().headers().getFirst("X-Delay"));
     }
 
     @Test

@@ -190,4 +190,24 @@ class ErrandsTest {
         assertEquals(List.of("test"), group.received("hook"));
         assertEquals(List.of(), group.any().logbook.all(DoneMark.KIND));
     }
+
+    @Test
+    void darkIsRenewedAfterEachMessageOfAnyHostButSparesTheReserveAndSaysWhenItIsStretched() {
+        group.service = (host, send) -> send.errand() == null && host.equals("c") ? SendResult.failed("no route")
+                : new SendResult(send.errand() instanceof Errand.AskQuota ? new ServiceAnswer.Quota(group.now < 2 * MINUTE ? 1 : 0.2)
+                : new ServiceAnswer.Scheduled("id", Long.MAX_VALUE, group.now < 2 * MINUTE ? 0 : 150 * MINUTE));
+        startThree(false, 45 * MINUTE, PHONE);
+        group.run(MINUTE);
+        group.hand(raised("f"));
+        group.run(MINUTE / 2);
+        assertEquals(List.of(), findings("a"));
+        group.any().logbook.append("", Memo.brief(Notice.digest(""), "s", "Status", "", "").edit());
+        for (String alarm : List.of("g", "h", "i")) {
+            group.run(MINUTE);
+            group.hand(raised(alarm));
+        }
+        group.run(2 * HOUR);
+        assertEquals(List.of(0L, 1L, 1L, 2L, 62L), group.errands(Errand.Renew.class).stream().map(t -> t.at() / MINUTE).toList());
+        assertTrue(findings("a").get(0).contains("dark= is stretched"));
+    }
 }
