@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
+import sensornet.group.GroupView;
+import sensornet.internal.health.Finding;
 import sensornet.logbook.EventLog;
 import sensornet.logbook.Logbook;
 import sensornet.protocol.GroupLogbook;
@@ -48,6 +51,13 @@ final class PeerLogbook implements AutoCloseable {
     /** A warning for the page and {@code status}, or null. */
     String trouble() {
         return thread.trouble();
+    }
+
+    /** @param group its monitor guards the state */
+    List<Finding> findings(GroupView group) {
+        synchronized (group) {
+            return LogbookFindings.of(log.state());
+        }
     }
 
     @Override

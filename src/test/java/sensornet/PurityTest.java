@@ -28,7 +28,8 @@ class PurityTest {
     private static final String ROOT = "sensornet";
     private static final List<String> PURE = List.of("shared", "logbook", "order", "group", "journal", "wire", "model", "payload");
     /** The pure packages under internal. */
-    private static final List<String> GENERAL = List.of("internal.quantity", "internal.series", "internal.text", "internal.time");
+    private static final List<String> GENERAL = List.of("internal.quantity", "internal.series", "internal.text", "internal.time",
+            "internal.capacity");
     private static final Pattern IMPURE = Pattern.compile(
             "java\\.net\\.|java\\.nio\\.(file|channels)|java\\.util\\.concurrent|java\\.time\\.(?!Duration\\b)|java\\.util\\.Timer"
                     + "|java\\.io\\.(?!ByteArrayOutputStream)|\\bThread\\b(?!s)|System\\.(nanoTime|currentTimeMillis|in|out|exit)"

@@ -1,12 +1,14 @@
 package sensornet.logbook;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import sensornet.internal.capacity.LogbookShare;
 
 /**
  * The state that follows from a set of events, in whatever order they are added: the puts that no event replaces. Since an event
@@ -26,8 +28,9 @@ public final class LogbookState {
     private final Map<String, Map<String, List<LogbookEvent>>> values = new HashMap<>();
     /** Puts that were replaced before they arrived. */
     private final Set<Slot> replacedEarly = new HashSet<>();
+    /** By the ordinal of the share. */
+    private final long[] valueBytes = new long[LogbookShare.values().length];
     private long clock;
-    private long valueBytes;
 
     /** Returns false if the event was there already. */
     public boolean add(LogbookEvent event) {
@@ -37,22 +40,23 @@ public final class LogbookState {
         ids.add(event.id());
         clock = Math.max(clock, event.clock());
         List<LogbookEvent> puts = new ArrayList<>(puts(event.kind(), event.key()));
-        valueBytes -= bytesOf(puts);
+        int share = LogbookShare.of(event.kind()).ordinal();
+        valueBytes[share] -= bytesOf(puts);
         puts.removeIf(put -> event.replaces().contains(put.id()));
         for (EventId id : event.replaces()) {
             Slot slot = new Slot(event.kind(), event.key(), id);
             if (!ids.contains(id) && replacedEarly.add(slot)) {
-                valueBytes += bytesOf(slot);
+                valueBytes[share] += bytesOf(slot);
             }
         }
         Slot own = new Slot(event.kind(), event.key(), event.id());
         if (replacedEarly.remove(own)) {
-            valueBytes -= bytesOf(own);
+            valueBytes[share] -= bytesOf(own);
         } else if (event.action() == Edit.Action.PUT) {
             puts.add(event);
             puts.sort(LogbookEvent.ORDER);
         }
-        valueBytes += bytesOf(puts);
+        valueBytes[share] += bytesOf(puts);
         Map<String, List<LogbookEvent>> keys = values.computeIfAbsent(event.kind(), kind -> new HashMap<>());
         keys.compute(event.key(), (key, before) -> puts.isEmpty() ? null : List.copyOf(puts));
         if (keys.isEmpty()) {
@@ -87,20 +91,41 @@ public final class LogbookState {
         return puts(kind, key).size();
     }
 
-    /** About how much of the heap this takes. */
-    long bytes() {
-        return valueBytes + (long) ids.rangeCount() * ID_BYTES;
+    /** No API. About how much of the heap that share takes. */
+    public long bytes(LogbookShare share) {
+        return share == LogbookShare.STARTS ? (long) ids.rangeCount() * ID_BYTES : valueBytes[share.ordinal()];
+    }
+
+    /** @throws LogbookFullException these edits of this peer would make a share grow beyond its limit */
+    void checkRoom(List<Edit> edits) {
+        Map<LogbookShare, Long> growths = new EnumMap<>(LogbookShare.class);
+        edits.forEach(edit -> growths.merge(LogbookShare.of(edit.kind()), growth(edit), Long::sum));
+        growths.forEach((share, growth) -> {
+            if (growth > 0 && bytes(share) + growth > share.limit()) {
+                throw new LogbookFullException(share.refusal());
+            }
+        });
+    }
+
+    /** The share that has no room for this event of another peer; empty if the event can be taken. */
+    Optional<LogbookShare> lacksRoom(LogbookEvent event) {
+        EventId id = event.id();
+        if (bytes(LogbookShare.STARTS) >= LogbookShare.STARTS.limit() && !ids.contains(id)
+                && !ids.contains(new EventId(id.origin(), Math.max(1, id.counter() - 1)))) {
+            return Optional.of(LogbookShare.STARTS);
+        }
+        return Optional.of(LogbookShare.of(event.kind())).filter(share -> !fits(event, share.limit() + LogbookShare.MERGE_BYTES));
     }
 
     /** By how much {@link #bytes} changes if this peer makes that edit. */
-    long growth(Edit edit) {
+    private long growth(Edit edit) {
         long replaced = edit.action() == Edit.Action.LOG ? 0 : bytesOf(puts(edit.kind(), edit.key()));
         return (edit.action() == Edit.Action.PUT ? bytesOf(edit) : 0) - replaced;
     }
 
-    /** Whether this is below the limit, or would not grow by that event. */
+    /** Whether the event's share is below the limit, or would not grow by it. */
     boolean fits(LogbookEvent event, long limit) {
-        if (bytes() < limit || ids.contains(event.id())) {
+        if (bytes(LogbookShare.of(event.kind())) < limit || ids.contains(event.id())) {
             return true;
         }
         long freed = bytesOf(puts(event.kind(), event.key()).stream().filter(put -> event.replaces().contains(put.id())).toList());

@@ -7,11 +7,13 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.group.GroupView;
 import sensornet.group.ViewListener;
+import sensornet.internal.capacity.LogbookShare;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.View;
@@ -31,8 +33,6 @@ public final class Replication implements ViewListener {
     /** While so much waits for the disk, nothing is pulled. Own appends may go on to twice that. */
     private static final long MAX_UNWRITTEN_BYTES = 1 << 20;
     private static final int MAX_WAITING = 10_000;
-    /** Of the heap, about. Events of others are taken up to twice that, since two full sides may merge. */
-    static final long MAX_STATE_BYTES = 8 << 20;
 
     private record Waiting(long position, long deadline, Consumer<Logbook.Outcome> done) {
     }
@@ -92,10 +92,7 @@ public final class Replication implements ViewListener {
         if (log.unwrittenBytes() > 2 * MAX_UNWRITTEN_BYTES || waiting.size() >= MAX_WAITING) {
             throw new LogbookFullException("too many changes wait to be written to the logbook; see the log of each host, and try again");
         }
-        long growth = edits.stream().mapToLong(log.state()::growth).sum();
-        if (growth > 0 && log.state().bytes() + growth > MAX_STATE_BYTES) {
-            throw new LogbookFullException("the logbook is full; remove rules, names or notes that are not needed any more");
-        }
+        log.state().checkRoom(edits);
     }
 
     private LogbookEvent make(long timeMs, String author, Edit edit) {
@@ -131,10 +128,11 @@ public final class Replication implements ViewListener {
             group.count("logbook_malformed");
             return false;
         }
-        if (!log.state().fits(event, 2 * MAX_STATE_BYTES)) {
+        Optional<LogbookShare> full = log.state().lacksRoom(event);
+        if (full.isPresent()) {
             group.count("logbook_full");
             if (!warnedOfFull) {
-                LOG.warn("The logbook is full, and takes only removals from other peers: remove rules, names or notes");
+                LOG.warn("The logbook is full, and takes no more of {} from other peers: {}", full.get().content(), full.get().remedy());
             }
             warnedOfFull = true;
             return false;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import sensornet.internal.capacity.LogbookShare;
 
 class LogbookStateTest {
     private final LogbookState a = new LogbookState();
@@ -70,7 +71,7 @@ class LogbookStateTest {
                 Collections.shuffle(events, random);
                 events.forEach(host::add);
                 assertEquals(hosts.get(0).all("name"), host.all("name"));
-                assertEquals(hosts.get(0).bytes(), host.bytes());
+                assertEquals(hosts.get(0).bytes(LogbookShare.OTHER), host.bytes(LogbookShare.OTHER));
             }
         }
     }
@@ -79,19 +80,20 @@ class LogbookStateTest {
     void removedKeysTakeNoMemory() {
         a.add(Events.churn(1, 1));
         a.add(Events.churn(1, 2));
-        long afterOne = a.bytes();
+        long afterOne = a.bytes(LogbookShare.OTHER);
         for (int n = 3; n <= 10_000; n++) {
             a.add(Events.churn(1, n));
         }
-        assertEquals(afterOne, a.bytes());
+        assertEquals(afterOne, a.bytes(LogbookShare.OTHER));
+        assertEquals(1, a.ids().rangeCount());
         assertEquals(List.of(), a.all("example"));
     }
 
     @Test
     void aFullStateTakesOnlyWhatMakesItSmaller() {
         a.add(Events.churn(1, 1));
-        assertFalse(a.fits(Events.churn(1, 3), a.bytes()));
-        assertFalse(a.fits(Events.churn(1, 4), a.bytes()));
-        assertTrue(a.fits(Events.churn(1, 2), a.bytes()));
+        assertFalse(a.fits(Events.churn(1, 3), a.bytes(LogbookShare.OTHER)));
+        assertFalse(a.fits(Events.churn(1, 4), a.bytes(LogbookShare.OTHER)));
+        assertTrue(a.fits(Events.churn(1, 2), a.bytes(LogbookShare.OTHER)));
     }
 }

@@ -148,6 +148,7 @@ public final class MemoryLogbooks {
         @Override
         public List<LogbookEvent> append(String author, List<Edit> edits, Consumer<Outcome> done) {
             synchronized (MemoryLogbooks.this) {
+                state.checkRoom(edits);
                 List<LogbookEvent> made = new ArrayList<>();
                 for (Edit edit : edits) {
                     LogbookEvent event = state.next(new EventId(origin, ++counter), wallClock.getAsLong(), roster.self(), author, edit);

@@ -13,7 +13,8 @@ import sensornet.internal.undo.UndoableImports;
 
 /** {@code peer import --list}. */
 final class ImportList {
-    private static final int LIMIT_MS = 10_000;
+    /** The peer reads its whole logbook for the old imports. */
+    private static final int LIMIT_MS = 300_000;
     private static final int MOST_SENSORS = 3;
 
     private ImportList() {

@@ -9,6 +9,7 @@ import java.util.Set;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.HostReports;
 import sensornet.internal.undo.CounterRange;
+import sensornet.internal.undo.OldImports;
 import sensornet.logbook.Edit;
 
 /** Leaves out the events that tell a person nothing new: the bookkeeping of alarms and of their delivery. */
@@ -23,7 +24,7 @@ final class LogbookNews implements LogbookText.Filter {
     @Override
     public boolean shows(Map<?, ?> event, Map<?, ?> fields) {
         String kind = text(event, "kind");
-        if (kind.equals(CounterRange.KIND) || kind.equals(HostReports.KIND)
+        if (kind.equals(CounterRange.KIND) || kind.equals(HostReports.KIND) || OldImports.isBookkeeping(kind, fields)
                 || kind.startsWith("summary.") || kind.startsWith("alarm.") && text(fields, Edit.SUMMARY).isEmpty()) {
             return false;
         }

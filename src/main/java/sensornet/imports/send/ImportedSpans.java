@@ -52,12 +52,15 @@ public final class ImportedSpans implements ImportedRows {
     }
 
     /**
-     * Many spans share an event, since the logbook keeps each in memory for good.
-     *
      * @param summary a sentence for {@code peer logbook}
      * @throws sensornet.logbook.LogbookFullException nothing was declared
      */
     void declare(String id, String author, String summary, List<ImportSpan> spans, Consumer<Logbook.Outcome> done) {
+        logbook.append(author, edits(id, summary, spans), done).forEach(this::learn);
+    }
+
+    /** No API. Many spans share an event, since the logbook keeps each in memory. */
+    public static List<Edit> edits(String id, String summary, List<ImportSpan> spans) {
         List<Edit> edits = new ArrayList<>();
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < spans.size(); i++) {
@@ -69,7 +72,7 @@ public final class ImportedSpans implements ImportedRows {
                 text.setLength(0);
             }
         }
-        logbook.append(author, edits, done).forEach(this::learn);
+        return edits;
     }
 
     private synchronized void learn(LogbookEvent event) {

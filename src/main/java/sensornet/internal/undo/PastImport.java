@@ -1,11 +1,13 @@
 package sensornet.internal.undo;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.imports.send.ImportSpan;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
@@ -25,22 +27,37 @@ public record PastImport(String id, long at, String by, String summary, List<Imp
     static final String UNDO = "import.undo";
     static final int ID_LENGTH = 8;
 
-    /** The oldest first. */
+    /** The recent ones and all that were undone, the oldest first. {@link OldImports} has the others. */
     public static List<PastImport> all(Logbook logbook) {
-        Map<String, List<CounterRange>> ranges = logbook.all(CounterRange.KIND).stream().flatMap(event -> CounterRange.of(event).stream())
-                .collect(Collectors.groupingBy(CounterRange::importId));
-        Map<String, List<LogbookEvent>> declared = logbook.all(KIND).stream()
+        return of(eventsInForce(logbook), logbook);
+    }
+
+    /** The declarations and the ranges. */
+    static List<LogbookEvent> eventsInForce(Logbook logbook) {
+        return Stream.concat(logbook.all(KIND).stream(), logbook.all(CounterRange.KIND).stream()).toList();
+    }
+
+    /** Those that these events declare, the oldest first. */
+    static List<PastImport> of(Collection<LogbookEvent> events, Logbook logbook) {
+        Map<String, List<CounterRange>> ranges = events.stream().filter(event -> event.kind().equals(CounterRange.KIND))
+                .flatMap(event -> CounterRange.of(event).stream()).collect(Collectors.groupingBy(CounterRange::importId));
+        Map<String, List<LogbookEvent>> declared = events.stream()
+                .filter(event -> event.kind().equals(KIND) && !idOf(event).equals(OldImports.FOLDED))
+                .map(OldImports::original).sorted(LogbookEvent.ORDER)
                 .collect(Collectors.groupingBy(PastImport::idOf, LinkedHashMap::new, Collectors.toList()));
         return declared.entrySet().stream().map(each -> {
             LogbookEvent first = each.getValue().get(0);
-            List<ImportSpan> spans = each.getValue().stream().flatMap(event -> Arrays.stream(event.field("spans").split(" ")))
-                    .flatMap(text -> ImportSpan.parse(text).stream()).toList();
-            return new PastImport(each.getKey(), first.timeMs(), first.author(), first.field(Edit.SUMMARY), spans,
+            return new PastImport(each.getKey(), first.timeMs(), first.author(), first.field(Edit.SUMMARY), spansOf(each.getValue()),
                     ranges.getOrDefault(each.getKey(), List.of()), logbook.get(UNDO, each.getKey()));
         }).toList();
     }
 
-    private static String idOf(LogbookEvent event) {
+    static List<ImportSpan> spansOf(List<LogbookEvent> events) {
+        return events.stream().flatMap(event -> Arrays.stream(event.field("spans").split(" ")))
+                .flatMap(text -> ImportSpan.parse(text).stream()).toList();
+    }
+
+    static String idOf(LogbookEvent event) {
         return event.field("id").isEmpty() ? event.key().substring(0, Math.min(ID_LENGTH, event.key().length())) : event.field("id");
     }
 
@@ -48,8 +65,8 @@ public record PastImport(String id, long at, String by, String summary, List<Imp
      * @param id or {@code last}, which is the newest also when that is undone: a command that is repeated must not undo a second one
      * @throws IllegalArgumentException with one line, if there is no such import or its rows are not known
      */
-    static PastImport toUndo(Logbook logbook, String id) {
-        PastImport found = all(logbook).stream().filter(each -> id.equals("last") || each.id.equalsIgnoreCase(id))
+    static PastImport toUndo(List<PastImport> all, String id) {
+        PastImport found = all.stream().filter(each -> id.equals("last") || each.id.equalsIgnoreCase(id))
                 .reduce((earlier, later) -> later).orElseThrow(() -> new IllegalArgumentException(id.equals("last")
                         ? "nothing has been imported" : "there is no import " + Texts.shown(id) + ": import --list shows the ids"));
         if (found.ranges.isEmpty()) {

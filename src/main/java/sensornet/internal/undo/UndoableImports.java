@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import sensornet.imports.send.ImportDesk;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
@@ -31,6 +32,8 @@ public final class UndoableImports {
     private final ImportDesk desk;
     private final Logbook logbook;
     private final UndoneRows undone;
+    private final OldImports old;
+    private final ImportUpkeep upkeep;
     /** Guards the two below, and keeps the rows of one import out of the range of another. */
     private final ReentrantLock turn = new ReentrantLock(true);
     private final OwnRanges ranges;
@@ -42,6 +45,9 @@ public final class UndoableImports {
         this.logbook = logbook;
         this.undone = undone;
         ranges = new OwnRanges(protocol, logbook);
+        old = new OldImports(logbook);
+        upkeep = new ImportUpkeep(logbook, old, System::currentTimeMillis, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+        logbook.addListener(upkeep);
     }
 
     /** As {@link ImportDesk#answer}, and for {@link #FINISH}. */
@@ -57,9 +63,16 @@ public final class UndoableImports {
     }
 
     private String declare(String given, String author, byte[] body) throws IOException {
-        String id = given.isEmpty() ? UUID.randomUUID().toString().substring(0, PastImport.ID_LENGTH) : given;
+        upkeep.fold();
+        String id = given.isEmpty() ? newId() : given;
         String lines = new String(body, StandardCharsets.UTF_8).stripTrailing() + '\n' + id;
         return desk.answer(ImportDesk.DECLARE, author, lines.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** With the id of an import that was undone, the new one would count as undone. */
+    private String newId() {
+        return Stream.generate(() -> UUID.randomUUID().toString().substring(0, PastImport.ID_LENGTH))
+                .filter(id -> logbook.get(PastImport.UNDO, id).isEmpty()).findFirst().orElseThrow();
     }
 
     private String inTurn(String path, String id, String author, byte[] body) throws IOException {
@@ -115,7 +128,7 @@ public final class UndoableImports {
 
     /** The answer of {@link #LIST}, the newest first. */
     public String list() {
-        List<PastImport> all = PastImport.all(logbook);
+        List<PastImport> all = old.listed();
         JsonWriter json = new JsonWriter().beginObject().name("imports").beginArray();
         for (int i = all.size() - 1; i >= 0; i--) {
             ImportListing.of(all.get(i)).write(json);
@@ -131,12 +144,13 @@ public final class UndoableImports {
      * @throws LogbookFullException nothing was undone
      */
     public String undo(String id, String author, Consumer<Logbook.Outcome> done) {
-        PastImport past = PastImport.toUndo(logbook, id);
+        OldImports.Undo undo = old.undo(id);
+        PastImport past = undo.past();
         if (past.undone().isPresent()) {
             done.accept(Logbook.Outcome.CONFIRMED);
             return "The " + past.summary() + " (" + past.id() + ") is undone already. To undo another, give its id from import --list.";
         }
-        logbook.append(author, List.of(past.undoing()), done);
+        logbook.append(author, undo.edits(), done);
         undone.changed();
         return "Undid the " + past.summary() + " (" + past.id() + ").\nIts rows are left out of charts, exports and reports, except on"
                 + " hosts with an earlier release. The CSV files keep them. The file can be imported again.";

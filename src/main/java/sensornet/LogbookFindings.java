@@ -1,0 +1,31 @@
+package sensornet;
+
+import java.util.ArrayList;
+import java.util.List;
+import sensornet.internal.capacity.LogbookShare;
+import sensornet.internal.health.Finding;
+import sensornet.logbook.LogbookState;
+
+/** Says in time that the logbook runs out of room. Hosts with the same events find the same, in the same words. */
+final class LogbookFindings {
+    private static final int NEARLY_FULL_PERCENT = 80;
+
+    private LogbookFindings() {
+    }
+
+    static List<Finding> of(LogbookState state) {
+        List<Finding> found = new ArrayList<>();
+        for (LogbookShare share : LogbookShare.values()) {
+            if (state.bytes(share) * 100 > share.limit() * NEARLY_FULL_PERCENT) {
+                boolean endangersAlarms = share == LogbookShare.ALARMS || share == LogbookShare.STARTS;
+                found.add(new Finding("logbook_full", endangersAlarms ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, share.content(),
+                        "the logbook has used more than " + NEARLY_FULL_PERCENT + " % of its room for " + share.content(), share.remedy()));
+            }
+        }
+        if (state.all("alarm.raised").size() >= LogbookShare.MAX_OPEN_ALARMS) {
+            found.add(Finding.trouble("too_many_alarms", "", LogbookShare.MAX_OPEN_ALARMS + " alarms are open, so further ones may wait",
+                    "repair or hide their sensors, or change their rule"));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,46 @@
+package sensornet.internal.undo;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import sensornet.imports.send.ImportSpan;
+
+/** Makes few spans of many. Every time that one of them covers stays covered. */
+final class JoinedSpans {
+    private JoinedSpans() {
+    }
+
+    /**
+     * A measured reading in a gap that is closed counts as imported from then on. So those gaps are closed that are shortest for their age,
+     * and never one in which readings are still to come.
+     *
+     * @param gaps so many of the past stay open, for all sensors together
+     * @param now milliseconds since 1970
+     */
+    static List<ImportSpan> of(List<ImportSpan> spans, int gaps, long now) {
+        List<ImportSpan> apart = join(spans.stream()
+                .sorted(Comparator.comparing(ImportSpan::sensor).thenComparingLong(ImportSpan::from)).toList(), Set.of());
+        Comparator<Integer> byWeight = Comparator.comparingDouble(
+                i -> (double) (apart.get(i).from() - apart.get(i - 1).to()) / (now - apart.get(i).from()));
+        return join(apart, IntStream.range(1, apart.size())
+                .filter(i -> apart.get(i).sensor().equals(apart.get(i - 1).sensor()) && apart.get(i).from() < now)
+                .boxed().sorted(byWeight.reversed()).skip(gaps).map(apart::get).collect(Collectors.toSet()));
+    }
+
+    /** Joins each span to the one before, if they overlap or it is one of {@code afterClosedGap}. */
+    private static List<ImportSpan> join(List<ImportSpan> sorted, Set<ImportSpan> afterClosedGap) {
+        List<ImportSpan> joined = new ArrayList<>();
+        for (ImportSpan span : sorted) {
+            ImportSpan last = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+            if (last != null && last.sensor().equals(span.sensor()) && (span.from() <= last.to() || afterClosedGap.contains(span))) {
+                joined.set(joined.size() - 1, new ImportSpan(span.sensor(), last.from(), Math.max(last.to(), span.to())));
+            } else {
+                joined.add(span);
+            }
+        }
+        return joined;
+    }
+}

@@ -1,0 +1,144 @@
+package sensornet.internal.undo;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.imports.send.ImportedSpans;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+
+/**
+ * Keeps old imports out of the logbook's memory. They are <i>folded</i>: their events are removed, and one declaration takes over their
+ * spans, so that their rows stay imported, also for hosts of earlier releases. The file still has the events. An import that is undone
+ * needs them in force, so it is never folded, or is <i>restored</i>. Any thread; hosts may do either at the same time.
+ */
+public final class OldImports {
+    /** The id of the declaration that stands for all folded imports. */
+    static final String FOLDED = "earlier";
+    /** A fold leaves so many declarations. An import has one for about 50 sensors, and usually one range. */
+    private static final int RECENT = 200;
+    private static final int FOLD_AT_EVENTS = 4 * RECENT;
+    private static final int OPEN_GAPS = 1_000;
+    /** More than release 0.4.0 had room for. */
+    private static final int MOST_READ = 8_000;
+    /** The field of a restored event that has the clock, time and author of the first one. */
+    private static final String ORIGINAL = "original";
+    private static final Pattern ORIGINAL_FORM = Pattern.compile("(?s)(\\d{1,18}) (\\d{1,18}) (.*)");
+
+    /** An import that is to be undone, and the edits that do it; none if it is undone already. */
+    record Undo(PastImport past, List<Edit> edits) {
+    }
+
+    private final Logbook logbook;
+
+    OldImports(Logbook logbook) {
+        this.logbook = logbook;
+    }
+
+    /** Whether an event only folds or restores, and so is no news to a person. */
+    public static boolean isBookkeeping(String kind, Map<?, ?> fields) {
+        return kind.equals(PastImport.KIND) && (fields.isEmpty() || FOLDED.equals(fields.get("id")) || fields.containsKey(ORIGINAL));
+    }
+
+    /** The edits of a fold, if one is due. The new declaration comes first, since a crash may keep only the first edits. */
+    List<Edit> fold(long now) {
+        List<LogbookEvent> inUse = eventsInUse();
+        if (inUse.size() < FOLD_AT_EVENTS) {
+            return List.of();
+        }
+        Set<String> recent = recentIds(inUse);
+        List<LogbookEvent> old = Stream.concat(inUse.stream().filter(event -> !recent.contains(PastImport.idOf(event))), folded()).toList();
+        List<Edit> puts = ImportedSpans.edits(FOLDED, "import of earlier files", JoinedSpans.of(PastImport.spansOf(old), OPEN_GAPS, now));
+        Set<String> rewritten = puts.stream().map(Edit::key).collect(Collectors.toSet());
+        return Stream.concat(puts.stream(), old.stream().filter(event -> !rewritten.contains(event.key()))
+                .map(event -> Edit.remove(event.kind(), event.key()))).toList();
+    }
+
+    private Stream<LogbookEvent> folded() {
+        return logbook.all(PastImport.KIND).stream().filter(event -> PastImport.idOf(event).equals(FOLDED));
+    }
+
+    /** Of the imports that are neither folded nor undone. */
+    private List<LogbookEvent> eventsInUse() {
+        Set<String> others = undoneIds();
+        others.add(FOLDED);
+        return PastImport.eventsInForce(logbook).stream().filter(event -> !others.contains(PastImport.idOf(event))).toList();
+    }
+
+    private Set<String> undoneIds() {
+        return logbook.all(PastImport.UNDO).stream().map(LogbookEvent::key).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static Set<String> recentIds(List<LogbookEvent> inUse) {
+        return inUse.stream().filter(event -> event.kind().equals(PastImport.KIND)).sorted(LogbookEvent.ORDER.reversed()).limit(RECENT)
+                .map(PastImport::idOf).collect(Collectors.toSet());
+    }
+
+    /** As {@link PastImport#toUndo}. For an old import it reads the file, since a fold that was cut short may have left only a part. */
+    Undo undo(String id) {
+        boolean isWhole = id.equals("last") || recentIds(eventsInUse()).contains(id) || folded().findAny().isEmpty();
+        List<LogbookEvent> events = isWhole ? PastImport.eventsInForce(logbook) : read(id::equalsIgnoreCase);
+        PastImport past = PastImport.toUndo(PastImport.of(events, logbook), id);
+        Stream<Edit> restored = isWhole ? Stream.empty() : events.stream().map(OldImports::restoring);
+        return new Undo(past, past.undone().isPresent() ? List.of() : Stream.concat(restored, Stream.of(past.undoing())).toList());
+    }
+
+    /** Restores the imports that one host has undone while another folded them. It reads the file only if there are any. */
+    List<Edit> restoreUndone() {
+        Set<String> lost = undoneIds();
+        if (!lost.isEmpty()) {
+            PastImport.all(logbook).stream().filter(past -> !past.ranges().isEmpty()).forEach(past -> lost.remove(past.id()));
+        }
+        List<LogbookEvent> events = lost.isEmpty() ? List.of() : read(lost::contains);
+        // If a damaged file has no more than what is in force, each restoration would cause the next.
+        return events.stream().allMatch(event -> logbook.get(event.kind(), event.key()).isPresent()) ? List.of()
+                : events.stream().map(OldImports::restoring).toList();
+    }
+
+    /** Those in force and the newest of the folded ones, the oldest first. */
+    List<PastImport> listed() {
+        return folded().findAny().isEmpty() ? PastImport.all(logbook) : PastImport.of(read(id -> !id.equals(FOLDED)), logbook);
+    }
+
+    /** The declarations and ranges with such an id, in force or not. One reader at a time, since each may take some megabytes. */
+    private synchronized List<LogbookEvent> read(Predicate<String> isWanted) {
+        Map<String, LogbookEvent> byKey = new LinkedHashMap<>();
+        logbook.history(event -> {
+            if ((event.kind().equals(PastImport.KIND) || event.kind().equals(CounterRange.KIND)) && event.action() == Edit.Action.PUT
+                    && isWanted.test(PastImport.idOf(event))) {
+                byKey.merge(event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
+                if (byKey.size() > MOST_READ) {
+                    byKey.remove(byKey.keySet().iterator().next());
+                }
+            }
+            return true;
+        });
+        PastImport.eventsInForce(logbook).stream().filter(event -> isWanted.test(PastImport.idOf(event)))
+                .forEach(event -> byKey.put(event.key(), event));
+        return List.copyOf(byKey.values());
+    }
+
+    private static Edit restoring(LogbookEvent event) {
+        Map<String, String> fields = new HashMap<>(event.fields());
+        fields.putIfAbsent(ORIGINAL, event.clock() + " " + event.timeMs() + " " + event.author());
+        return Edit.put(event.kind(), event.key(), fields);
+    }
+
+    /** A restored import keeps its date, its author and its place in the list. */
+    static LogbookEvent original(LogbookEvent event) {
+        Matcher first = ORIGINAL_FORM.matcher(event.field(ORIGINAL));
+        return !first.matches() || first.group(3).length() > LogbookEvent.MAX_AUTHOR ? event
+                : new LogbookEvent(event.id(), Long.parseLong(first.group(1)), Long.parseLong(first.group(2)), event.host(), first.group(3),
+                        event.replaces(), event.edit());
+    }
+}

@@ -1,0 +1,64 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import sensornet.internal.capacity.LogbookShare;
+import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookFullException;
+import sensornet.notify.delivery.ChannelSpec;
+
+class CrowdedAlarmTest {
+    private final AlarmGroup g = new AlarmGroup().start("c");
+
+    private long told(Notice.State state) {
+        return g.received.stream().filter(notice -> notice.state() == state).count();
+    }
+
+    @Test
+    void noKindThatPilesUpTakesTheRoomOfAnAlarm() throws RuleException {
+        for (String kind : List.of("import", "note", "name", "later.kind")) {
+            assertThrows(LogbookFullException.class, () -> IntStream.range(0, 50_000)
+                    .forEach(i -> g.member("c").logbook.append("", Edit.put(kind, "k" + i, Map.of()))));
+        }
+        g.member("c").logbook.append("", Edit.put("findings", "c", Map.of("text", "x".repeat(2_000))));
+        g.reports("freezer", -20);
+        g.add("freezer above -15");
+        g.reports("freezer", 3);
+        g.run(AlarmGroup.MINUTE);
+        g.reports("freezer", -20);
+        g.run(5 * AlarmGroup.MINUTE);
+        assertEquals(List.of(1L, 1L), List.of(told(Notice.State.RAISED), told(Notice.State.CLEARED)));
+    }
+
+    @Test
+    void eachAlarmThatIsRaisedHasRoomForItsAllClearAndAnotherKindStillRings() throws RuleException {
+        g.channels = List.of(ChannelSpec.of("ops", ChannelSpec.Kind.NTFY, 0));
+        g.start("c");
+        allReport(-20, 1);
+        g.reports("door", 1);
+        g.add("s* above -15");
+        g.add("door silent for 1m");
+        allReport(3, 3);
+        assertEquals(LogbookShare.MAX_OPEN_ALARMS, g.member("c").logbook.all(AlarmBook.RAISED).size());
+        g.stops("door");
+        allReport(3, 12);
+        assertEquals(LogbookShare.MAX_OPEN_ALARMS + 1, told(Notice.State.RAISED));
+        allReport(-20, 12);
+        assertTrue(told(Notice.State.CLEARED) >= LogbookShare.MAX_OPEN_ALARMS);
+    }
+
+    private void allReport(double value, int times) {
+        for (int time = 0; time < times; time++) {
+            for (int i = 0; i < LogbookShare.MAX_OPEN_ALARMS + 50; i++) {
+                g.record("c", "s" + i, g.wall("c"), Rule.TEMPERATURE, value);
+            }
+            g.run(20 * AlarmGroup.SECOND);
+        }
+    }
+}
