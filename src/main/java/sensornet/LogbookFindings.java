@@ -22,10 +22,6 @@ final class LogbookFindings {
                         "the logbook has used more than " + NEARLY_FULL_PERCENT + " % of its room for " + share.content(), share.remedy()));
             }
         }
-        if (state.all("alarm.raised").size() >= LogbookShare.MAX_OPEN_ALARMS) {
-            found.add(Finding.trouble("too_many_alarms", "", LogbookShare.MAX_OPEN_ALARMS + " alarms are open, so further ones may wait",
-                    "repair or hide their sensors, or change their rule"));
-        }
         return found;
     }
 }

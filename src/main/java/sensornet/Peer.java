@@ -21,6 +21,7 @@ import sensornet.base.TimerThread;
 import sensornet.group.Effects;
 import sensornet.group.Settings;
 import sensornet.internal.calibration.TemperatureOffsets;
+import sensornet.internal.host.ExitMarks;
 import sensornet.internal.host.Programs;
 import sensornet.journal.JournalState;
 import sensornet.journal.Recovered;
@@ -132,13 +133,21 @@ public final class Peer {
             peer.close();
             throw new PeerFailure(e.getMessage(), e);
         }
+        long started = System.nanoTime();
         Exit why = peer.exit.join();
         peer.close();
         if (why.code() != 0) {
-            peer.services.alarms().tellFailure(why.reason());
+            if (System.nanoTime() - started >= ExitMarks.REPAIRED.toNanos()) {
+                peer.exitMarks().forget();
+            }
+            peer.services.alarms().tellFailure(why.reason(), peer.exitMarks());
             throw new PeerFailure(why.reason());
         }
         return 0;
+    }
+
+    private ExitMarks exitMarks() {
+        return ExitMarks.of(config.peerIdGiven() ? config.peerId() : "", config.dataDir(), config.logDir());
     }
 
     /** Steps that can fail (data directory, port) come first, then those that change files. */
@@ -359,6 +368,7 @@ public final class Peer {
         }
         Exit why = exit.getNow(null);
         if (why != null && why.code() == 0) {
+            exitMarks().forget();
             LOG.info("Peer {} has left the network", config.peerId());
         }
     }

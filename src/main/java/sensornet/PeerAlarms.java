@@ -28,6 +28,7 @@ import sensornet.http.AlarmService;
 import sensornet.http.ChangeRefused;
 import sensornet.http.LogbookChanges;
 import sensornet.internal.health.Finding;
+import sensornet.internal.host.ExitMarks;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
 import sensornet.logbook.Edit;
@@ -241,13 +242,14 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
      * This peer has to exit, and tells its channels directly: its disk may take no more events. It does not count on the other members,
      * whose disks hold the same record and may be as full.
      */
-    void tellFailure(String reason) {
+    void tellFailure(String reason, ExitMarks told) {
         String self = logbook.roster().self();
         long now = System.currentTimeMillis();
         // One key for an hour, since a service manager may start it again and again.
-        notifier.sendDirectly(new Notice(Notice.digest("exit " + self + " " + now / 3_600_000), Notice.State.RAISED, 0,
+        String id = Notice.digest("exit " + self + " " + ExitMarks.cause(reason) + " " + now / 3_600_000);
+        notifier.sendDirectly(new Notice(id, Notice.State.RAISED, 0,
                 "host " + self + " missing", "", self, null, now, "Host " + self + " stops recording and watching: " + reason, ""),
-                LAST_MESSAGE_MS);
+                LAST_MESSAGE_MS, (channel, send) -> told.once(reason, channel, now, send));
     }
 
     /** Call it while the logbook still works, so that messages under way are recorded as sent. */

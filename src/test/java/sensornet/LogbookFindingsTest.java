@@ -13,7 +13,7 @@ import sensornet.logbook.LogbookState;
 class LogbookFindingsTest {
     @ParameterizedTest
     @CsvSource({"note, 1000, ''", "note, 1500, logbook_full ADVICE", "import, 3000, logbook_full ADVICE",
-        "message, 12000, logbook_full TROUBLE", "alarm.raised, 1999, ''", "alarm.raised, 2000, too_many_alarms TROUBLE"})
+        "message, 12000, logbook_full TROUBLE"})
     void aShareThatIsNearlyFullIsAFinding(String kind, int values, String expected) {
         LogbookState state = new LogbookState();
         Map<String, String> fields = Map.of("text", "x".repeat(2_000));

@@ -2,12 +2,10 @@ package sensornet.alarm;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import sensornet.internal.capacity.LogbookShare;
 import sensornet.logbook.Edit;
 
 /**
@@ -19,8 +17,6 @@ final class Decisions {
     /** Longer than a message is kept for a channel that fails. */
     private static final long SPENT_MS = 8 * Spans.DAY;
     private static final int MAX_SPENT = 500;
-    /** So many of each kind can always be open: thousands of silent sensors must not keep a thaw from being told. */
-    private static final int RESERVED_OPEN = 100;
     /** A peer without a fixed id that keeps restarting is a new host each time. */
     private static final int MAX_STARTS = 500;
 
@@ -29,7 +25,6 @@ final class Decisions {
     private final AllClear allClear;
     private final Now now;
     private final List<Edit> edits = new ArrayList<>();
-    private final Map<Alarm.Kind, Integer> openByKind = new EnumMap<>(Alarm.Kind.class);
 
     Decisions(Assessment result, AllClear allClear) {
         this.allClear = allClear;
@@ -50,9 +45,8 @@ final class Decisions {
                 "Host " + host + " is back")));
         book.raised.all().forEach(this::follow);
         result.renewals.values().forEach(renewal -> raise(renewal.alarm(), renewal.step(), false));
-        book.raised.all().forEach(open -> openByKind.merge(open.value().source().kind(), 1, Integer::sum));
         result.findings.forEach((topic, alarm) -> {
-            if (result.open(topic).isEmpty() && result.isDue(result.heldUntil(alarm)) && admits(alarm.source().kind())) {
+            if (result.open(topic).isEmpty() && result.isDue(result.heldUntil(alarm))) {
                 raise(alarm, 0, false);
             }
         });
@@ -73,16 +67,6 @@ final class Decisions {
             clear(late.ending(), true, Map.of("open", "0", "recovered", Boolean.toString(late.isFlapping()), "late", "true"));
         }
         return edits;
-    }
-
-    /** Counts one more open alarm, if the logbook has room for its whole life. If not, it is raised when others have ended. */
-    private boolean admits(Alarm.Kind kind) {
-        boolean hasRoom = openByKind.getOrDefault(kind, 0) < RESERVED_OPEN
-                || openByKind.values().stream().mapToInt(Integer::intValue).sum() < LogbookShare.MAX_OPEN_ALARMS;
-        if (hasRoom) {
-            openByKind.merge(kind, 1, Integer::sum);
-        }
-        return hasRoom;
     }
 
     private void raise(Alarm alarm, long step, boolean isLate) {

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -152,10 +153,19 @@ public final class Notifier implements AutoCloseable {
      * @param waitMs the longest that this call blocks
      */
     public void sendDirectly(Notice notice, long waitMs) {
+        sendDirectly(notice, waitMs, (channel, send) -> send.getAsBoolean());
+    }
+
+    /** No API. The gate gets the id of each channel and may run the sending, which says whether it worked. */
+    public void sendDirectly(Notice notice, long waitMs, BiConsumer<String, BooleanSupplier> gate) {
         Threads.join(waitMs, senders.entrySet().stream().filter(channel -> channel.getValue().kind() != ChannelSpec.Kind.PING)
                 .map(channel -> Threads.start("notify-" + channel.getKey(), () -> {
                     Send send = new Send(ChannelSpec.of(channel.getKey(), channel.getValue().kind(), 0), List.of(notice));
-                    log(send, new ChannelRequest(send, channel.getValue(), around).run());
+                    gate.accept(channel.getKey(), () -> {
+                        SendResult result = new ChannelRequest(send, channel.getValue(), around).run();
+                        log(send, result);
+                        return result.isSent();
+                    });
                 })).toArray(Thread[]::new));
     }
 

@@ -2,13 +2,11 @@ package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import sensornet.internal.capacity.LogbookShare;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookFullException;
 import sensornet.notify.delivery.ChannelSpec;
@@ -37,26 +35,23 @@ class CrowdedAlarmTest {
     }
 
     @Test
-    void eachAlarmThatIsRaisedHasRoomForItsAllClearAndAnotherKindStillRings() throws RuleException {
+    void allAlarmsThatCanBeOpenHaveRoomForTheirAllClears() throws RuleException {
         g.channels = List.of(ChannelSpec.of("ops", ChannelSpec.Kind.NTFY, 0));
         g.start("c");
         allReport(-20, 1);
-        g.reports("door", 1);
-        g.add("s* above -15");
-        g.add("door silent for 1m");
-        allReport(3, 3);
-        assertEquals(LogbookShare.MAX_OPEN_ALARMS, g.member("c").logbook.all(AlarmBook.RAISED).size());
-        g.stops("door");
+        g.add("s0* above -15");
+        g.add("s1* above -15");
         allReport(3, 12);
-        assertEquals(LogbookShare.MAX_OPEN_ALARMS + 1, told(Notice.State.RAISED));
+        assertEquals(Assessment.MAX_OPEN, told(Notice.State.RAISED));
+        g.ask((desk, now) -> desk.acknowledge("s*", "", now));
         allReport(-20, 12);
-        assertTrue(told(Notice.State.CLEARED) >= LogbookShare.MAX_OPEN_ALARMS);
+        assertEquals(Assessment.MAX_OPEN, told(Notice.State.CLEARED));
     }
 
     private void allReport(double value, int times) {
         for (int time = 0; time < times; time++) {
-            for (int i = 0; i < LogbookShare.MAX_OPEN_ALARMS + 50; i++) {
-                g.record("c", "s" + i, g.wall("c"), Rule.TEMPERATURE, value);
+            for (int i = 0; i < Assessment.MAX_OPEN; i++) {
+                g.record("c", "s" + i % 2 + i, g.wall("c"), Rule.TEMPERATURE, value);
             }
             g.run(20 * AlarmGroup.SECOND);
         }

@@ -8,11 +8,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.imports.send.ImportSpan;
+import sensornet.imports.send.ImportedSpans;
+import sensornet.logbook.Edit;
+import sensornet.logbook.EventId;
+import sensornet.logbook.EventText;
 import sensornet.logbook.Events;
+import sensornet.logbook.LogbookEvent;
+import sensornet.notify.StandIn;
 import sensornet.store.RealDisk;
 import sensornet.store.logbook.LogbookFile;
 
@@ -90,6 +101,38 @@ class LogbookIT {
         repaired.awaitLogged("moved 1 damaged lines of the logbook");
         Await.until("it has all three", () -> ourLines(repaired).size() == 3);
         assertEquals(ourLines(sound), ourLines(repaired));
+    }
+
+    @Test
+    void aThawIsToldAndAnImportUndoneThoughImportsAndStartsHadFilledTheLogbook() throws IOException {
+        List<Edit> edits = new ArrayList<>();
+        for (int i = 0; i < 3_600; i++) {
+            String id = Integer.toHexString(0x1000_0000 + i);
+            edits.addAll(ImportedSpans.edits(id, "import of x.csv", List.of(new ImportSpan("logger", 10 * i, 10 * i + 5))));
+            edits.add(Edit.put("import.rows", id, Map.of("id", id, "origin", "p1", "after", "" + i, "up_to", "" + (i + 1))));
+        }
+        edits.addAll(Collections.nCopies(85_000, Edit.log("example", "", Map.of())));
+        try (LogbookFile file = new LogbookFile(new RealDisk(Files.createDirectories(directory("p1"))))) {
+            file.append(IntStream.range(0, edits.size()).mapToObj(i -> EventText.encode(
+                    new LogbookEvent(new EventId(i + 1, 1), i + 1, 0, "p1", "", List.of(), edits.get(i)))).toList());
+        }
+        long planted = size("p1");
+        try (StandIn webhook = new StandIn()) {
+            PeerProcess full = start("p1", PRESENT);
+            PeerProcess sender = peers.startPlain("p0", List.of("--sensor", "none", "--notify", "http://" + webhook.address() + "/",
+                    "--broadcast-port", "" + peers.broadcastPort()));
+            Peers.awaitOneGroup(List.of(full, sender));
+            Await.until("the new host has the folded imports", Duration.ofMinutes(3),
+                    () -> size("p1") > planted + 100_000 && size("p0") >= size("p1"));
+            full.feed(List.of("DATA|freezer||3||"));
+            String data = peers.dir().resolve("data").toString();
+            assertEquals(0, Jar.run("alarm", "add", "freezer above -15", "--data-dir", data, "--peer", full.httpAddress()).code());
+            full.feed(List.of("DATA|freezer||4||"));
+            Await.until("the thaw is told", () -> webhook.requests().stream().anyMatch(got -> got.body().contains("freezer")));
+            assertEquals(0, Jar.run("import", "--undo", "10000000", "--data-dir", data, "--peer", full.httpAddress()).code());
+            List<String> listed = Jar.run("import", "--list", "--peer", sender.httpAddress()).out().lines().toList();
+            assertTrue(listed.get(3_600).contains("undone by"), listed.get(3_600));
+        }
     }
 
     /** As objects, these events would take twice the heap. {@code -Dlogbook.events=1000000} for more. */

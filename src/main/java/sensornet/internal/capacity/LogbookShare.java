@@ -10,8 +10,8 @@ import java.util.Map;
  */
 public enum LogbookShare {
     /**
-     * All that it takes to judge and to tell. Whoever writes one of these kinds has to bound it, as {@link #MAX_OPEN_ALARMS} does; the
-     * limit only guards the heap.
+     * All that it takes to judge and to tell. Whoever writes one of these kinds has to bound it; the limit only guards the heap. It
+     * holds the 2,000 alarms that can be open, with their reminders, acknowledgements, all-clears and receipts.
      */
     ALARMS(64, "alarms and messages", "repair or hide the sensors that have alarms, and repair the channels that fail",
             "alarm", "rule", "host", "retire", "message", "delivery", "sender", "channels", "notify", "findings", "summary", "check"),
@@ -23,8 +23,6 @@ public enum LogbookShare {
     /** The ids of all events: one range for each start that wrote any. Own events are never refused for them. */
     STARTS(64, "the starts of hosts", "find the host that keeps restarting, and repair it");
 
-    /** So many fit into {@link #ALARMS} together with their reminders, acknowledgements and all-clears. */
-    public static final int MAX_OPEN_ALARMS = 2_000;
     /** Events of other peers are taken so far beyond a limit, since two full sides may merge. */
     public static final long MERGE_BYTES = 8 << 20;
 
