@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.notify.StandIn;
@@ -18,9 +17,9 @@ class RestartLoopIT {
     @RegisterExtension
     final Peers peers = new Peers();
 
-    private PeerProcess start(Path data, StandIn webhook) {
-        return peers.startAt(data, "attic", Stream.concat(Peers.QUICK.stream(), Stream.of("--sensor", "stdin", "--broadcast-port",
-                "" + peers.broadcastPort(), "--notify", "http://" + webhook.address() + "/")).toList());
+    private PeerProcess start(Path data, StandIn webhook, String joinTimeout) {
+        return peers.startAt(data, "attic", List.of("--join-timeout", joinTimeout, "--sensor", "stdin", "--broadcast-port",
+                "" + peers.broadcastPort(), "--notify", "http://" + webhook.address() + "/"));
     }
 
     private static long lastMessages(StandIn webhook) {
@@ -29,10 +28,11 @@ class RestartLoopIT {
 
     @Test
     void aClonedCardIsToldOnce() throws IOException {
-        Peers.awaitOneGroup(List.of(peers.start("attic")));
         try (StandIn webhook = new StandIn()) {
+            Peers.awaitOneGroup(List.of(start(peers.dir().resolve("data"), webhook, "500ms")));
             for (int i = 0; i < 2; i++) {
-                assertEquals(1, start(peers.dir().resolve("clone"), webhook).exitCode());
+                // It waits for the refusal. If it led a group by then, either of the two might have to go.
+                assertEquals(1, start(peers.dir().resolve("clone"), webhook, "50s").exitCode());
                 assertEquals(1, lastMessages(webhook));
             }
         }
@@ -42,7 +42,7 @@ class RestartLoopIT {
     void aDiskThatFillsAgainIsToldOnce() throws IOException {
         try (SmallDisk disk = new SmallDisk(peers.dir().resolve("small")); StandIn webhook = new StandIn()) {
             for (int i = 0; i < 2; i++) {
-                PeerProcess peer = start(disk.dir(), webhook);
+                PeerProcess peer = start(disk.dir(), webhook, "500ms");
                 Peers.awaitOneGroup(List.of(peer));
                 disk.fill();
                 peer.feed(Readings.lines("s" + i, 1, 500));
