@@ -21,6 +21,7 @@ import sensornet.base.TimerThread;
 import sensornet.group.Effects;
 import sensornet.group.Settings;
 import sensornet.internal.calibration.TemperatureOffsets;
+import sensornet.internal.file.FileHeld;
 import sensornet.internal.host.ExitMarks;
 import sensornet.internal.host.Programs;
 import sensornet.journal.JournalState;
@@ -124,6 +125,9 @@ public final class Peer {
     private static int run(Peer peer) throws PeerFailure {
         try {
             peer.start();
+        } catch (FileHeld e) {
+            peer.close();
+            throw new PeerFailure("cannot use " + e.getMessage(), e);
         } catch (FileSystemException e) { // its own message is little more than the name of a file
             peer.close();
             throw new PeerFailure("cannot use " + e.getFile() + " (" + (e instanceof AccessDeniedException ? "permission denied"

@@ -11,12 +11,14 @@ import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import sensornet.cli.log.LogCleanUp;
 import sensornet.cli.log.LogFile;
 import sensornet.cli.log.LogLine;
 import sensornet.cli.log.Logging;
 import sensornet.group.ElectionLog;
+import sensornet.internal.host.Terminal;
 
 /**
  * A peer's logging: the same lines on the console and in its log file, stack traces only in the file. Logback finds this class as a
@@ -52,7 +54,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         console.setName("CONSOLE");
         console.setContext(logging);
-        console.setEncoder(encoder(logging, false));
+        console.setEncoder(encoder(logging, false, Terminal.charset()));
         console.start();
         return console;
     }
@@ -63,7 +65,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         file.setName("FILE");
         file.setContext(logging);
         file.setFile(Logging.file().toString());
-        file.setEncoder(encoder(logging, true));
+        file.setEncoder(encoder(logging, true, StandardCharsets.UTF_8));
         SizeAndTimeBasedRollingPolicy<ILoggingEvent> rolling = new SizeAndTimeBasedRollingPolicy<>();
         rolling.setContext(new LogCleanUp(logging));
         rolling.setParent(file);
@@ -77,10 +79,10 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         return file;
     }
 
-    private static Encoder<ILoggingEvent> encoder(LoggerContext logging, boolean withTrace) {
+    private static Encoder<ILoggingEvent> encoder(LoggerContext logging, boolean withTrace, Charset charset) {
         LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setContext(logging);
-        encoder.setCharset(StandardCharsets.UTF_8);
+        encoder.setCharset(charset);
         encoder.setLayout(new LogLine(withTrace));
         encoder.start();
         return encoder;

@@ -17,6 +17,7 @@ import sensornet.PeerConfig;
 import sensornet.PeerFailure;
 import sensornet.StopSignal;
 import sensornet.cli.log.Logging;
+import sensornet.internal.file.FileChanges;
 import sensornet.internal.host.Programs;
 import sensornet.internal.host.Sandbox;
 import sensornet.store.KeepMark;
@@ -48,7 +49,8 @@ public final class PeerCommand {
             Thread.setDefaultUncaughtExceptionHandler(PeerCommand::dead);
             return Peer.run(config, version());
         };
-        int code = new PeerCommand(runner, System.out, System.err).execute(List.of(args), System.getenv());
+        List<String> words = FileChanges.WINDOWS ? SingleQuotes.join(List.of(args)) : List.of(args);
+        int code = new PeerCommand(runner, System.out, System.err).execute(words, System.getenv());
         if (code != OK) {
             StopSignal.fail();
         }

@@ -5,11 +5,11 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import sensornet.internal.file.FileChanges;
 
 /**
  * The file {@code change-token} in a peer's directory. Whoever can read it may change things in the group. It also says where the
@@ -55,16 +55,16 @@ public record ChangeAccess(String token, String page, String group, int broadcas
     /** Replaces the file. Its owner and its group may read it. */
     public void write(Path directory) throws IOException {
         Path next = directory.resolve(FILE + ".new");
-        Files.deleteIfExists(next);
+        FileChanges.PATIENT.delete(next);
         try {
             if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
             }
             Files.writeString(next, String.join("\n", token, page, group, Integer.toString(broadcastPort), viewToken, ""),
                     StandardCharsets.US_ASCII);
-            Files.move(next, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+            FileChanges.PATIENT.replace(next, directory.resolve(FILE));
         } finally {
-            Files.deleteIfExists(next);
+            FileChanges.PATIENT.delete(next);
         }
     }
 

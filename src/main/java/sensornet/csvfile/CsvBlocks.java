@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import sensornet.internal.file.LiveFiles;
 import sensornet.payload.Scan;
 
 /**
@@ -45,7 +45,7 @@ public final class CsvBlocks implements Closeable {
     /** @param skipped the readings that {@link #forEach} leaves out */
     public CsvBlocks(Path file, Predicate<CsvRow> skipped) throws IOException {
         this.skipped = skipped;
-        channel = FileChannel.open(file, StandardOpenOption.READ);
+        channel = LiveFiles.open(file);
         fill(0, buf.length);
         int end = newline(0);
         headerLength = end + 1;

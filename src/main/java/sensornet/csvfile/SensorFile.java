@@ -6,14 +6,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
+import sensornet.internal.file.LiveFiles;
 import sensornet.payload.Times;
 
 /**
@@ -34,7 +33,7 @@ public final class SensorFile implements Closeable {
 
     /** @throws IOException it cannot be read; {@code NoSuchFileException} if it is not there */
     public SensorFile(Path file) throws IOException {
-        channel = FileChannel.open(file, StandardOpenOption.READ);
+        channel = LiveFiles.open(file);
     }
 
     /** The open file. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
+import sensornet.internal.file.FileChanges;
 
 /**
  * The name that a conflict has left to this host. It is kept in a file, so that two groups do not swap names after a power cut.
@@ -38,7 +39,7 @@ record KeptName(String group, int number, String rival) {
     void write(Path directory) {
         try {
             if (number == 1) {
-                Files.deleteIfExists(directory.resolve(FILE));
+                FileChanges.PATIENT.delete(directory.resolve(FILE));
             } else {
                 Files.writeString(directory.resolve(FILE), name() + " " + rival + "\n");
             }

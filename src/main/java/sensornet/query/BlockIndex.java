@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 import sensornet.csvfile.CsvBlocks;
+import sensornet.internal.file.FileChanges;
 
 /**
  * The index of one CSV file: a record of fixed length for each block of rows, with the times between which they were
@@ -93,7 +94,7 @@ final class BlockIndex implements Closeable {
      */
     BlockIndex(Path file, CsvBlocks csv, int maskVersion) throws IOException {
         this.csv = csv;
-        this.channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        this.channel = FileChanges.PATIENT.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         this.recordLength = FIXED + csv.quantities.size() * PER_QUANTITY + Integer.BYTES;
         this.sums = new Summary[csv.quantities.size()];
         for (int i = 0; i < sums.length; i++) {

@@ -2,9 +2,6 @@ package sensornet.query;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -14,6 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.csvfile.CsvHeader;
 import sensornet.csvfile.CsvName;
 import sensornet.csvfile.CsvRow;
@@ -23,6 +22,7 @@ import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
 import sensornet.feed.PastReadings;
 import sensornet.feed.SensorClock;
+import sensornet.internal.file.LiveFiles;
 import sensornet.internal.series.RowMask;
 import sensornet.payload.Ids;
 
@@ -43,19 +43,12 @@ public final class CsvReadings implements PastReadings {
 
     @Override
     public List<String> sensors() throws IOException {
-        List<String> ids = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(history.directory())) {
-            for (Path file : files) {
-                String name = String.valueOf(file.getFileName());
-                String id = CsvName.matches(name) ? CsvName.sensor(name) : "";
-                if (Ids.isId(id)) {
-                    ids.add(id);
-                }
-            }
-        } catch (DirectoryIteratorException e) {
+        try (Stream<Path> files = LiveFiles.list(history.directory())) {
+            return files.map(file -> file.toFile().getName()).filter(CsvName::matches).map(CsvName::sensor).filter(Ids::isId)
+                    .collect(Collectors.toList());
+        } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-        return ids;
     }
 
     private Path file(String sensor) throws NoSuchFileException {
@@ -127,7 +120,7 @@ public final class CsvReadings implements PastReadings {
             if (rows.isEmpty() && mask(sensor) == RowMask.NONE) {
                 return rows;
             }
-            long written = Math.min(now, Files.getLastModifiedTime(file(sensor)).toMillis());
+            long written = Math.min(now, LiveFiles.attributes(file(sensor)).lastModifiedTime().toMillis());
             long last = rows.isEmpty() ? Long.MIN_VALUE : rows.get(rows.size() - 1).millis();
             if (last >= written - SensorClock.PUNCTUAL_MS) {
                 return ascending(rows, last);
@@ -210,7 +203,7 @@ public final class CsvReadings implements PastReadings {
 
     @Override
     public void between(String sensor, long from, long to, Consumer<CommittedReading> sink) throws IOException {
-        if (!Ids.isId(sensor) || Files.notExists(file(sensor))) {
+        if (!Ids.isId(sensor) || !LiveFiles.isFile(file(sensor))) {
             return;
         }
         history.visit(sensor, System.nanoTime() + INDEX_NANOS, new Search.Visitor() {

@@ -20,6 +20,8 @@ import sensornet.base.Threads;
 import sensornet.csvfile.CsvBlocks;
 import sensornet.csvfile.CsvName;
 import sensornet.feed.RecordFeed;
+import sensornet.internal.file.FileChanges;
+import sensornet.internal.file.LiveFiles;
 import sensornet.internal.series.RowMask;
 import sensornet.internal.series.Totals;
 
@@ -269,7 +271,7 @@ public final class SensorHistory implements AutoCloseable {
     }
 
     boolean isShort(String sensor) throws IOException {
-        return Files.size(directory.resolve(CsvName.of(sensor))) < 2 * CsvBlocks.BLOCK;
+        return LiveFiles.attributes(directory.resolve(CsvName.of(sensor))).size() < 2 * CsvBlocks.BLOCK;
     }
 
     /** With an index that is up to date. */
@@ -295,7 +297,7 @@ public final class SensorHistory implements AutoCloseable {
             } catch (UncheckedIOException e) {
                 throw e.getCause();
             } catch (BlockIndex.Damaged e) {
-                Files.deleteIfExists(file);
+                FileChanges.PATIENT.delete(file);
             }
             try (CsvBlocks csv = open(sensor, mask); BlockIndex index = new BlockIndex(file, csv, mask.version())) {
                 return work.on(csv, index);
@@ -323,7 +325,7 @@ public final class SensorHistory implements AutoCloseable {
                     if (CsvName.matches(name)) {
                         awake = awake && keepUp(sensor, file);
                     } else if (Files.notExists(directory.resolve(CsvName.of(sensor)))) {
-                        Files.deleteIfExists(file); // a merge took all its rows
+                        FileChanges.PATIENT.delete(file); // a merge took all its rows
                     }
                 }
             } catch (IOException | java.nio.file.DirectoryIteratorException e) {
@@ -345,7 +347,7 @@ public final class SensorHistory implements AutoCloseable {
         while (awake && !done) {
             long start = System.nanoTime();
             try {
-                long size = Files.size(file);
+                long size = LiveFiles.attributes(file).size();
                 long before = lengths.getOrDefault(sensor, 0L);
                 done = size >= before && size - before < CsvBlocks.BLOCK || with(sensor, (csv, index) -> {
                     boolean all = index.extend(start + AT_ONCE_NANOS);

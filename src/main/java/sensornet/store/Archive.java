@@ -2,6 +2,7 @@ package sensornet.store;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Threads;
 import sensornet.csvfile.CsvName;
+import sensornet.internal.file.FileChanges;
 import sensornet.store.csv.CsvFiles;
 import sensornet.store.csv.FileWatch;
 import sensornet.store.file.ChangedByOthers;
@@ -43,6 +45,8 @@ public final class Archive {
     private long done;
     private long job;
     private String trouble;
+    /** Whether the last job ended well, so that no file of the archive is half replaced. */
+    private volatile boolean isInOrder;
 
     /**
      * @param directory made if it is missing
@@ -119,6 +123,7 @@ public final class Archive {
     private void work(long upTo, long number) {
         try {
             claim();
+            recover();
             long added = 0;
             Disk from = csvFiles();
             for (String file : from.list()) {
@@ -140,6 +145,7 @@ public final class Archive {
                     from.delete(file);
                 }
             }
+            isInOrder = true;
             finish(upTo, number, added);
         } catch (IOException e) {
             LOG.debug("archive", e);
@@ -205,6 +211,20 @@ public final class Archive {
         if (!used) {
             Files.writeString(note, directory + "\n");
         }
+    }
+
+    /** Otherwise a month whose file has stepped aside would be begun anew. */
+    private void recover() throws IOException {
+        if (!isInOrder) {
+            try (DirectoryStream<Path> months = Files.newDirectoryStream(directory, "[0-9]*-[0-9][0-9]")) {
+                for (Path month : months) {
+                    if (Files.isDirectory(month)) {
+                        FileChanges.PATIENT.recoverAll(month);
+                    }
+                }
+            }
+        }
+        isInOrder = false;
     }
 
     private Disk csvFiles() {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
+import sensornet.internal.file.FileChanges;
 
 /** A peer's directory. It is locked against a second process before anything else in it is touched. */
 public final class DataDirectory implements AutoCloseable {
@@ -46,14 +47,21 @@ public final class DataDirectory implements AutoCloseable {
      */
     public static DataDirectory lock(Path path) throws IOException {
         Inspection.of(path); // before the lock file is made
-        return new DataDirectory(path);
+        DataDirectory locked = new DataDirectory(path);
+        try {
+            FileChanges.PATIENT.recoverAll(path);
+        } catch (IOException e) {
+            locked.close();
+            throw e;
+        }
+        return locked;
     }
 
     private void take() throws IOException {
         FileChannel taken;
         try {
             Files.createDirectories(path);
-            taken = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.READ,
+            taken = FileChanges.PATIENT.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.READ,
                     StandardOpenOption.WRITE);
         } catch (IOException e) {
             throw new IOException("cannot write to data directory " + path + " (" + reason(e)

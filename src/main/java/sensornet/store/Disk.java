@@ -68,7 +68,7 @@ public interface Disk {
     /** Deletes the file if it exists. */
     void delete(String name) throws IOException;
 
-    /** Renames, atomically replacing {@code to}. */
+    /** Renames, atomically replacing {@code to}, even if that is open. */
     void rename(String from, String to) throws IOException;
 
     /** Makes creations, deletions and renames up to now survive a power cut. */

@@ -6,10 +6,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import sensornet.internal.file.LiveFiles;
 import sensornet.store.csv.MissingRows;
 import sensornet.store.file.FileView;
 import sensornet.store.file.LineScanner;
@@ -67,7 +67,7 @@ public record Inspection(long before, long last, long committed, long complete) 
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(directory)) {
+        try (Stream<Path> files = LiveFiles.list(directory)) {
             return files.filter(f -> holdsRecords(f.toFile().getName())).sorted().toList();
         } catch (AccessDeniedException e) {
             throw new IOException("cannot read data directory " + directory + " (permission denied)", e);
@@ -82,7 +82,7 @@ public record Inspection(long before, long last, long committed, long complete) 
 
     /** @param isSealed only the first line is text */
     private static Inspection look(Path path, boolean isSealed, MissingRows missing) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+        try (FileChannel channel = LiveFiles.open(path)) {
             LineScanner scanner = new LineScanner(new FileView(channel), 0);
             JournalLine line = new JournalLine();
             long before = 0;

@@ -1,8 +1,8 @@
 package sensornet.store;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import sensornet.internal.file.LiveFiles;
 import sensornet.store.file.FileView;
 import sensornet.store.file.LineScanner;
 import sensornet.store.log.Journal;
@@ -26,7 +26,7 @@ public record JournalCheck(long last, boolean isDamaged) {
 
     /** @throws IOException it cannot be read */
     public static JournalCheck of(Path directory) throws IOException {
-        if (!Files.exists(directory.resolve(Journal.NAME))) {
+        if (!LiveFiles.isFile(directory.resolve(Journal.NAME))) {
             return new JournalCheck(0, false);
         }
         Growing growing = growing(directory);

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
+import sensornet.internal.file.LiveFiles;
 import sensornet.model.Base;
 import sensornet.store.csv.Row;
 import sensornet.store.file.FileView;
@@ -91,12 +91,12 @@ public final class JournalFollower implements Closeable {
         if (channel != null) {
             channel.close();
         }
-        channel = FileChannel.open(directory.resolve(name), StandardOpenOption.READ);
+        channel = LiveFiles.open(directory.resolve(name));
     }
 
     /** The last entry that the journal does not hold any more. */
     private long before() throws IOException {
-        try (FileChannel file = FileChannel.open(directory.resolve(BaseFile.NAME), StandardOpenOption.READ)) {
+        try (FileChannel file = LiveFiles.open(directory.resolve(BaseFile.NAME))) {
             Base base = BaseFile.read(new FileView(file));
             return base == null ? 0 : base.seq();
         } catch (NoSuchFileException e) {

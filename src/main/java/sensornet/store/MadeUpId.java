@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import sensornet.internal.file.FileChanges;
 import sensornet.store.file.SideFile;
 import sensornet.store.log.Journal;
 import sensornet.store.log.KeptFiles;
@@ -120,9 +121,10 @@ public final class MadeUpId implements AutoCloseable {
         if (Files.exists(directory)) {
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.toList()) {
-                    Files.delete(file);
+                    FileChanges.PATIENT.delete(file);
                 }
             }
+            close(); // on Windows, a deleted file stays in its directory while it is open
             Files.delete(directory);
         }
         parents.remove();

@@ -1,6 +1,7 @@
 package sensornet.store;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
@@ -8,16 +9,20 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
+import sensornet.csvfile.CsvName;
+import sensornet.internal.file.FileChanges;
+import sensornet.internal.file.FileHeld;
+import sensornet.internal.file.LiveFiles;
 import sensornet.store.csv.Places;
 import sensornet.store.file.ChangedByOthers;
+import sensornet.store.file.SideFile;
 
 /** A directory of the file system. */
 public class RealDisk implements Disk {
-    private static final boolean WINDOWS = System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("windows");
     private final Path directory;
     private final Places places;
     /** Null until it is needed. To find it, Java reads the list of all mounts. */
@@ -36,9 +41,41 @@ public class RealDisk implements Disk {
 
     @Override
     public DiskFile open(String name) throws IOException {
-        Path file = file(name);
-        return new RealFile(file, FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ,
-                StandardOpenOption.WRITE));
+        return around(List.of(name), changes -> new RealFile(file(name), changes.open(file(name), StandardOpenOption.CREATE,
+                StandardOpenOption.READ, StandardOpenOption.WRITE)));
+    }
+
+    private interface Change<T> {
+        T make(FileChanges changes) throws IOException;
+    }
+
+    /** A spreadsheet may hold a CSV file for days. Then a copy beside it is the file, until the place is free again. */
+    private <T> T around(List<String> names, Change<T> change) throws IOException {
+        String csv = names.stream().filter(CsvName::matches).findFirst().orElse(null);
+        if (csv != null) {
+            try {
+                return change.make(FileChanges.BRIEF);
+            } catch (FileHeld e) {
+                Path place = directory.resolve(csv);
+                if (place.toString().equals(e.getFile())) {
+                    copyBeside(place, e);
+                }
+            }
+        }
+        return change.make(FileChanges.PATIENT);
+    }
+
+    private void copyBeside(Path place, FileHeld held) throws IOException {
+        Path copy = Path.of(place + LiveFiles.BESIDE + SideFile.TEMP);
+        try (InputStream rows = Files.newInputStream(place)) {
+            Files.copy(rows, copy, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            FileChanges.PATIENT.delete(copy);
+            held.addSuppressed(e);
+            throw held; // its holder does not even let it be read, or there is no room: the rows come from the journal
+        }
+        FileChanges.PATIENT.replace(copy, Path.of(place + LiveFiles.BESIDE));
+        places.list(); // finds the name taken
     }
 
     @Override
@@ -107,12 +144,18 @@ public class RealDisk implements Disk {
 
     @Override
     public void delete(String name) throws IOException {
-        Files.deleteIfExists(file(name));
+        around(List.of(name), changes -> {
+            changes.delete(file(name));
+            return name;
+        });
     }
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Places.move(file(from), file(to));
+        around(List.of(from, to), changes -> {
+            changes.replace(file(from), file(to));
+            return to;
+        });
     }
 
     @Override
@@ -122,7 +165,7 @@ public class RealDisk implements Disk {
 
     /** Does nothing on Windows, which cannot open a directory for this and writes its entries through by itself. */
     static void force(Path directory) throws IOException {
-        if (!WINDOWS) {
+        if (!FileChanges.WINDOWS) {
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                 channel.force(true);
             }

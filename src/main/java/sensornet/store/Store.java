@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.internal.file.FileHeld;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreEvents;
 import sensornet.journal.StoreOp;
@@ -53,7 +54,7 @@ public final class Store {
     private static final int NOTED_ROWS = 4_096;
     /** Bytes that are copied and forced at a time: acknowledgements may have to wait for it. */
     private static final int FORCED_PIECE = 256 * 1024;
-    /** The pause after there was no room to seal anything. */
+    /** The pause after there was no room to seal anything, or another program held the journal. */
     private static final long NO_ROOM_NANOS = 600_000_000_000L;
     private final Disk disk;
     private final boolean keepData;
@@ -539,13 +540,29 @@ public final class Store {
 
     private void sealOrNote(int maxRows, BooleanSupplier goesOn) throws IOException {
         if (isSealing() && disk.free() < journal.roomToSeal()) {
-            journal.stopSealing(); // what room there is, is for new readings
-            sealAt = nanos.getAsLong() + NO_ROOM_NANOS;
+            putOffSealing(); // what room there is, is for new readings
         } else if (isSealing()) {
-            journal.seal(delivered, Math.min(FORCED_PIECE, (long) maxRows * BYTES_PER_ROW), goesOn);
+            seal(maxRows, goesOn);
         } else if (csv.isNoteDue(delivered)) {
             csv.note().run(journal, delivered, Math.min(maxRows, NOTED_ROWS));
         }
+    }
+
+    private void seal(int maxRows, BooleanSupplier goesOn) throws IOException {
+        try {
+            journal.seal(delivered, Math.min(FORCED_PIECE, (long) maxRows * BYTES_PER_ROW), goesOn);
+        } catch (FileHeld e) {
+            if (!disk.exists(Journal.NAME + SideFile.TEMP)) {
+                throw e; // the shorter file may be the journal by now, and needs the sealed files that giving up would delete
+            }
+            LOG.warn("{}; the journal is compressed later", e.getMessage());
+            putOffSealing();
+        }
+    }
+
+    private void putOffSealing() throws IOException {
+        journal.stopSealing();
+        sealAt = nanos.getAsLong() + NO_ROOM_NANOS;
     }
 
     /** Payloads that were not valid readings and got no row. This is 0 unless a leader has accepted something malformed. */

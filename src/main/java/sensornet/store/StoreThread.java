@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.internal.file.FileHeld;
 import sensornet.journal.StoreEvents;
 import sensornet.journal.StoreOp;
 import sensornet.model.Run;
@@ -354,6 +355,8 @@ public final class StoreThread implements AutoCloseable {
             }
             noteGrowth();
             progress();
+        } catch (FileHeld e) {
+            fail(e, e.getMessage() + "; nothing more is stored or acknowledged until you start again");
         } catch (ChangedByOthers e) {
             fail(e, store + ": " + e.getMessage() + " while this peer was writing it; nothing more is stored or acknowledged; start again, and"
                     + " stop the peer before you copy files there");

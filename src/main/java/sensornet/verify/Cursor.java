@@ -1,16 +1,17 @@
 package sensornet.verify;
 
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import sensornet.csvfile.CsvHeader;
 import sensornet.csvfile.CsvLine;
 import sensornet.csvfile.CsvName;
+import sensornet.internal.file.LiveFiles;
 import sensornet.payload.Ids;
 
 /**
@@ -20,6 +21,7 @@ import sensornet.payload.Ids;
  */
 final class Cursor {
     private static final int LONGEST_LINE = 1 << 20;
+    private static final int FRONT_BYTES = 32 * 1024;
 
     final Path file;
     final byte[] sensor;
@@ -43,7 +45,7 @@ final class Cursor {
     boolean foreign;
 
     private final OpenFiles files;
-    /** Tells this file from a later one with the same name; null where the system has no such thing. */
+    /** Tells this file from a later one with the same name. */
     private Object key;
     /** The rows up to here were read in a file that was replaced since; -1 if none was. */
     private long seen = -1;
@@ -66,10 +68,11 @@ final class Cursor {
     /** Checks the size again; true if the file has grown. */
     boolean look() throws IOException {
         long before = size;
-        BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+        BasicFileAttributes now = LiveFiles.attributes(file);
         size = now.size();
-        if (!Objects.equals(key, now.fileKey())) {
-            key = now.fileKey();
+        Object present = now.fileKey() != null ? now.fileKey() : front();
+        if (!present.equals(key)) {
+            key = present;
             files.close(file);
             seen = lineNumber == 0 ? seen : highest;
             lineNumber = 0;
@@ -78,6 +81,15 @@ final class Cursor {
             limit = 0;
         }
         return size > before;
+    }
+
+    /** Windows gives Java no key of a file. But a new column changes the header, and an expiry the first row. */
+    private List<String> front() throws IOException {
+        try (FileChannel channel = LiveFiles.open(file)) {
+            size = channel.size();
+            byte[] bytes = Channels.newInputStream(channel).readNBytes(FRONT_BYTES);
+            return new String(bytes, StandardCharsets.ISO_8859_1).lines().limit(2).toList();
+        }
     }
 
     long size() {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import sensornet.csvfile.CsvHeader;
 import sensornet.csvfile.CsvLine;
 import sensornet.csvfile.CsvName;
+import sensornet.internal.file.LiveFiles;
 import sensornet.store.DataDirectory;
 import sensornet.store.Inspection;
 import sensornet.store.JournalCheck;
@@ -73,7 +74,7 @@ public final class DirectoryRecord {
         this.bufferBytes = bufferBytes;
         this.running = isRunning(path);
         List<Path> csv = csvFiles(path);
-        if (csv.isEmpty() && !Files.exists(path.resolve("journal"))) {
+        if (csv.isEmpty() && !LiveFiles.isFile(path.resolve("journal"))) {
             throw new IOException(path + " holds neither CSV files nor a journal: it is not the data directory of a peer"
                     + " (these are data/<peer id>)");
         }
@@ -97,8 +98,8 @@ public final class DirectoryRecord {
 
     /** @throws IOException one line, if it cannot be listed */
     static List<Path> csvFiles(Path path) throws IOException {
-        try (Stream<Path> list = Files.list(path)) {
-            return list.filter(f -> CsvName.matches(f.toFile().getName()) && Files.isRegularFile(f)).sorted().toList();
+        try (Stream<Path> list = LiveFiles.list(path)) {
+            return list.filter(f -> CsvName.matches(f.toFile().getName()) && LiveFiles.isFile(f)).sorted().toList();
         } catch (NoSuchFileException e) {
             throw new IOException("there is no directory " + path, e);
         } catch (NotDirectoryException e) {

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import sensornet.internal.file.LiveFiles;
 
 /** Reads from any number of files, and keeps only a few of them open. Not thread-safe. */
 public final class OpenFiles implements Closeable {
@@ -25,7 +25,7 @@ public final class OpenFiles implements Closeable {
             oldest.next().close();
             oldest.remove();
         }
-        open.put(file, FileChannel.open(file, StandardOpenOption.READ));
+        open.put(file, LiveFiles.open(file));
         return true;
     }
 

@@ -1,13 +1,13 @@
 package sensornet.verify;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import sensornet.csvfile.CsvLine;
+import sensornet.internal.file.LiveFiles;
 
 /**
  * Feeds a digest with what {@link Verify} hashes, for a running peer. That peer cannot use {@code Verify} on its own directory: closing
@@ -26,7 +26,7 @@ public final class RecordHash {
     public static long bytes(Path directory) throws IOException {
         long bytes = 0;
         for (Path file : DirectoryRecord.csvFiles(directory)) {
-            bytes += Files.size(file);
+            bytes += LiveFiles.attributes(file).size();
         }
         return bytes;
     }

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import sensornet.alarm.RuleFuzz;
+import sensornet.cli.QuotesFuzz;
 import sensornet.imports.ImportFuzz;
 import sensornet.imports.WorkbookFuzz;
 import sensornet.internal.calibration.CalibrationFuzz;
@@ -36,6 +37,7 @@ enum FuzzTarget {
     JOURNAL(JournalFuzz.class, JournalFuzz::fuzzerTestOneInput, JournalFuzz::seeds, 2_000),
     RULE(RuleFuzz.class, RuleFuzz::fuzzerTestOneInput, RuleFuzz::seeds, 500),
     TIME(TimeFuzz.class, TimeFuzz::fuzzerTestOneInput, TimeFuzz::seeds, 200),
+    QUOTES(QuotesFuzz.class, QuotesFuzz::fuzzerTestOneInput, QuotesFuzz::seeds, 200),
     MDNS(DnsFuzz.class, DnsFuzz::fuzzerTestOneInput, DnsFuzz::seeds, 1_000),
     KEY(KeyFuzz.class, KeyFuzz::fuzzerTestOneInput, KeyFuzz::seeds, 500),
     LOGBOOK(LogbookFuzz.class, LogbookFuzz::fuzzerTestOneInput, LogbookFuzz::seeds, 2_000),

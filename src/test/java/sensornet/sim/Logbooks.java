@@ -63,7 +63,7 @@ final class Logbooks {
             return;
         }
         SimHost host = peer.host();
-        MemoryDisk disk = disks.computeIfAbsent(host, h -> new MemoryDisk());
+        MemoryDisk disk = disks.computeIfAbsent(host, h -> sim.newDisk());
         disk.fillUp(Long.MAX_VALUE);
         if (sim.hooks.drawsAccidents() && !sim.calm() && rng.chance(0.1)) {
             Map<String, byte[]> older = backups.put(host, disk.backup());

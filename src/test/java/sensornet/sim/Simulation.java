@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import sensornet.store.MemoryDisk;
 
 /** One run of one seed, or the stage for a named scenario. */
 final class Simulation {
@@ -44,13 +45,20 @@ final class Simulation {
     private final int[] counts = new int[Fault.values().length];
     private final Map<String, Long> happened = new HashMap<>();
     private final List<String> stops = new ArrayList<>();
+    private final boolean isWindows;
     private boolean feeding = true;
 
     Simulation(long seed, Plan plan, Environment environment, Trace trace) {
-        this(new Rng(seed), plan, environment, trace);
+        // Every ninth seed, and none that a planted defect names: further steps on the disk give a seed another course.
+        this(new Rng(seed), plan, environment, trace, seed % 9 == 8);
     }
 
     Simulation(Rng root, Plan plan, Environment environment, Trace trace) {
+        this(root, plan, environment, trace, false);
+    }
+
+    private Simulation(Rng root, Plan plan, Environment environment, Trace trace, boolean isWindows) {
+        this.isWindows = isWindows;
         this.plan = plan;
         this.trace = trace;
         this.rng = root.fork("run");
@@ -60,7 +68,7 @@ final class Simulation {
         this.factory = environment.protocol();
         this.wire = environment.wire();
         for (int i = 0; i < plan.peers(); i++) {
-            hosts.add(new SimHost(this, i, "p" + (i + 1), environment.disks().get()));
+            hosts.add(new SimHost(this, i, "p" + (i + 1), environment.disks().apply(newDisk())));
         }
         this.time = new WallClocks(this, root.fork("clocks"));
         this.net = new SimNet(this, plan.peers());
@@ -81,6 +89,10 @@ final class Simulation {
         this.silence = silences.chance(0.15) ? silences.spread(500, 30_000) * SimClock.MS : 0;
         Rng earlier = root.fork("earlier");
         this.earlierLife = plan.keepData() && earlier.chance(0.1) ? earlier : null;
+    }
+
+    MemoryDisk newDisk() {
+        return new MemoryDisk().followWindows(isWindows);
     }
 
     /** The whole life of a seed: start, faults, heal, convergence. */

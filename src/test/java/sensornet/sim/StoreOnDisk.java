@@ -16,7 +16,11 @@ import sensornet.store.Store;
 final class StoreOnDisk implements SimDisk {
     /** So few bytes that old entries are sealed within a run. */
     private static final int SEALED = 4_000;
-    private final MemoryDisk disk = new MemoryDisk();
+    private final MemoryDisk disk;
+
+    StoreOnDisk(MemoryDisk disk) {
+        this.disk = disk;
+    }
 
     @Override
     public OpenStore store(boolean keepData, boolean fsync, boolean longHistory, LongSupplier nanos, LongSupplier clock) {

@@ -1,16 +1,23 @@
 package sensornet.store;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import sensornet.internal.file.WindowsFiles;
 
 /**
  * A disk in memory that knows what was forced: content by {@link DiskFile#force}, names by {@link #forceDirectory}. It
  * crashes, fills up and fails on demand. Deterministic; one thread at a time.
+ *
+ * <p>Unless it is told otherwise, it follows Windows' rules for open files, which are the stricter ones. As on the real disk,
+ * {@link WindowsFiles} then takes several steps for one change, and a crash may come between them.
  */
 public class MemoryDisk implements Disk {
 
@@ -35,6 +42,11 @@ public class MemoryDisk implements Disk {
         /** The forced content is content[0..forced) and then this, which was cut off since. */
         int forced;
         byte[] cutForced = {};
+        int handles;
+        /** The name that it blocks until it is closed, if it was deleted. */
+        String deletedAs;
+        /** Another program holds it until this time of {@link MemoryDisk#pausedMs}. */
+        long heldUntil;
 
         void truncate(int to) {
             if (to < forced) {
@@ -89,8 +101,30 @@ public class MemoryDisk implements Disk {
     private long changes;
     private int openFiles;
     private int mostOpenFiles;
+    private final WindowsSteps steps = new WindowsSteps();
+    private final WindowsFiles windows = new WindowsFiles(steps, 5_000);
+    private final List<Node> deletedButOpen = new ArrayList<>();
+    private boolean isWindows = true;
+    /** Time passes only while somebody waits for a file. */
+    private long pausedMs;
+    private int scanMs;
+
+    public MemoryDisk followWindows(boolean follow) {
+        isWindows = follow;
+        return this;
+    }
 
     // ---- faults
+
+    /** Another program holds the file for so long, and shares it with nobody who comes later. */
+    public void hold(String name, long millis) {
+        files.get(name).heldUntil = pausedMs + millis;
+    }
+
+    /** A virus scanner holds each file for so long after it was closed or renamed. */
+    public void scanFor(int millis) {
+        scanMs = millis;
+    }
 
     /** The process dies or the power fails. Open files are of no use any more; failures end. */
     public void crash(RandomGenerator random, Loss loss) {
@@ -111,6 +145,20 @@ public class MemoryDisk implements Disk {
         }
         if (loss != Loss.NONE) {
             undo.clear();
+        }
+        recover();
+    }
+
+    /** What {@link DataDirectory#lock} does before anything is opened. */
+    private void recover() {
+        deletedButOpen.clear();
+        files.values().forEach(node -> node.handles = 0);
+        try {
+            for (String leftover : files.keySet().stream().filter(WindowsFiles::isLeftover).toList()) {
+                windows.recover(leftover);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -202,6 +250,9 @@ public class MemoryDisk implements Disk {
 
     @Override
     public DiskFile open(String name) throws IOException {
+        if (isWindows) {
+            windows.patiently(() -> steps.reach(name));
+        }
         if (!files.containsKey(name)) {
             change();
             put(name, new Node());
@@ -227,11 +278,19 @@ public class MemoryDisk implements Disk {
 
     @Override
     public List<String> list() {
-        return List.copyOf(files.keySet());
+        return files.keySet().stream().filter(name -> !WindowsFiles.isDeleted(name)).toList();
     }
 
     @Override
     public void delete(String name) throws IOException {
+        if (isWindows) {
+            windows.delete(name);
+        } else {
+            unlink(name);
+        }
+    }
+
+    private void unlink(String name) throws IOException {
         if (files.containsKey(name)) {
             change();
             put(name, (Node) null);
@@ -240,6 +299,14 @@ public class MemoryDisk implements Disk {
 
     @Override
     public void rename(String from, String to) throws IOException {
+        if (isWindows) {
+            windows.replace(from, to);
+        } else {
+            relink(from, to);
+        }
+    }
+
+    private void relink(String from, String to) throws IOException {
         change();
         Node node = files.get(from);
         if (node == null) {
@@ -268,6 +335,61 @@ public class MemoryDisk implements Disk {
         return "memory";
     }
 
+    /** Refuses with the exceptions that a Windows JDK throws. */
+    private final class WindowsSteps implements WindowsFiles.Steps {
+        private long numbers;
+
+        /** Null if the name is free. */
+        Node reach(String name) throws IOException {
+            if (deletedButOpen.stream().anyMatch(node -> name.equals(node.deletedAs))) {
+                throw new AccessDeniedException(name);
+            }
+            Node node = files.get(name);
+            if (node != null && node.heldUntil > pausedMs) {
+                throw new FileSystemException(name, null, "Freigabeverletzung");
+            }
+            return node;
+        }
+
+        @Override
+        public boolean isFile(String name) {
+            return files.containsKey(name);
+        }
+
+        @Override
+        public void move(String from, String to) throws IOException {
+            reach(from);
+            Node target = files.get(to);
+            if (target != null && (target.handles > 0 || target.heldUntil > pausedMs)) {
+                throw new AccessDeniedException(from, to, null);
+            }
+            reach(to);
+            relink(from, to);
+            hold(to, scanMs);
+        }
+
+        @Override
+        public void remove(String name) throws IOException {
+            Node node = reach(name);
+            unlink(name);
+            if (node != null && node.handles > 0) {
+                node.deletedAs = name;
+                deletedButOpen.add(node);
+            }
+        }
+
+        @Override
+        public long fresh() {
+            return numbers++;
+        }
+
+        @Override
+        public boolean pause(int millis) {
+            pausedMs += millis;
+            return true;
+        }
+    }
+
     private final class Handle implements DiskFile {
         private final Node node;
         private final int opened = generation;
@@ -275,6 +397,7 @@ public class MemoryDisk implements Disk {
 
         Handle(Node node) {
             this.node = node;
+            node.handles++;
         }
 
         private void check() throws IOException {
@@ -338,6 +461,10 @@ public class MemoryDisk implements Disk {
         public void close() {
             if (!closed && opened == generation) {
                 openFiles--;
+                node.heldUntil = Math.max(node.heldUntil, pausedMs + scanMs);
+                if (--node.handles == 0) {
+                    deletedButOpen.remove(node);
+                }
             }
             closed = true;
         }

@@ -120,7 +120,7 @@ class StoreCrashTest {
     private void runSeed(int seed, MemoryDisk.Loss loss, boolean fsync) throws IOException {
         random = new Random(seed);
         syncStores = fsync || loss == MemoryDisk.Loss.NONE;
-        f = new StoreFixture(new MemoryDisk(), fsync, 50 + 50 * random.nextInt(8));
+        f = new StoreFixture(new MemoryDisk().followWindows(seed % 2 == 0), fsync, 50 + 50 * random.nextInt(8));
         f.execute(new StoreOp.Mark(StoreFixture.mark(++model.epoch, 1)));
         firstView = 1;
         for (int crash = 0; crash < 8; crash++) {

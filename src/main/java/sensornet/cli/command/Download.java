@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,7 @@ import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
 import sensornet.export.table.RequestOptions;
+import sensornet.internal.host.Terminal;
 import sensornet.sensor.source.Texts;
 
 /** What {@code export} and {@code report} share: their options become a query, and a peer's answer goes to a file or to stdout. */
@@ -115,7 +117,7 @@ final class Download {
                 if (file != null) {
                     file.write(buffer, n);
                 } else {
-                    out.write(buffer, 0, n);
+                    out.writeBytes(Terminal.recoded(Arrays.copyOf(buffer, n), answer.body()));
                     if (out.checkError()) {
                         throw new IOException("standard output takes no more, so the result is incomplete");
                     }

@@ -19,6 +19,7 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
 import sensornet.http.LogbookHandler;
+import sensornet.internal.host.Terminal;
 
 /** {@code logbook}: prints every change and alarm event that a peer holds. */
 public final class LogbookCommand implements Subcommand {
@@ -102,7 +103,7 @@ public final class LogbookCommand implements Subcommand {
                     : isEvent ? LogbookText.of(line.replaceFirst(",$", ""), zone, filter) : Optional.empty();
             if (shown.isPresent()) {
                 events += isEvent ? 1 : 0;
-                out.writeBytes((shown.get() + "\n").getBytes(StandardCharsets.UTF_8));
+                out.writeBytes((shown.get() + "\n").getBytes(Terminal.charset()));
             }
         } while (!line.equals("]") && !out.checkError()); // the reader of a pipe may have gone
         return events;

@@ -9,10 +9,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.UUID;
+import sensornet.internal.file.FileChanges;
 
 /** A file that gets its name only when it is complete. Until then, a file that has the name stays as it is. */
 final class OutputFile implements Closeable {
@@ -59,7 +59,7 @@ final class OutputFile implements Closeable {
             channel.force(true);
             channel.close();
             keepPermissions();
-            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+            FileChanges.PATIENT.replace(part, target);
         } catch (IOException e) {
             throw failed(e);
         }
@@ -82,7 +82,7 @@ final class OutputFile implements Closeable {
     public void close() throws IOException {
         channel.close();
         if (part != null) {
-            Files.deleteIfExists(part);
+            FileChanges.PATIENT.delete(part);
         }
     }
 }

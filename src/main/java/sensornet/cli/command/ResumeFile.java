@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import sensornet.client.ReadingProgress;
+import sensornet.internal.file.FileChanges;
 
 /**
  * Keeps the progress of a reader in a file, which is replaced as a whole. It is locked until {@link #close} or the end of
@@ -27,7 +27,7 @@ final class ResumeFile implements Closeable {
         this.path = path;
         Path beside = beside(".lock");
         try {
-            lock = FileChannel.open(beside, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            lock = FileChanges.PATIENT.open(beside, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (IOException e) {
             throw new IOException("cannot write " + beside + " (" + reason(e) + ")", e);
         }
@@ -66,6 +66,7 @@ final class ResumeFile implements Closeable {
      */
     ReadingProgress load() throws IOException {
         try {
+            FileChanges.PATIENT.recover(path);
             return ReadingProgress.parse(Files.readString(path, StandardCharsets.ISO_8859_1));
         } catch (NoSuchFileException e) {
             return new ReadingProgress();
@@ -79,7 +80,7 @@ final class ResumeFile implements Closeable {
     /** @throws IOException one line */
     void save(ReadingProgress progress) throws IOException {
         Path beside = beside(".new");
-        try (FileChannel out = FileChannel.open(beside, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+        try (FileChannel out = FileChanges.PATIENT.open(beside, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
                 StandardOpenOption.TRUNCATE_EXISTING)) {
             ByteBuffer text = ByteBuffer.wrap(progress.text().getBytes(StandardCharsets.US_ASCII));
             while (text.hasRemaining()) {
@@ -90,7 +91,7 @@ final class ResumeFile implements Closeable {
             throw new IOException("cannot write " + beside + " (" + reason(e) + ")", e);
         }
         try {
-            Files.move(beside, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            FileChanges.PATIENT.replace(beside, path);
         } catch (IOException e) {
             throw new IOException("cannot replace " + path + " (" + reason(e) + ")", e);
         }

@@ -22,6 +22,7 @@ import sensornet.internal.api.PeerClient;
 import sensornet.internal.api.PeerStatus;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
+import sensornet.internal.host.Terminal;
 import sensornet.internal.quantity.TemperatureScale;
 
 /** {@code status}: the leader, the alarms, the peers and their progress, and the last values of the sensors. */
@@ -77,7 +78,7 @@ public final class StatusCommand implements Subcommand {
         long every = every(line.matchedOptionValue("--watch", "2s"));
         for (boolean first = true; ; first = false) {
             if (!json) {
-                out.print(System.console() != null ? CLEAR : first ? "" : "\n");
+                out.print(Terminal.takesEscapes() ? CLEAR : first ? "" : "\n");
                 out.println(OffsetDateTime.now().truncatedTo(ChronoUnit.SECONDS));
             }
             try {

@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 import sensornet.PeerFailure;
+import sensornet.internal.file.FileChanges;
 import sensornet.store.NewDirectories;
 
 /**
@@ -68,7 +69,7 @@ public final class Logging {
         limits = Limits.asked();
         try {
             boolean first = lock(file);
-            try (FileChannel log = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            try (FileChannel log = FileChanges.PATIENT.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 if (first && !keep) {
                     log.truncate(0);
                 }
@@ -100,7 +101,7 @@ public final class Logging {
         if (held != null) {
             held.close(); // its file was removed
         }
-        held = FileChannel.open(lockOf(file), StandardOpenOption.CREATE,
+        held = FileChanges.PATIENT.open(lockOf(file), StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);
         return held.tryLock() != null;
     }
@@ -120,8 +121,8 @@ public final class Logging {
         if (held != null) {
             held.close();
         }
-        Files.deleteIfExists(file);
-        Files.deleteIfExists(lockOf(file));
+        FileChanges.PATIENT.delete(file);
+        FileChanges.PATIENT.delete(lockOf(file));
         made.remove();
     }
 

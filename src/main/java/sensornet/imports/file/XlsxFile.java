@@ -28,6 +28,7 @@ import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.SheetVisibility;
 import sensornet.imports.cell.NumericTime;
 import sensornet.imports.cell.UnitText;
+import sensornet.internal.file.FileChanges;
 
 /** Reads the visible sheets of a workbook as text: dates in ISO 8601, and numbers with the unit that their format shows. */
 final class XlsxFile {
@@ -81,7 +82,7 @@ final class XlsxFile {
             PlainWorkbook.copy(path, plain);
             return sheets(plain, scratch);
         } finally {
-            Files.delete(plain);
+            FileChanges.PATIENT.delete(plain);
         }
     }
 

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import sensornet.internal.file.FileChanges;
 
 /** Writes files with secrets so that the service can read them and other users cannot. */
 public final class ConfigFiles {
@@ -51,7 +51,7 @@ public final class ConfigFiles {
             }
             for (Map.Entry<Path, Path> move : staged.entrySet()) {
                 current = move.getValue();
-                Files.move(move.getKey(), current, StandardCopyOption.ATOMIC_MOVE);
+                FileChanges.PATIENT.replace(move.getKey(), current);
             }
         } catch (IOException e) {
             throw failure("write", current, e);

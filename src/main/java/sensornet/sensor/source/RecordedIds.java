@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import sensornet.csvfile.SensorFile;
+import sensornet.internal.file.LiveFiles;
 import sensornet.payload.QuantityNames;
 
 /**
@@ -18,7 +19,7 @@ import sensornet.payload.QuantityNames;
 public record RecordedIds(Path directory) {
     private static final String SUFFIX = ".csv";
     /** The store uses this name while the usual one is taken, as where file names ignore case. */
-    private static final String BESIDE = ".csv.beside";
+    private static final String BESIDE = SUFFIX + LiveFiles.BESIDE;
 
     /** @param id a valid sensor id */
     public boolean has(String id) {
@@ -30,8 +31,7 @@ public record RecordedIds(Path directory) {
         if (!SensorIds.isValid(id) || !has(id)) {
             return Set.of();
         }
-        Path beside = directory.resolve(id + BESIDE);
-        try (SensorFile file = new SensorFile(Files.exists(beside) ? beside : directory.resolve(id + SUFFIX))) {
+        try (SensorFile file = new SensorFile(directory.resolve(id + SUFFIX))) {
             return file.columns().stream().filter(QuantityNames::isName).collect(Collectors.toSet());
         } catch (IOException e) {
             return Set.of(); // it has just expired, or the store is about to report the disk

@@ -5,7 +5,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.internal.file.FileChanges;
 
 /**
  * Remembers which device has which sensor id, in a small text file in the peer's data directory. So a device keeps its
@@ -146,10 +146,10 @@ public final class SettledIds {
         Path side = file.resolveSibling(file.getFileName() + ".tmp");
         try {
             Files.write(side, text.getBytes(StandardCharsets.UTF_8));
-            try (FileChannel channel = FileChannel.open(side, StandardOpenOption.WRITE)) {
+            try (FileChannel channel = FileChanges.PATIENT.open(side, StandardOpenOption.WRITE)) {
                 channel.force(true);
             }
-            Files.move(side, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            FileChanges.PATIENT.replace(side, file);
             written = text;
         } catch (IOException e) {
             LOG.warn("The ids of devices cannot be written to {} ({}): at the next start they may be others", file, Texts.reason(e));

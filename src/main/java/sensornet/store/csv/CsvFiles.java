@@ -19,6 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.csvfile.CsvHeader;
 import sensornet.csvfile.CsvName;
+import sensornet.internal.file.FileHeld;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.Bytes;
@@ -223,7 +224,8 @@ public final class CsvFiles implements Journal.ReadingSink {
      * @throws IOException this one, if it is not about the file but about the disk
      */
     public void leaveToWatch(String name, IOException e) throws IOException {
-        boolean isChanged = e instanceof ChangedByOthers || e instanceof NoSuchFileException || e instanceof AccessDeniedException;
+        boolean isChanged = e instanceof ChangedByOthers || e instanceof NoSuchFileException || e instanceof AccessDeniedException
+                || e instanceof FileHeld;
         if (lengths == null || !isChanged && disk.isUsable(name)) {
             throw e;
         }
@@ -475,9 +477,13 @@ public final class CsvFiles implements Journal.ReadingSink {
             if (CsvName.matches(name) && !disk.isUsable(name)) {
                 withhold(name);
             } else if (CsvName.matches(name) && !changed.contains(name)) {
-                int width = CsvTail.cut(disk, name, to);
-                if (lengths != null && width >= 0 && width != columns.of(name).size()) {
-                    wrongWidth.add(name);
+                try {
+                    int width = CsvTail.cut(disk, name, to);
+                    if (lengths != null && width >= 0 && width != columns.of(name).size()) {
+                        wrongWidth.add(name);
+                    }
+                } catch (FileHeld e) {
+                    leaveToWatch(name, e);
                 }
             }
         }

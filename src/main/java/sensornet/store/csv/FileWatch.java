@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.internal.file.FileHeld;
 import sensornet.store.Disk;
 import sensornet.store.KeepMark;
 import sensornet.store.log.Journal;
@@ -179,7 +180,15 @@ public final class FileWatch {
         csv.flush();
         next = to + 1;
         if (next > delivered && isMaking() && !csv.isChangingWidths()) {
-            csv.replace(CsvCheck.REBUILT);
+            try {
+                csv.replace(CsvCheck.REBUILT);
+            } catch (FileHeld e) { // even the file beside its place is held
+                LOG.warn("{}; its rows wait in the journal", e.getMessage());
+                making = 0;
+                lookedAt = nanos.getAsLong();
+                pause = EVERY_NANOS << MOST_FAILED;
+                return;
+            }
             LOG.info("{}: {} CSV files were made anew, up to sequence {}", disk, making, delivered);
             making = 0;
             failed = 0;

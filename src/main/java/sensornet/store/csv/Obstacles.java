@@ -45,7 +45,8 @@ public final class Obstacles {
         } else if (said.add(name)) {
             String other = disk.list().stream().filter(n -> n.equalsIgnoreCase(name) && !n.equals(name)).findFirst().orElse(null);
             LOG.warn("{}: the rows of {} go to {}.beside, because {}", disk, name, name, other == null
-                    ? "what has its name can neither be written nor renamed: make it writable, or delete it"
+                    ? "what has its name can neither be written nor renamed: close it if a program has it open; "
+                            + "otherwise make it writable, or delete it"
                     : "this disk takes its name and " + other + " for the same: give one of the sensors another id");
         }
     }

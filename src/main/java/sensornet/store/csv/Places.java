@@ -6,7 +6,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,14 +16,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import sensornet.internal.file.FileChanges;
+import sensornet.internal.file.LiveFiles;
 import sensornet.store.DataDirectory;
 
 /**
  * Where the files of a directory are: each under its own name, unless that is taken. It is taken while something has it that cannot be
- * moved, such as an immutable file, and where the file system ignores case and another file came first. Then the file is beside it.
+ * moved, such as an immutable file or one that a spreadsheet holds, and where the file system ignores case and another file came first.
+ * Then the file is beside it.
  */
 public final class Places {
-    private static final String BESIDE = ".beside";
+    private static final String BESIDE = LiveFiles.BESIDE;
     private final Path directory;
     private final Set<String> taken = new HashSet<>();
     /** The files that came first, by their names in lower case; null where case counts. */
@@ -47,7 +49,7 @@ public final class Places {
 
     /** See {@link sensornet.store.Disk#list}. Call it first: it finds out which names are taken, and whether case counts. */
     public List<String> list() throws IOException {
-        Set<String> names = new TreeSet<>(names(Files::isRegularFile));
+        Set<String> names = new TreeSet<>(names(file -> Files.isRegularFile(file) || LiveFiles.isFile(file)));
         String lock = DataDirectory.LOCK.toUpperCase(Locale.ROOT);
         if (firsts == null && !names.contains(lock) && Files.exists(directory.resolve(lock))) {
             firsts = new HashMap<>();
@@ -61,7 +63,7 @@ public final class Places {
             }
         }
         for (String name : taken) {
-            if (Files.exists(of(name))) {
+            if (LiveFiles.isFile(of(name))) {
                 names.add(name);
             } else {
                 names.remove(name);
@@ -72,7 +74,7 @@ public final class Places {
 
     /** Without names that this program never gives. In some locales, Java cannot even open a file with such a name. */
     private List<String> names(Predicate<Path> which) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
+        try (Stream<Path> files = LiveFiles.list(directory)) {
             return files.filter(which).map(p -> p.toFile().getName()).filter(name -> name.chars().allMatch(c -> c < 128)).toList();
         }
     }
@@ -110,23 +112,23 @@ public final class Places {
             taken.add(name);
             return false;
         }
-        if (Files.exists(place, LinkOption.NOFOLLOW_LINKS)) {
-            try {
-                move(place, of(aside));
-            } catch (FileSystemException e) {
-                taken.add(name);
-                return false;
+        try {
+            if (Files.exists(place, LinkOption.NOFOLLOW_LINKS)) {
+                FileChanges.AT_ONCE.replace(place, of(aside));
             }
+            if (taken.contains(name) && Files.exists(of(name))) {
+                FileChanges.AT_ONCE.replace(of(name), place);
+            }
+        } catch (FileSystemException e) {
+            taken.add(name);
+            return false;
         }
-        Path beside = of(name);
-        if (taken.remove(name) && Files.exists(beside)) {
-            move(beside, place);
-        }
+        taken.remove(name);
         return true;
     }
 
     public static void move(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        FileChanges.PATIENT.replace(from, to);
     }
 
     /** The names with that ending that are taken. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import sensornet.internal.file.LiveFiles;
 
 /**
  * A file that somebody else may be writing, up to the size that it had when this view was made.
@@ -19,7 +20,7 @@ public final class FileView extends ReadOnlyFile {
 
     /** Opens a file that must exist. */
     public static FileView open(Path file) throws IOException {
-        return new FileView(FileChannel.open(file));
+        return new FileView(LiveFiles.open(file));
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.internal.file.FileHeld;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.SideFile;
@@ -175,7 +176,12 @@ public final class SealedFiles {
     /** Deletes the files that hold no entry above {@code seq}. */
     void deleteUpTo(long seq) throws IOException {
         while (!parts.isEmpty() && parts.get(0).last <= seq) {
-            delete(parts.remove(0));
+            try {
+                delete(parts.get(0));
+            } catch (FileHeld e) {
+                return; // a backup may be reading it: the next trim tries again
+            }
+            parts.remove(0);
         }
     }
 

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.function.Predicate;
+import sensornet.internal.file.LiveFiles;
 import sensornet.logbook.LogbookEvent;
 import sensornet.store.DiskFile;
 import sensornet.store.file.FileView;
@@ -23,7 +23,7 @@ public record LogbookScan(long events, long damagedLines, long firstDamage) {
      * @throws IOException it cannot be read, or a later version wrote it
      */
     public static LogbookScan of(Path directory, Predicate<LogbookEvent> reader) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory.resolve(LogbookFile.NAME), StandardOpenOption.READ)) {
+        try (FileChannel channel = LiveFiles.open(directory.resolve(LogbookFile.NAME))) {
             return of(new FileView(channel), reader);
         } catch (NoSuchFileException e) {
             return new LogbookScan(0, 0, -1);

@@ -1,0 +1,2 @@
+/** Replaces, deletes and opens files that others may have open, which Windows makes hard. */
+package sensornet.internal.file;

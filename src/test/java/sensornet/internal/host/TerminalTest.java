@@ -1,0 +1,47 @@
+package sensornet.internal.host;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import sensornet.internal.setup.QrPicture;
+
+class TerminalTest {
+    private static final String PROPERTY = "sun.stdout.encoding";
+
+    @AfterEach
+    void noTerminal() {
+        System.clearProperty(PROPERTY);
+    }
+
+    private static String picture(String terminal, String readAs) throws IOException {
+        System.setProperty(PROPERTY, terminal);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        QrPicture.print("http://127.0.0.1/", new PrintStream(bytes, true, readAs));
+        return bytes.toString(readAs);
+    }
+
+    @Test
+    void aQrCodeIsWrittenInTheCodePage() throws IOException {
+        String right = picture("UTF-8", "UTF-8");
+        assertEquals(right, picture("cp850", "cp850"));
+        assertEquals(right, picture("cp65001", "UTF-8"));
+        assertEquals(right, picture("ANSI_X3.4-1968", "UTF-8"));
+        assertTrue(picture("cp1252", "cp1252").contains("chcp 65001"));
+    }
+
+    @Test
+    void aPieceMayEndInsideACharacter() throws IOException {
+        System.setProperty(PROPERTY, "cp437");
+        InputStream text = new ByteArrayInputStream("4°C".getBytes(StandardCharsets.UTF_8));
+        assertEquals("4°", new String(Terminal.recoded(text.readNBytes(2), text), "cp437"));
+        assertEquals('C', text.read());
+    }
+}
