@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import sensornet.Needs;
 
 class PathTextTest {
 
     /** Java would make a directory /home/j??rg and write the record there. */
     @Test
     void aRelativePathIsRefusedWhereTheLocaleHidesTheNameOfTheCurrentDirectory() throws UsageException {
+        Needs.unix("its paths and locales");
         String here = "/home/j\uFFFD\uFFFDrg";
         assertEquals("--data-dir data is below the current directory, whose name has letters that the present locale does not have:"
                 + " set LC_ALL=C.UTF-8", assertThrows(UsageException.class, () -> PathText.of("--data-dir data", "data", here)).getMessage());

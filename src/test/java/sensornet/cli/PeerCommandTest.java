@@ -192,6 +192,7 @@ class PeerCommandTest {
 
     @Test
     void theEnvironmentGivesEveryOption() {
+        Needs.unix("a | in the name of a directory");
         for (Opt opt : Opt.values()) {
             Outcome outcome = run(Map.of(opt.variable(), "!|"), opt == Opt.BIND ? new String[]{"--sensor", "none"} : new String[0]);
             if (opt == Opt.BIND || opt == Opt.HTTP_BIND || opt == Opt.DATA_DIR || opt == Opt.LOG_DIR) {
@@ -420,7 +421,7 @@ class PeerCommandTest {
                 throw e;
             }, System.out, new PrintStream(err)).execute(List.of(), Map.of());
             assertEquals(1, code);
-            String line = err.toString(StandardCharsets.UTF_8);
+            String line = err.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
             assertEquals(1, line.lines().count(), line);
             assertTrue(line.equals("peer: the port 7 is in use: choose another --port\n")
                     || line.equals("peer: java.lang.IllegalStateException: odd\n"), line);
@@ -441,6 +442,7 @@ class PeerCommandTest {
             seen[0] = config;
             return 0;
         }, new PrintStream(out), new PrintStream(err)).execute(List.of(args), environment);
-        return new Outcome(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8), seen[0]);
+        return new Outcome(code, out.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n"),
+                err.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n"), seen[0]);
     }
 }

@@ -16,11 +16,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.FreePorts;
 import sensornet.InProcessPeer;
 import sensornet.cli.PeerCommand;
 
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh and tail")
 class CalibrateTest {
     @TempDir
     Path dir;

@@ -16,11 +16,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
 import sensornet.cli.PeerCommand;
 
 /** The commands {@code name}, {@code note} and {@code hide}, and what the routes then show. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh and tail")
 class CareOfTheRecordTest {
     private static final String DAY = "&from=2026-03-01&to=2026-03-02&points=1";
 

@@ -15,11 +15,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
 import sensornet.json.JsonReader;
 
 /** The routes of one peer. {@link HttpIT} has the cases that need a group, a log or a process. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh and tail")
 class HttpRoutesTest {
     private InProcessPeer peer;
 

@@ -18,11 +18,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
 import sensornet.cli.PeerCommand;
 import sensornet.process.Await;
 
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh and tail")
 class SummaryCommandTest {
     @TempDir
     Path dir;

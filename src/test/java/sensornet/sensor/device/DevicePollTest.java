@@ -14,6 +14,8 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +23,7 @@ import sensornet.sensor.guard.Spells;
 import sensornet.sensor.source.HumidityUnit;
 import sensornet.sensor.source.Reading;
 
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs sysfs")
 class DevicePollTest {
     @TempDir
     Path dir;

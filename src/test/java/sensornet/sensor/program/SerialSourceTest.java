@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.process.Await;
 import sensornet.sensor.Logged;
@@ -21,6 +23,7 @@ import sensornet.sensor.Measuring;
 import sensornet.sensor.Pty;
 import sensornet.sensor.SensorSpec;
 
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs serial ports")
 class SerialSourceTest {
     @TempDir
     Path dir;
