@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -181,6 +182,7 @@ class PeerCommandTest {
                 Map.entry("@no/such/file", "the argument file no/such/file cannot be read: is the name right?")));
         List.of("logs/%i", "${}/logs", "${user.home}", "a\\b").forEach(dir -> mistakes.put("--log-dir " + dir, "--log-dir " + dir
                 + " must be a directory without %, ${ or \\ in its name, and without blanks at its ends"));
+        mistakes.remove("--log-dir a" + File.separator + "b"); // no mistake on Windows
         return mistakes.entrySet().stream().map(m -> DynamicTest.dynamicTest(m.getKey(), () -> {
             Outcome outcome = run(Map.of("PEER_PEER_ID", "p"), m.getKey().split(" "));
             assertEquals("peer: " + m.getValue() + (m.getValue().endsWith("?") ? "" : ".") + " Try --help\n", outcome.err);
@@ -441,7 +443,8 @@ class PeerCommandTest {
         int code = new PeerCommand(config -> {
             seen[0] = config;
             return 0;
-        }, new PrintStream(out), new PrintStream(err)).execute(List.of(args), environment);
+        }, new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8))
+                .execute(List.of(args), environment);
         return new Outcome(code, out.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n"),
                 err.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n"), seen[0]);
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
+import sensornet.Needs;
 
 /** A peer that cannot start says so in one line, with the value. {@link BadUsageIT} has the cases that need a process. */
 class BadUsageTest {
@@ -49,6 +50,7 @@ class BadUsageTest {
 
     @Test
     void aDataDirectoryThatMayNotBeWritten() throws IOException {
+        Needs.unix("file modes");
         Path readOnly = Files.createDirectory(dir.resolve("read-only"));
         assertTrue(readOnly.toFile().setWritable(false));
         assumeFalse(Files.isWritable(readOnly), "root may write everywhere");

@@ -3,6 +3,7 @@ package sensornet.sim;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
@@ -31,7 +32,7 @@ final class Trace {
         hash = (hash ^ detail) * 0x100000001b3L;
         hash ^= hash >>> 29;
         if (text) {
-            String s = String.format("%10.4f %s", now / 1e6, line.get());
+            String s = String.format(Locale.ROOT, "%10.4f %s", now / 1e6, line.get());
             tail.add(s);
             if (tail.size() > TAIL) {
                 tail.poll();

@@ -168,6 +168,7 @@ class VerifyTest {
 
     @Test
     void aFileThatGetsAColumnWhileItIsReadIsReadOnBehindTheSameRow() throws IOException {
+        Needs.unix("a rename onto an open file");
         Path file = Files.writeString(dir.resolve("s.csv"), HEADER + "1,t1,s,1,,\n2,t2,s,2,,\n");
         try (OpenFiles files = new OpenFiles()) {
             Cursor cursor = new Cursor(file, files, 16);

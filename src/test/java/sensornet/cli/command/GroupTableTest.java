@@ -77,7 +77,7 @@ class GroupTableTest {
     @Test
     void aStrangerDoesNotWriteControlCharacters() {
         String text = table("'\\u001b[2Jx\\u009b'", "'\\u001b]0;y':1");
-        assertFalse(text.replace(System.lineSeparator(), "").replace("\n", "").matches("(?s).*\\p{Cc}.*"), text);
+        assertFalse(text.replace("\n", "").matches("(?s).*\\p{Cc}.*"), text);
         assertTrue(text.contains("?[2Jx?") && text.contains("?]0;y 1"), text);
     }
 }
