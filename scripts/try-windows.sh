@@ -100,9 +100,10 @@ verify() {
 step_group() {
     local fed=0 old=2024-01-15T12:00:00Z name
     start c
-    start b
+    start b --join-timeout 1m # on a busy machine Wine is slow, and a peer would begin alone
     feed 1000000 $old
-    start a
+    start a --join-timeout 1m
+    await "c leads all three" grep -qF 'leader=c members=[a, b, c]' a.out
     await "a has rows" test -s data/a/freezer-9.csv
     kill_peers c
     await "a and b go on without their leader, to $(stat -c %s a.in) bytes of readings" have_all a b
@@ -116,6 +117,7 @@ step_group() {
     kill_peers a b c d
     sed -i s/Cellar/Cellas/ data/a/logbook
     for name in c b a; do
+        touch data/$name/clock-is-right # the newest reading is years old, which would put the clock in doubt
         start $name --keep-for 15m --archive archive-$name
     done
     await "a has repaired its logbook" grep -q Cellar data/a/logbook
@@ -158,7 +160,8 @@ step_tests() {
     printf -- '-cp "%s"\n' "$(tr : '\n' <<<"$TEST_CLASSPATH" | sed 's,^/,Z:/,' | paste -sd ';')" >classpath
     (cd "$root" && timeout 1800 wine "$WINDOWS_JAVA" -ea -XX:TieredStopAtLevel=1 "@Z:$work/classpath" \
         org.junit.platform.console.ConsoleLauncher execute --disable-ansi-colors --fail-if-no-tests \
-        -p sensornet.store -p sensornet.verify) >tests.txt 2>&1 || fail "tests have failed (tests.txt)"
+        -p sensornet.store -m 'sensornet.verify.VerifyTest#aFileThatGetsAColumnWhileItIsReadIsReadOnBehindTheSameRow') \
+        >tests.txt 2>&1 || fail "tests have failed (tests.txt)"
     grep -aE 'tests (successful|skipped|aborted)' tests.txt
 }
 

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** cmd.exe knows no single quotes: it passes them on, and splits what they enclose at its blanks. This puts such arguments together again. */
+/** cmd.exe knows no single quotes: it passes them on, and splits what they enclose at its blanks. This joins the pieces again. */
 final class SingleQuotes {
     /** A quote opens at the start of a word, or after {@code --option=} or {@code ID=}. Any other is an apostrophe. */
     private static final Pattern OPENING = Pattern.compile("([^\\s']*=)?'(.*)", Pattern.DOTALL);
@@ -37,7 +37,7 @@ final class SingleQuotes {
             String word = i == 0 ? first : following.get(i - 1);
             boolean closes = word.endsWith("'");
             String text = closes ? word.substring(0, word.length() - 1) : word;
-            inside.add(text.contains(" ") ? '"' + text + '"' : text); // only double quotes keep a blank in a word, and Java has removed them
+            inside.add(text.contains(" ") ? '"' + text + '"' : text); // only double quotes keep a blank in a word; Java removed them
             if (closes) {
                 return inside;
             }

@@ -598,8 +598,11 @@ public final class Store {
 
     /** Writes what is left, forces it with {@code fsync}, and closes the files. */
     public void close() throws IOException {
-        journal.close();
-        csv.close();
+        try {
+            journal.close();
+        } finally {
+            csv.close();
+        }
     }
 
     /** For messages. */

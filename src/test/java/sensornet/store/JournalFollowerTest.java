@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.internal.file.FileChanges;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Run;
@@ -59,7 +60,7 @@ class JournalFollowerTest {
         append(5);
         try (JournalFollower follower = new JournalFollower(dir, 1)) {
             follow(follower, 5);
-            Files.delete(dir.resolve("journal"));
+            FileChanges.PATIENT.delete(dir.resolve("journal"));
             nanos += 1_000_000_000;
             append(5);
             append(5);

@@ -12,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,9 +31,15 @@ class JournalForcerTest {
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
     private final Semaphore mayEnd = new Semaphore(0);
     private volatile boolean fails;
+    private Store store;
+
+    @AfterEach
+    void closeStore() {
+        StoreFixture.release(store);
+    }
 
     private StoreThread start(Duration delay) throws IOException {
-        Store store = new Store(new RealDisk(dir) {
+        store = new Store(new RealDisk(dir) {
             @Override
             public DiskFile open(String name) throws IOException {
                 return name.equals("journal") ? watched(super.open(name)) : super.open(name);

@@ -70,6 +70,15 @@ public final class StoreFixture {
         return recovered;
     }
 
+    /** Closes a store that may have failed or be closed: Windows cannot remove a test's directory while files in it are open. */
+    public static void release(Store store) {
+        try {
+            store.close();
+        } catch (IOException e) {
+            // It has closed what it could.
+        }
+    }
+
     public static String payload(String sensor, long n) {
         return "DATA|" + sensor + "|2026-01-01T00:00:" + (10 + n % 50) + "Z|" + n + ".50||1013.2";
     }

@@ -290,6 +290,7 @@ class StoreThreadTest {
         store.sync();
         Files.writeString(dir.resolve("journal"), "older");
         assertThrows(ChangedByOthers.class, () -> store.deliver(1));
+        StoreFixture.release(store);
     }
 
     /** Somebody restores a backup under a running peer. */
@@ -308,6 +309,7 @@ class StoreThreadTest {
             thread.flush(false);
             await("failed", () -> !events.failures.isEmpty());
         }
+        StoreFixture.release(store);
         String reason = events.failures.get(0);
         assertTrue(reason.startsWith(dir + ": the file journal was changed by another program") && reason.contains("stop the peer before"), reason);
     }

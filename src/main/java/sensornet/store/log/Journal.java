@@ -491,12 +491,15 @@ public final class Journal {
 
     public void close() throws IOException {
         if (file != null) {
-            past.close();
-            sync();
-            if (fsync) {
-                force();
+            try {
+                past.close();
+                sync();
+                if (fsync) {
+                    force();
+                }
+            } finally {
+                file.close();
             }
-            file.close();
         }
     }
 }

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.Needs;
+import sensornet.internal.file.FileChanges;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.History;
@@ -59,6 +61,7 @@ class FileWatchTest {
 
     @AfterEach
     void unlock() throws IOException {
+        StoreFixture.release(store);
         directory.close();
     }
 
@@ -107,7 +110,7 @@ class FileWatchTest {
             for (int i = 0; i < steps; i++) {
                 store.deliver(7);
             }
-            Files.delete(data.resolve(steps % 2 == 0 ? "s0.csv" : "s1.csv"));
+            FileChanges.PATIENT.delete(data.resolve(steps % 2 == 0 ? "s0.csv" : "s1.csv"));
             rows(2);
             assertWhole(before);
         }
@@ -115,8 +118,8 @@ class FileWatchTest {
 
     @Test
     void removedFilesAreMadeAnewWithTheNextRow() throws IOException {
-        Files.delete(data.resolve("s0.csv"));
-        Files.delete(data.resolve("s1.csv"));
+        FileChanges.PATIENT.delete(data.resolve("s0.csv"));
+        FileChanges.PATIENT.delete(data.resolve("s1.csv"));
         rows(1);
         assertWhole();
         assertFalse(Files.exists(data.resolve("s0.replaced")));
@@ -127,7 +130,7 @@ class FileWatchTest {
     /** Every second somebody looks whether more files are gone. */
     @Test
     void aLongFileIsMadeAnewPieceByPiece() throws IOException {
-        Files.delete(data.resolve("s0.csv"));
+        FileChanges.PATIENT.delete(data.resolve("s0.csv"));
         int pieces = 0;
         do {
             nanos += 1_000_000_000;
@@ -144,7 +147,7 @@ class FileWatchTest {
         Path file = data.resolve("s1.csv");
         String theirs = Files.readString(file).replace("\n", "\r\n");
         Files.writeString(data.resolve("~tmp"), theirs);
-        Files.move(data.resolve("~tmp"), file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+        FileChanges.PATIENT.replace(data.resolve("~tmp"), file);
         rows(1);
         assertWhole();
         assertEquals(theirs, Files.readString(data.resolve("s1.replaced")));
@@ -155,7 +158,7 @@ class FileWatchTest {
     void aCopyUnderTheNameIsNoticedToo() throws IOException {
         Path file = data.resolve("s1.csv");
         Files.copy(file, data.resolve("copy"));
-        Files.move(data.resolve("copy"), file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+        FileChanges.PATIENT.replace(data.resolve("copy"), file);
         rows(2);
         assertWhole();
     }
@@ -178,7 +181,7 @@ class FileWatchTest {
     @Test
     void theJournalIsWrittenAnewFromTheOpenFile() throws IOException {
         String before = Files.readString(data.resolve("journal"));
-        Files.delete(data.resolve("journal"));
+        FileChanges.PATIENT.delete(data.resolve("journal"));
         rows(1);
         String lastLine = before.substring(before.lastIndexOf('\n', before.length() - 2));
         assertTrue(Files.readString(data.resolve("journal")).contains(lastLine));
@@ -188,6 +191,7 @@ class FileWatchTest {
 
     @Test
     void aDirectoryThatWasRemovedIsMadeAnewWithItsLock() throws IOException {
+        Needs.unix("taking away a directory with open files");
         removeAll();
         rows(1);
         assertWhole();
@@ -198,6 +202,7 @@ class FileWatchTest {
 
     @Test
     void aDirectoryThatWasRenamedIsMadeAnewBeforeAPromiseIsWritten() throws IOException {
+        Needs.unix("taking away a directory with open files");
         Files.move(data, dir.resolve("elsewhere"));
         store.execute(new StoreOp.Promised(new ViewId(2, A), History.FULL, 1), events);
         rows(2);
@@ -225,7 +230,7 @@ class FileWatchTest {
 
     @Test
     void theMarkThatKeepsADirectoryFromBeingClearedComesBack() throws IOException {
-        Files.delete(data.resolve(KeepMark.NAME));
+        FileChanges.PATIENT.delete(data.resolve(KeepMark.NAME));
         rows(1);
         assertRestartsWhole();
         assertThrows(IOException.class, () -> KeepMark.refuse(data));
@@ -242,6 +247,7 @@ class FileWatchTest {
 
     @Test
     void anotherProcessThatHasTheDirectoryByNowStopsThePeer() throws IOException {
+        Needs.unix("taking away a directory with open files");
         removeAll();
         try (DataDirectory other = DataDirectory.lock(data)) {
             IOException e = assertThrows(IOException.class, () -> rows(1));
@@ -255,7 +261,7 @@ class FileWatchTest {
         for (int last = 99; last >= 98; last--) {
             store.execute(new StoreOp.Cut(last), events);
             payloads.remove(last);
-            Files.deleteIfExists(data.resolve("s1.csv"));
+            FileChanges.PATIENT.delete(data.resolve("s1.csv"));
         }
         rows(10);
         assertWhole();
@@ -263,7 +269,7 @@ class FileWatchTest {
 
     @Test
     void aCutWhileAFileIsMadeAnewLeavesTheRightRows() throws IOException {
-        Files.delete(data.resolve("s1.csv"));
+        FileChanges.PATIENT.delete(data.resolve("s1.csv"));
         nanos += 2_000_000_000L;
         store.execute(new StoreOp.Commit(payloads.size()), events);
         payloads.add(payload("s1", 101));
@@ -280,9 +286,10 @@ class FileWatchTest {
     /** A file that was made read-only is the same, but not for root. */
     @Test
     void aStartMovesAwayWhatCannotBeWritten() throws IOException {
-        Files.delete(data.resolve("s0.csv"));
+        Needs.unix("symbolic links");
+        FileChanges.PATIENT.delete(data.resolve("s0.csv"));
         Files.createSymbolicLink(data.resolve("s0.csv"), dir.resolve("no/such/file"));
-        Files.delete(data.resolve("s1.csv"));
+        FileChanges.PATIENT.delete(data.resolve("s1.csv"));
         Files.createDirectories(data.resolve("s1.csv/more"));
         assertRestartsWhole();
         assertTrue(Files.isDirectory(data.resolve("s1.replaced/more")));
@@ -307,7 +314,7 @@ class FileWatchTest {
     void theRowsGoBesideWhatCannotBeMoved() throws IOException {
         String name = "s0.csv";
         Files.createDirectories(data.resolve("s0.replaced/more"));
-        Files.delete(data.resolve(name));
+        FileChanges.PATIENT.delete(data.resolve(name));
         Files.createDirectories(data.resolve(name).resolve("more"));
         rows(3);
         assertRowsBeside(name);
@@ -320,8 +327,8 @@ class FileWatchTest {
         rows(3);
         assertEquals(StoreFixture.expectedCsv(payloads, 50, payloads.size()).get(name), Files.readString(data.resolve(name + ".beside")));
 
-        Files.delete(data.resolve(name).resolve("more"));
-        Files.delete(data.resolve(name));
+        FileChanges.PATIENT.delete(data.resolve(name).resolve("more"));
+        FileChanges.PATIENT.delete(data.resolve(name));
         rows(1);
         assertWhole(50);
         assertFalse(Files.exists(data.resolve(name + ".beside")));
@@ -352,7 +359,7 @@ class FileWatchTest {
         };
         store = new Store(disk, true, false, () -> nanos, System::currentTimeMillis, null, 1_000_000);
         store.open();
-        Files.delete(data.resolve("s0.csv"));
+        FileChanges.PATIENT.delete(data.resolve("s0.csv"));
         rows(60);
         assertTrue(attempts[0] > 3 && attempts[0] < 10, "attempts: " + attempts[0]);
         mayWrite[0] = true;
@@ -364,7 +371,7 @@ class FileWatchTest {
     @Test
     void aFileThatIsMadeAnewHasItsLastRow() throws IOException {
         rows(1);
-        Files.delete(data.resolve("s1.csv"));
+        FileChanges.PATIENT.delete(data.resolve("s1.csv"));
         nanos += 1_000_000_000;
         store.execute(new StoreOp.Park(List.of()), events);
         while (store.deliver(1)) {
@@ -377,7 +384,7 @@ class FileWatchTest {
     @Test
     void afterTheLastRowTheFilesAreLookedAtOnceMore() throws IOException {
         rows(1);
-        Files.delete(data.resolve("s0.csv"));
+        FileChanges.PATIENT.delete(data.resolve("s0.csv"));
         row();
         assertFalse(store.isLookDue(true));
         nanos += 1_000_000_000;

@@ -22,9 +22,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.LogLines;
+import sensornet.internal.file.FileChanges;
 import sensornet.journal.StoreOp;
 import sensornet.model.Base;
 import sensornet.model.Entries;
@@ -47,6 +49,17 @@ class ArchiveTest {
 
     @TempDir
     Path dir;
+    private final List<Store> stores = new ArrayList<>();
+
+    private Store closedLater(Store store) {
+        stores.add(store);
+        return store;
+    }
+
+    @AfterEach
+    void closeStores() {
+        stores.forEach(StoreFixture::release);
+    }
 
     private static void put(MemoryDisk disk, String file, String... lines) {
         disk.put(file, (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
@@ -152,7 +165,7 @@ class ArchiveTest {
     }
 
     private Store store(Archive archive) throws IOException {
-        return new Store(new RealDisk(dir.resolve("p1")), true, false, () -> nanos, () -> 0, archive);
+        return closedLater(new Store(new RealDisk(dir.resolve("p1")), true, false, () -> nanos, () -> 0, archive));
     }
 
     private static void showTwentyRows(Store store, RecordedEvents events) throws IOException {
@@ -286,7 +299,7 @@ class ArchiveTest {
                 return free[0];
             }
         };
-        Store store = new Store(disk, true, false, () -> nanos, () -> 0);
+        Store store = closedLater(new Store(disk, true, false, () -> nanos, () -> 0));
         store.open();
         RecordedEvents events = new RecordedEvents();
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)), events);
@@ -426,11 +439,11 @@ class ArchiveTest {
             }
         };
         Archive archive = archive("p1");
-        Store store = new Store(disk, true, false, () -> nanos, () -> 0, archive);
+        Store store = closedLater(new Store(disk, true, false, () -> nanos, () -> 0, archive));
         RecordedEvents events = new RecordedEvents();
         showTwentyRows(store, events);
         await(archive);
-        Files.delete(data.resolve("s1.csv"));
+        FileChanges.PATIENT.delete(data.resolve("s1.csv"));
         store.execute(new StoreOp.Trim(10), events);
         int pieces = 0;
         while (store.deliver(100)) {
@@ -460,7 +473,7 @@ class ArchiveTest {
             }
             return nanos;
         });
-        Store store = new Store(new RealDisk(data), true, false, () -> nanos, () -> 0, archive);
+        Store store = closedLater(new Store(new RealDisk(data), true, false, () -> nanos, () -> 0, archive));
         RecordedEvents events = new RecordedEvents();
         showTwentyRows(store, events);
         store.execute(new StoreOp.Append(new Entries(21, StoreFixture.run(StoreFixture.B, 1, StoreFixture.payload("s0", 1)))), events);
