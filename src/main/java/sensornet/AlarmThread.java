@@ -12,6 +12,7 @@ import sensornet.base.Threads;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.Follower;
+import sensornet.feed.RecordFeed;
 import sensornet.logbook.LogbookFullException;
 
 /**
@@ -33,6 +34,13 @@ final class AlarmThread implements Follower, AutoCloseable {
     /** The steady time of the next step. */
     private final AtomicLong wakeAt = new AtomicLong();
     private final AtomicBoolean hasStepped = new AtomicBoolean();
+    private final AtomicBoolean hasTakenReading = new AtomicBoolean();
+    /** Stays true if the watcher throws or hangs. */
+    private volatile boolean isTakingReading;
+    /** At the last call of {@link #isFed}. */
+    private long toldBefore;
+    private long deliveredBefore;
+    private volatile boolean hearsSensors = true;
     private volatile Thread thread;
     private volatile boolean isClosed;
     /** Null, or why the last step failed. */
@@ -61,11 +69,25 @@ final class AlarmThread implements Follower, AutoCloseable {
         }
     }
 
-    /** Whether a step has ended since the last call. Asks for another, so that a thread at rest is not taken for one that hangs. */
+    /** Whether a step has succeeded since the last call. Asks for another, so that a thread at rest is not taken for one that hangs. */
     boolean makesProgress() {
         boolean stepped = hasStepped.getAndSet(false);
         wake(0);
         return stepped || isClosed;
+    }
+
+    /** Whether readings have reached the watcher since the last call, or none were waiting then. One thread. */
+    boolean isFed(RecordFeed feed) {
+        long told = feed.told();
+        boolean moves = told != toldBefore || told >= deliveredBefore || deliveredBefore == 0;
+        toldBefore = told;
+        deliveredBefore = feed.delivered();
+        return hasTakenReading.getAndSet(false) || moves && !isTakingReading;
+    }
+
+    /** As of the last step, so that nobody who asks waits for a watcher that hangs. */
+    boolean hearsSensors() {
+        return hearsSensors;
     }
 
     String trouble() {
@@ -77,14 +99,17 @@ final class AlarmThread implements Follower, AutoCloseable {
         if (passTime == null || arrival.heard() > passTime.wall()) {
             passTime = now();
         }
+        isTakingReading = true;
         synchronized (watcher) {
             passWake = Math.min(passWake, watcher.onReading(reading, arrival, passTime));
         }
+        isTakingReading = false;
+        hasTakenReading.set(true);
     }
 
     @Override
     public void caughtUp() {
-        wake(passWake);
+        wake(hearsSensors ? passWake : 0);
         passTime = null;
         passWake = Long.MAX_VALUE;
     }
@@ -111,7 +136,6 @@ final class AlarmThread implements Follower, AutoCloseable {
                 wakeAt.set(Long.MAX_VALUE);
                 wake(step());
                 afterStep.run();
-                hasStepped.set(true);
                 Threads.sleep(Math.min(MOST_REST_MS, 1 + REST_FACTOR * (now().steady() - began)));
             }
         }
@@ -122,6 +146,8 @@ final class AlarmThread implements Follower, AutoCloseable {
         try {
             synchronized (watcher) {
                 long next = watcher.step(now());
+                hearsSensors = watcher.hearsSensors(now());
+                hasStepped.set(true);
                 trouble = null;
                 return next;
             }

@@ -190,7 +190,7 @@ public final class Peer {
         offsets.follow(logbook);
         services = new PeerServices(config, protocol, storeThread, logbook,
                 new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), page::linkAddress);
-        services.start();
+        services.start(logbookFile);
         rates = new Rates(storeThread::deliveredUpTo);
         space.start();
         PeerWarnings warnings = new PeerWarnings(config.peerId(), space, store, logbookFile, services);
@@ -300,9 +300,7 @@ public final class Peer {
 
     private Optional<String> stalledPart() {
         synchronized (protocol.group()) { // if the protocol hangs, so does this, and the watchdog is not fed
-            return !diskMoves() ? Optional.of("The store")
-                    : services.alarms().follower().makesProgress() ? Optional.empty()
-                    : Optional.of("The alarm thread");
+            return diskMoves() ? services.alarms().stalledPart() : Optional.of("The store");
         }
     }
 

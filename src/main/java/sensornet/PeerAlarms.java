@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -24,9 +25,12 @@ import sensornet.alarm.Rule;
 import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleTrial;
 import sensornet.base.Threads;
+import sensornet.feed.RecordFeed;
 import sensornet.http.AlarmService;
 import sensornet.http.ChangeRefused;
 import sensornet.http.LogbookChanges;
+import sensornet.internal.duty.Part;
+import sensornet.internal.duty.SelfCheck;
 import sensornet.internal.health.Finding;
 import sensornet.internal.host.ExitMarks;
 import sensornet.internal.quantity.TemperatureScale;
@@ -52,14 +56,18 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     private final Notifier notifier;
     private final AlarmWatcher watcher;
     private final AlarmThread thread;
+    /** Both are set before any thread starts. */
+    private SelfCheck selfCheck;
+    private SelfCheckThread checking;
 
     /** @param link the address of this peer's page, or empty if other machines cannot reach it */
     PeerAlarms(Logbook logbook, Lookback lookback, OwnHost own, NotifySettings channels, Supplier<String> link, PeerSite site) {
         this.logbook = logbook;
         this.lookback = lookback;
         watcher = new AlarmWatcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());
-        notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::hearsSensors, site);
-        notifier.sendOnlyIf(watcher::isInformed);
+        notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::vouches, site);
+        // A watcher that hangs from the start must not hold back the messages of the others.
+        notifier.sendOnlyIf(() -> watcher.isInformed() || selfCheck.stalled().contains(Part.ALARM));
         thread = new AlarmThread(watcher, notifier::wake);
     }
 
@@ -68,7 +76,10 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return thread;
     }
 
-    void start() {
+    void start(RecordFeed feed, PeerLogbook file) {
+        selfCheck = new SelfCheck(logbook, Map.of(Part.ALARM, thread::makesProgress, Part.FEED, () -> thread.isFed(feed),
+                Part.NOTIFY, notifier::makesProgress, Part.LOGBOOK, file::makesProgress), file::lagging);
+        checking = new SelfCheckThread(selfCheck);
         logbook.addListener(new Logbook.Listener() {
             private long names = lookback.names().version();
 
@@ -92,6 +103,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         });
         notifier.start();
         thread.start();
+        checking.start();
     }
 
     Notifier notifier() {
@@ -107,10 +119,13 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return notifier.channelNames();
     }
 
-    private boolean hearsSensors() {
-        synchronized (watcher) {
-            return watcher.hearsSensors(thread.now());
-        }
+    /** Whether this host may tell a service outside that the site is watched. */
+    private boolean vouches() {
+        return thread.hearsSensors() && selfCheck.canJudge();
+    }
+
+    Optional<String> stalledPart() {
+        return checking.stalledPart();
     }
 
     boolean isRetired(String host) {
@@ -255,6 +270,9 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     /** Call it while the logbook still works, so that messages under way are recorded as sent. */
     @Override
     public void close() {
+        if (checking != null) {
+            checking.close();
+        }
         thread.close();
         notifier.close();
     }

@@ -12,6 +12,7 @@ import sensornet.alarm.AlarmRecords;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.catalog.Catalog;
+import sensornet.internal.duty.Lapses;
 import sensornet.internal.findings.ChannelFindings;
 import sensornet.internal.findings.MachineFindings;
 import sensornet.internal.findings.MemberFindings;
@@ -101,6 +102,7 @@ final class PeerHealth implements AutoCloseable {
         List<Finding> found = new ArrayList<>(MemberFindings.ofView(now, logbook.roster(), hasRules,
                 (now.self().address().startsWith("127.") ? "give --bind the interface that reaches them, and " : "")
                         + MemberFindings.firewall(config.broadcastPort(), config.mdns(), config.port(), config.httpPort())));
+        found.addAll(new Lapses(logbook).findings());
         found.addAll(ChannelFindings.of(alarms.channels(), hasRules));
         members.stream().filter(MemberFindings::reports).forEach(member -> found.addAll(reports.of(member.id())));
         // A report may be older than the view, and than a retirement.

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import sensornet.group.GroupView;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.EventLog;
@@ -21,6 +22,8 @@ final class PeerLogbook implements AutoCloseable {
     private final Path directory;
     private final EventLog log = new EventLog();
     private final LogbookThread thread;
+    private final AtomicBoolean hasAnswered = new AtomicBoolean(true);
+    private GroupLogbook logbook;
 
     /** Reads the file. Call it after the store has opened the directory, which may clear it. */
     PeerLogbook(Path directory) throws IOException {
@@ -37,7 +40,7 @@ final class PeerLogbook implements AutoCloseable {
 
     /** Call it once, before the protocol starts. */
     Logbook start(PeerProtocol protocol) {
-        GroupLogbook logbook = new GroupLogbook(protocol, log, thread, new SecureRandom().nextLong(), System::currentTimeMillis, reader -> {
+        logbook = new GroupLogbook(protocol, log, thread, new SecureRandom().nextLong(), System::currentTimeMillis, reader -> {
             try {
                 LogbookScan.of(directory, reader);
             } catch (IOException e) {
@@ -46,6 +49,19 @@ final class PeerLogbook implements AutoCloseable {
         });
         thread.start(logbook::onStored, logbook::onRead);
         return logbook;
+    }
+
+    /** Whether the thread has come to the task that an earlier call gave it. */
+    boolean makesProgress() {
+        boolean answered = hasAnswered.getAndSet(false);
+        if (answered) {
+            thread.announce(() -> hasAnswered.set(true));
+        }
+        return answered;
+    }
+
+    List<String> lagging() {
+        return logbook.lagging();
     }
 
     /** A warning for the page and {@code status}, or null. */

@@ -94,12 +94,12 @@ final class PeerServices implements AutoCloseable {
                 expired + 1, logbook, catalog, System.currentTimeMillis());
     }
 
-    void start() {
+    void start(PeerLogbook logbookFile) {
         if (config.httpPort() >= 0) {
             history.start(feed);
         }
         summaries.start();
-        alarms.start();
+        alarms.start(feed, logbookFile);
         feed.start();
     }
 

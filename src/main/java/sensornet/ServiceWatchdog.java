@@ -1,12 +1,14 @@
 package sensornet;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,21 +28,40 @@ final class ServiceWatchdog implements AutoCloseable {
     private static final long LEAST_PAUSE_MS = 50;
     /** In the time that systemd waits: a single slow moment must not cost a restart. */
     private static final int CHECKS = 5;
+    /** Ends a start that goes round in circles: two hours at the usual pause. */
+    private static final int MOST_START_CHECKS = 360;
 
     private final Predicate<List<String>> systemd;
+    private final LongSupplier startWork;
     private final Semaphore news = new Semaphore(0);
     /** Null while the peer starts. */
     private volatile Supplier<Optional<String>> stalled;
     private volatile boolean isClosed;
     private boolean hasToldReady;
+    private long lastWork = -1;
+    private int startChecks;
 
+    /** Make it on the thread that starts the peer. */
     ServiceWatchdog() {
         this(ServiceWatchdog::notifySystemd);
     }
 
     /** @param systemd sends one message, and says whether that worked */
     ServiceWatchdog(Predicate<List<String>> systemd) {
+        this(systemd, processorTimeOf(Thread.currentThread().getId()));
+    }
+
+    /** @param startWork grows while the start gets on; negative if that is unknown */
+    ServiceWatchdog(Predicate<List<String>> systemd, LongSupplier startWork) {
         this.systemd = systemd;
+        this.startWork = startWork;
+    }
+
+    /** A thread that waits for a disk or a lock uses none, wherever it waits. */
+    private static LongSupplier processorTimeOf(long thread) {
+        return () -> ModuleLayer.boot().findModule("java.management").isPresent()
+                && ManagementFactory.getThreadMXBean().isThreadCpuTimeSupported()
+                ? ManagementFactory.getThreadMXBean().getThreadCpuTime(thread) : -1;
     }
 
     /** Does nothing unless systemd listens. */
@@ -73,13 +94,22 @@ final class ServiceWatchdog implements AutoCloseable {
 
     void check() {
         if (stalled == null) {
-            systemd.test(List.of(STILL_STARTING, ALIVE));
+            long work = startWork.getAsLong();
+            if ((work < 0 || work != lastWork) && startChecks++ < MOST_START_CHECKS) {
+                systemd.test(List.of(STILL_STARTING, ALIVE));
+            } else {
+                warn("The start");
+            }
+            lastWork = work;
         } else if (!hasToldReady) {
             hasToldReady = systemd.test(List.of("READY=1", ALIVE));
         } else {
-            stalled.get().ifPresentOrElse(part -> LIMITED.warn(part, part + " makes no progress: if that lasts, systemd restarts the peer"),
-                    () -> systemd.test(List.of(ALIVE)));
+            stalled.get().ifPresentOrElse(ServiceWatchdog::warn, () -> systemd.test(List.of(ALIVE)));
         }
+    }
+
+    private static void warn(String part) {
+        LIMITED.warn(part, part + " makes no progress: if that lasts, systemd restarts the peer");
     }
 
     /** Through a program, because Java cannot send a datagram to a Unix socket. */

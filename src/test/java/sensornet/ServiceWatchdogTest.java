@@ -11,7 +11,8 @@ class ServiceWatchdogTest {
     private final List<String> sent = new ArrayList<>();
     private boolean arrives = true;
     private Optional<String> stalled = Optional.empty();
-    private final ServiceWatchdog watchdog = new ServiceWatchdog(message -> arrives && sent.addAll(message));
+    private long startWork;
+    private final ServiceWatchdog watchdog = new ServiceWatchdog(message -> arrives && sent.addAll(message), () -> startWork);
 
     private List<String> check() {
         sent.clear();
@@ -27,6 +28,15 @@ class ServiceWatchdogTest {
         check();
         arrives = true;
         assertEquals(List.of("READY=1", "WATCHDOG=1"), check());
+    }
+
+    @Test
+    void aStartThatHangsOrNeverEndsIsNotExtended() {
+        check();
+        assertEquals(List.of(), check());
+        for (startWork = 1; startWork < 400; startWork++) {
+            assertEquals(startWork >= 360, check().isEmpty());
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ final class AlarmBook {
     static final String REMINDER = "alarm.reminder";
     static final String ACK = "alarm.ack";
     static final String SNOOZE = "alarm.snooze";
+    static final String GONE = "host.gone";
     static final String RETIRED = "retire";
     /** Each host says under its id which channels it has. */
     static final String CHANNELS = "channels";
@@ -45,7 +46,7 @@ final class AlarmBook {
     /** The hosts that run with {@code --keep-data}, and so are meant to stay. */
     final Register<String> permanent = hosts("host.permanent");
     /** For how long the host had been gone when this was written. */
-    final Register<Long> gone = new Register<>("host.gone", e -> Optional.of(Alarm.whole(e, "lasted")));
+    final Register<Long> gone = new Register<>(GONE, e -> Optional.of(Alarm.whole(e, "lasted")));
     final Register<String> retired = hosts(RETIRED);
     /** The warning, by host. */
     final Register<String> disks = new Register<>("host.disk", e -> Optional.of(e.field("warning")));

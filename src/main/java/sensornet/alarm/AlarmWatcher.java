@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.duty.Lapses;
 import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.settings.GroupSettings;
@@ -20,8 +21,9 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
 /**
- * The alarm logic of one member. Every member follows the readings and the logbook, and so reaches the same findings; only the view's
- * watcher writes them down. A takeover therefore hands nothing over. Not thread-safe, except where a method says so.
+ * The alarm logic of one member. Every member follows the readings and the logbook, and so reaches the same findings; the view's watcher
+ * writes them down, and each other member is its {@link Deputy}. A takeover therefore hands nothing over.
+ * Not thread-safe, except where a method says so.
  */
 public final class AlarmWatcher {
     /** A step that comes this much too late shows that the process was stopped. */
@@ -40,6 +42,7 @@ public final class AlarmWatcher {
 
     private final OutageCheck outage;
     private final RecordingCheck recording;
+    private final Deputy deputy;
     private Roster roster;
     private long expected = Long.MAX_VALUE;
     private volatile boolean isInformed;
@@ -58,6 +61,7 @@ public final class AlarmWatcher {
         this.presence = new Presence(book, host -> logbook.get(AlarmBook.CHANNELS, host).isPresent());
         this.tracker = new Tracker(lookback, book);
         this.outage = new OutageCheck(tracker, lookback, presence, book);
+        this.deputy = new Deputy(new Lapses(logbook));
         this.recording = new RecordingCheck(presence, lookback, tracker);
     }
 
@@ -102,13 +106,13 @@ public final class AlarmWatcher {
             result.lookAgainAt(own.nextLook(now));
         }
         AllClear allClear = new AllClear(tracker, presence, result);
-        Decisions decisions = new Decisions(result, allClear);
+        boolean decides = deputy.takesPart(roster);
         if (result.isDue(presence.informedFrom()) && roster.caughtUp()) {
             List<Assessment.Late> gaps = channels.get().isEmpty() ? List.of()
                     : outage.run(result, allClear, roster).stream().toList();
-            edits.addAll(gaps.isEmpty() && roster.isWatcher() ? decide(checked, decisions) : decisions.make(gaps));
+            edits.addAll(gaps.isEmpty() && decides ? decide(checked, allClear) : new Decisions(result, allClear).make(gaps));
         }
-        if (!roster.isWatcher() && roster.caughtUp()) {
+        if (!decides && roster.caughtUp()) {
             tracker.ids().forEach(id -> id.tracks.forEach(track -> track.doubts.expire(now.steady())));
         }
         if (!edits.isEmpty()) {
@@ -120,20 +124,30 @@ public final class AlarmWatcher {
     }
 
     /** Each stage builds on what the one before has written, so a step makes only the first that has anything to say. */
-    private List<Edit> decide(Checked checked, Decisions decisions) {
+    private List<Edit> decide(Checked checked, AllClear allClear) {
         Assessment result = checked.result();
         if (presence.isAway() || !result.isDue(presence.settledFrom())) {
             result.findings.values().removeIf(alarm -> !isOfThisView(alarm.source()));
         }
         List<Edit> edits = RuleEdit.carryOver(tracker, result);
-        if (edits.isEmpty()) {
-            edits = decisions.make(presence, checked.missed());
+        boolean carriesOver = !edits.isEmpty();
+        if (!carriesOver) {
+            edits = new Decisions(result, allClear).make(presence, checked.missed());
+        }
+        boolean isWatcher = roster.isWatcher();
+        if (!isWatcher && !deputy.isOverdue(edits, result)) {
+            if (edits.stream().anyMatch(Deputy::matters)) {
+                return List.of();
+            }
+            edits = List.of();
+        } else if (!carriesOver) {
             result.retiredTwins.forEach(sensor -> sensor.ids.forEach(id -> id.turns = 0));
         }
         if (edits.isEmpty()) {
-            edits = decisions.make(new LateCheck(tracker, lookback, logbook, result).run());
+            edits = new Decisions(result, allClear).make(new LateCheck(tracker, lookback, logbook, result)
+                    .run((track, untold) -> isWatcher || deputy.isOverdue(track, untold, result.now)));
         }
-        return edits.isEmpty() ? SensorMemo.edits(tracker, book, presence, result.now) : edits;
+        return !isWatcher ? deputy.signed(edits) : edits.isEmpty() ? SensorMemo.edits(tracker, book, presence, result.now) : edits;
     }
 
     private boolean isOfThisView(Alarm.Source source) {

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The spans of one series that may hold an excursion which nobody has been told of. {@link LateCheck} reads them from the record. */
 final class Doubts {
-    /** A member that is not the watcher keeps a span so long, in case the watcher dies. */
+    /** A member that takes no part in deciding keeps a span so long, in case the watcher dies. */
     private static final long KEPT_MS = 3 * Assessment.FLAPPING_MS;
     /** An upload that never pauses is judged after this time all the same. */
     private static final long LONGEST_WAIT_MS = Spans.MINUTE;

@@ -6,12 +6,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import sensornet.logbook.Logbook;
 
 /**
  * Finds the excursions that are over and were never told: they came late or out of order, were held back, or fell between two watchers.
- * It compares the record with the logbook, so it does not matter how the rows arrived. Only the watcher runs it.
+ * It compares the record with the logbook, so it does not matter how the rows arrived.
  */
 final class LateCheck {
     /** After so many values the rest waits, so that present alarms get their turn. */
@@ -38,14 +39,20 @@ final class LateCheck {
         this.now = result.now;
     }
 
-    List<Assessment.Late> run() {
+    /** @param isToTell whether this member tells now what a pass has found in one series; if not, the next pass finds it again */
+    List<Assessment.Late> run(BiPredicate<Track, List<Assessment.Late>> isToTell) {
         for (WatchedId id : tracker.ids()) {
             for (Track track : id.tracks) {
                 if (track.newest == null || !result.isDue(track.doubts.due())) {
                     continue;
                 }
                 if (values < VALUES_A_STEP && found.size() < ALARMS_A_STEP) {
+                    int before = found.size();
                     track.doubts.postpone(tracker.orElse(() -> judge(track), () -> now.steady() + Spans.MINUTE, now));
+                    List<Assessment.Late> untold = found.subList(before, found.size());
+                    if (!isToTell.test(track, untold)) {
+                        untold.clear();
+                    }
                 }
                 result.lookAgainAt(Math.max(track.doubts.due(), now.steady() + REST_MS));
             }

@@ -111,6 +111,11 @@ public final class RecordFeed implements AutoCloseable {
         return delivered.getAsLong();
     }
 
+    /** No API. Up to which number the followers have been told the record; -1 before the start. */
+    public long told() {
+        return told;
+    }
+
     /** For a reader that needs every reading and sets its own pace: from that number of the present history on. */
     public Replay replayFrom(long first) throws IOException {
         return Replay.from(directory, views, delivered(), first);

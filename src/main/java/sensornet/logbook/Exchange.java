@@ -57,6 +57,8 @@ final class Exchange {
     private long echoFrom;
     private long echoTo;
     private long acknowledged;
+    /** When the partner last owed no acknowledgement, or gave one. */
+    private long answeredAt;
 
     private long retryMs = FIRST_RETRY_MS;
     private long retryAt;
@@ -68,12 +70,22 @@ final class Exchange {
         this.partner = partner;
         this.view = group.view().id();
         progressAt = group.now();
-        retryAt = group.now() + retryMs;
+        putOffRetry();
     }
 
     /** Whether this peer holds all that the partner and those behind it held when the view began, or waits for that no more. */
     boolean isCaughtUp() {
         return complete || givenUp;
+    }
+
+    /** As {@link #isCaughtUp}, but to have given up does not count. */
+    boolean isComplete() {
+        return complete;
+    }
+
+    /** Whether events have been waiting in either direction, and none got through. The fault may be on either end, or behind one. */
+    boolean isStuck() {
+        return !complete && group.now() - progressAt >= PATIENCE_MS || acknowledged < log.end() && group.now() - answeredAt >= PATIENCE_MS;
     }
 
     /** The partner and those behind it have this peer's events before this position on disk. */
@@ -255,6 +267,7 @@ final class Exchange {
     }
 
     private void putOffRetry() {
+        answeredAt = group.now();
         retryMs = FIRST_RETRY_MS;
         retryAt = group.now() + retryMs;
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.group.GroupView;
@@ -24,6 +25,9 @@ import sensornet.wire.Message;
  * Keeps the logbooks of a view equal. The first keeper is the hub: it has an {@link Exchange} with each other keeper, and they have
  * one with it. The hub is usually the leader, so the logbook needs no links of its own. Every method runs under the
  * {@link GroupView} monitor.
+ *
+ * <p>A hub that cannot pass events on must not part the others. So a keeper whose exchange is stuck opens a <i>bypass</i>: a further
+ * exchange, with the second keeper as its hub. It only spreads events, and counts neither for a confirmation nor for catching up.
  *
  * <p>See "The logbook" in docs/protocol.md.
  */
@@ -42,8 +46,11 @@ public final class Replication implements ViewListener {
     private final LogbookEffects effects;
     private final long origin;
     private final Map<Identity, Exchange> exchanges = new LinkedHashMap<>();
+    private final Map<Identity, Exchange> bypasses = new LinkedHashMap<>();
     private final List<Logbook.Listener> listeners = new ArrayList<>();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
+    /** With whom this peer may have a bypass in this view. */
+    private List<Member> bypassPartners = List.of();
     private long counter;
     private Roster roster;
     private boolean ended;
@@ -64,6 +71,17 @@ public final class Replication implements ViewListener {
 
     public Roster roster() {
         return roster;
+    }
+
+    /** No API. The partners with which the exchange is stuck, and this peer itself while it has the whole logbook of no partner. */
+    public List<String> lagging() {
+        boolean lacks = !exchanges.isEmpty() && allExchanges().noneMatch(Exchange::isComplete);
+        return Stream.concat(exchanges.entrySet().stream().filter(each -> each.getValue().isStuck()).map(each -> each.getKey().id()),
+                lacks ? Stream.of(roster.self()) : Stream.empty()).toList();
+    }
+
+    private Stream<Exchange> allExchanges() {
+        return Stream.concat(exchanges.values().stream(), bypasses.values().stream());
     }
 
     public void addListener(Logbook.Listener listener) {
@@ -143,7 +161,7 @@ public final class Replication implements ViewListener {
 
     void read(Exchange exchange, long position) {
         effects.read(position, events -> {
-            if (exchanges.containsValue(exchange)) {
+            if (allExchanges().anyMatch(exchange::equals)) {
                 exchange.onRead(position, events, exchanges.values().stream().allMatch(e -> e == exchange || e.isCaughtUp()));
                 advance();
             }
@@ -153,7 +171,10 @@ public final class Replication implements ViewListener {
     // ---- what happens
 
     public void onMessage(Member from, Message.OfLogbook message) {
-        Exchange exchange = exchanges.get(from.identity());
+        if (bypassPartners.stream().map(Member::identity).anyMatch(from.identity()::equals) && group.view().id().equals(message.view())) {
+            openBypasses();
+        }
+        Exchange exchange = exchanges.getOrDefault(from.identity(), bypasses.get(from.identity()));
         if (exchange != null && group.view().id().equals(message.view())) { // else one of the two is about to get the next view
             exchange.onMessage(message);
             advance();
@@ -167,7 +188,7 @@ public final class Replication implements ViewListener {
     }
 
     public void onLinkRestored(Identity peer) {
-        Exchange exchange = exchanges.get(peer);
+        Exchange exchange = exchanges.getOrDefault(peer, bypasses.get(peer));
         if (exchange != null) {
             exchange.repeat(true);
         }
@@ -181,7 +202,23 @@ public final class Replication implements ViewListener {
                         partner.id(), Exchange.PATIENCE_MS / 1_000);
             }
         });
+        if (exchanges.values().stream().anyMatch(Exchange::isStuck)) {
+            openBypasses();
+        }
+        bypasses.values().forEach(Exchange::onTick);
         advance();
+    }
+
+    private void openBypasses() {
+        if (bypasses.isEmpty()) {
+            bypassPartners.forEach(partner -> bypasses.put(partner.identity(), new Exchange(group, this, log, partner)));
+            bypasses.values().forEach(Exchange::request);
+        }
+    }
+
+    /** The first of these keepers has all others as its partners, and they have it. */
+    private List<Member> partnersAmong(List<Member> keepers) {
+        return keepers.get(0).identity().equals(group.me()) ? keepers.subList(1, keepers.size()) : keepers.subList(0, 1);
     }
 
     @Override
@@ -193,7 +230,9 @@ public final class Replication implements ViewListener {
         List<Member> keepers = members.stream().filter(m -> m.identity().reads(WireVersion.LOGBOOK)).toList();
         boolean isHub = keepers.get(0).identity().equals(group.me());
         exchanges.clear();
-        for (Member partner : isHub ? keepers.subList(1, keepers.size()) : keepers.subList(0, 1)) {
+        bypasses.clear();
+        bypassPartners = isHub ? List.of() : partnersAmong(keepers.subList(1, keepers.size()));
+        for (Member partner : partnersAmong(keepers)) {
             exchanges.put(partner.identity(), new Exchange(group, this, log, partner));
         }
         exchanges.values().forEach(Exchange::request);
@@ -209,6 +248,8 @@ public final class Replication implements ViewListener {
     @Override
     public void onDissolved() {
         exchanges.clear();
+        bypasses.clear();
+        bypassPartners = List.of();
         setRoster(Roster.outside(roster.self()));
     }
 
@@ -240,6 +281,10 @@ public final class Replication implements ViewListener {
             // What a partner is told leaves out that partner itself, or the two would wait for each other.
             exchange.serve(behind == (exchange.isCaughtUp() ? 0 : 1));
             exchange.report(exchange.acknowledged() == lowest ? secondLowest : lowest);
+        }
+        for (Exchange bypass : bypasses.values()) {
+            bypass.serve(behind == 0);
+            bypass.report(log.stored());
         }
         boolean inView = !roster.keepers().isEmpty();
         if (inView && behind == 0 && !roster.caughtUp()) {

@@ -28,12 +28,17 @@ import sensornet.notify.delivery.SendResult;
 final class ChannelRequest implements Errand.Context {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelRequest.class);
     private static final long ATTACHMENT_SECONDS = 300;
+    /** Well beyond the senders' own time limits, which do not cover everything: the lookup of a name has none. */
+    private static final long HUNG_MS = 90_000;
+    private static final long HUNG_REPORT_MS = 600_000;
 
     final Send send;
     private final Sender sender;
     private final Surroundings around;
     private Closeable connection;
     private boolean isAborted;
+    /** Since when it does something that has to end, in {@link System#nanoTime}; null while it waits for taps. */
+    private volatile Long busySince;
 
     /** What all requests of a notifier share. */
     record Surroundings(String group, Supplier<String> link, TapHandler taps, Supplier<SummaryHooks> summaries,
@@ -44,6 +49,21 @@ final class ChannelRequest implements Errand.Context {
         this.send = send;
         this.sender = sender;
         this.around = around;
+        busySince = System.nanoTime();
+    }
+
+    /** @param nanos as {@link System#nanoTime} */
+    boolean hangs(long nanos) {
+        Long since = busySince;
+        boolean hasReport = send.errand() instanceof Errand.Tell tell && !tell.memo().attachment().isEmpty();
+        return since != null && (nanos - since) / 1_000_000 > (hasReport ? HUNG_REPORT_MS : HUNG_MS);
+    }
+
+    /** An open stream has a time limit of its own. */
+    private void restIfListening() {
+        if (send.errand() instanceof Errand.Listen) {
+            busySince = null;
+        }
     }
 
     SendResult run() {
@@ -104,12 +124,15 @@ final class ChannelRequest implements Errand.Context {
 
     @Override
     public void tapped(ButtonTap tap) {
+        busySince = System.nanoTime();
         around.taps.tapped(send.channel(), tap);
+        restIfListening();
     }
 
     @Override
     public synchronized void closeOnAbort(Closeable open) {
         connection = open;
+        restIfListening();
         if (isAborted) {
             abort();
         }

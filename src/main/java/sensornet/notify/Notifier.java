@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -45,6 +46,7 @@ public final class Notifier implements AutoCloseable {
     /** How long a stop waits for requests under way. One that is not recorded is sent again by the next host. */
     private static final long STOP_MS = 2_000;
     private static final long AFTER_FAULT_MS = 5_000;
+    private static final int MAX_HUNG = 16;
 
     private final RateLimitedLog limited = new RateLimitedLog(LOG);
     private final Logbook logbook;
@@ -55,6 +57,9 @@ public final class Notifier implements AutoCloseable {
     private final Map<ChannelRequest, Thread> requests = new ConcurrentHashMap<>();
     /** At most one for each channel and duty. */
     private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
+    /** The threads of requests that were given up. */
+    private final Queue<Thread> hung = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean hasStepped = new AtomicBoolean();
     private final Semaphore work = new Semaphore(0);
     private final long origin = System.nanoTime();
     private volatile DeliveryState state = DeliveryState.empty();
@@ -123,6 +128,13 @@ public final class Notifier implements AutoCloseable {
         if (work.availablePermits() == 0) {
             work.release();
         }
+    }
+
+    /** No API. Whether a step has succeeded since the last call, and requests still end. Asks for another step. */
+    public boolean makesProgress() {
+        boolean stepped = hasStepped.getAndSet(false);
+        wake();
+        return stepped && hung.size() < MAX_HUNG;
     }
 
     /** What a rule may say after {@code to}, in the whole group; empty if no host has a channel. */
@@ -198,6 +210,7 @@ public final class Notifier implements AutoCloseable {
     private long step() {
         try {
             record();
+            giveUpHung();
             Delivery.Step step = delivery.step(now(), System.currentTimeMillis());
             state = step.state();
             for (Send send : step.sends()) {
@@ -205,6 +218,7 @@ public final class Notifier implements AutoCloseable {
                 requests.put(request, Threads.start("notify-" + send.channel().id(), () -> request(request)));
             }
             requests.keySet().stream().filter(request -> delivery.isCalledOff(request.send)).forEach(ChannelRequest::abort);
+            hasStepped.set(true);
             return step.wakeAt();
         } catch (RuntimeException e) {
             // If this thread ended, the host would keep its turn and send nothing.
@@ -215,9 +229,25 @@ public final class Notifier implements AutoCloseable {
 
     private void record() {
         for (Ended next = ended.poll(); next != null; next = ended.poll()) {
-            requests.remove(next.request());
-            delivery.finished(next.request().send, next.result(), now());
+            if (requests.remove(next.request()) != null) { // else it was given up
+                delivery.finished(next.request().send, next.result(), now());
+            }
         }
+    }
+
+    /** A request that never ends would block its channel on this host for good. */
+    private void giveUpHung() {
+        hung.removeIf(given -> !given.isAlive());
+        requests.forEach((request, running) -> {
+            if (request.hangs(System.nanoTime()) && hung.size() < MAX_HUNG) {
+                SendResult result = SendResult.failed("the request hangs");
+                hung.add(requests.remove(request));
+                request.abort();
+                running.interrupt();
+                delivery.finished(request.send, result, now());
+                log(request.send, result);
+            }
+        });
     }
 
     private void request(ChannelRequest request) {

@@ -79,6 +79,13 @@ public final class GroupLogbook implements Logbook {
         file.accept(reader);
     }
 
+    /** No API. See {@link Replication#lagging}. */
+    public List<String> lagging() {
+        synchronized (protocol.group()) {
+            return replication.lagging();
+        }
+    }
+
     /** The events before that position are forced to disk. */
     public void onStored(long position) {
         protocol.event(false, () -> replication.onStored(position));

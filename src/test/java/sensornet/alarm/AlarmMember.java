@@ -1,13 +1,16 @@
 package sensornet.alarm;
 
 import java.time.ZoneOffset;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.SensorClock;
+import sensornet.internal.duty.Part;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
@@ -22,6 +25,9 @@ import sensornet.notify.delivery.SendResult;
 public final class AlarmMember implements Logbook.Listener {
     public final AlarmWatcher watcher;
     public final Logbook logbook;
+    /** The threads that do nothing any more. */
+    public final Set<Part> hung = EnumSet.noneOf(Part.class);
+    public BooleanSupplier canJudge = () -> true;
     private final Delivery delivery;
     private final Supplier<Now> clock;
     private final Map<String, SensorClock> sensorClocks = new HashMap<>();
@@ -34,7 +40,7 @@ public final class AlarmMember implements Logbook.Listener {
         this.logbook = logbook;
         this.clock = clock;
         watcher = new AlarmWatcher(logbook, lookback, () -> channelNames, own, ZoneOffset.UTC);
-        delivery = new Delivery(logbook, channels, watcher::isHushed, () -> watcher.hearsSensors(clock.get()));
+        delivery = new Delivery(logbook, channels, watcher::isHushed, () -> watcher.hearsSensors(clock.get()) && canJudge.getAsBoolean());
         delivery.sendOnlyIf(watcher::isInformed);
         logbook.addListener(this);
     }
@@ -60,6 +66,9 @@ public final class AlarmMember implements Logbook.Listener {
     }
 
     public void take(CommittedReading reading) {
+        if (hung.contains(Part.FEED)) {
+            return;
+        }
         SensorClock sensor = sensorClocks.computeIfAbsent(reading.sensor(), id -> new SensorClock());
         watchAt = Math.min(watchAt, watcher.onReading(reading, sensor.judge(reading.millis(), now().wall()), now()));
     }
@@ -72,12 +81,12 @@ public final class AlarmMember implements Logbook.Listener {
     /** Returns the requests to begin. */
     public List<Delivery.Send> run() {
         Now now = now();
-        if (watchAt <= now.steady()) {
+        if (watchAt <= now.steady() && !hung.contains(Part.ALARM)) {
             steps++;
             watchAt = watcher.step(now);
             deliverAt = 0;
         }
-        if (deliverAt > now.steady()) {
+        if (deliverAt > now.steady() || hung.contains(Part.NOTIFY)) {
             return List.of();
         }
         Delivery.Step step = delivery.step(now.steady(), now.wall());

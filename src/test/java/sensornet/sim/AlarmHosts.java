@@ -44,8 +44,7 @@ final class AlarmHosts {
             long started = g.nowMs();
             member = new AlarmMember(new Dated(g.sim.logbooks.of(peer.host()).logbook, peer),
                     new Lookback(record, ImportedRows.NONE, SensorNames.IDS), new OwnHost(true, () -> null),
-                    List.of(ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0)),
-                            () -> new Now(g.nowMs() - started, g.sim.time.of(peer.host())));
+                    channels, () -> new Now(g.nowMs() - started, g.sim.time.of(peer.host())));
             follow(reading -> { });
         }
 
@@ -109,7 +108,8 @@ final class AlarmHosts {
 
         @Override
         public Roster roster() {
-            return real.roster();
+            Roster r = real.roster();
+            return new Roster(r.self(), r.keepers(), r.members(), r.recording(), r.caughtUp() && peer != neverCaughtUp, r.older());
         }
 
         @Override
@@ -131,6 +131,9 @@ final class AlarmHosts {
         }
     }
 
+    final List<ChannelSpec> channels = new ArrayList<>(List.of(ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0)));
+    /** Null, or the process whose features never learn that its logbook has caught up. */
+    SimPeer neverCaughtUp;
     private final ScenarioGroup g;
     private final ToDoubleBiFunction<String, Long> world;
     private final Consumer<LogbookEvent> onAppend;

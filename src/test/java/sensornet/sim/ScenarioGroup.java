@@ -279,6 +279,11 @@ final class ScenarioGroup {
         messages.lose(flow);
     }
 
+    /** From now on none of them has any effect, and the link stays. */
+    void ignore(Flow flow) {
+        messages.ignore(flow);
+    }
+
     void crashBeforeSending(Flow flow) {
         messages.crashSenderBefore(flow);
     }

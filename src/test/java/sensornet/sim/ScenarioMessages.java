@@ -68,6 +68,7 @@ final class ScenarioMessages implements Hooks {
     private final Function<String, String> name;
     private final List<Held> holds = new ArrayList<>();
     private final List<Flow> losses = new ArrayList<>();
+    private final List<Flow> ignored = new ArrayList<>();
     private final List<Flow> lastWords = new ArrayList<>();
     private final List<Flow> fatal = new ArrayList<>();
     private final List<Sent> sent = new ArrayList<>();
@@ -93,6 +94,10 @@ final class ScenarioMessages implements Hooks {
 
     void lose(Flow flow) {
         losses.add(flow);
+    }
+
+    void ignore(Flow flow) {
+        ignored.add(flow);
     }
 
     void crashSenderBefore(Flow flow) {
@@ -143,7 +148,7 @@ final class ScenarioMessages implements Hooks {
             sim.net.breakLink(from.identity(), to.identity());
             return false;
         }
-        return true;
+        return ignored.stream().noneMatch(flow -> flow.matches(message, name.apply(from.id()), name.apply(to.self().id())));
     }
 
     @Override

@@ -24,6 +24,8 @@ final class SimLogbook implements LogbookEffects {
     /** Events by their number in {@link Logbooks}: those in memory, and those that were forced. */
     final BitSet held = new BitSet();
     final BitSet forced = new BitSet();
+    /** The thread does nothing any more. */
+    boolean hangs;
 
     private final Simulation sim;
     private final Logbooks all;
@@ -78,7 +80,9 @@ final class SimLogbook implements LogbookEffects {
     /** At once: the listeners here only look, and they must see the very view in which it was decided. */
     @Override
     public void announce(Runnable call) {
-        call.run();
+        if (!hangs) {
+            call.run();
+        }
     }
 
     private void schedule() {
@@ -94,7 +98,7 @@ final class SimLogbook implements LogbookEffects {
 
     private void work() {
         scheduled = false;
-        if (!peer.host().diskHangs()) {
+        if (!hangs && !peer.host().diskHangs()) {
             while (!reads.isEmpty()) {
                 reads.remove().run();
             }

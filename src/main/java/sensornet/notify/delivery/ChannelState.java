@@ -120,6 +120,16 @@ final class ChannelState {
         return isSent(message) ? sent.get(message.key()).since() : Long.MIN_VALUE;
     }
 
+    /** The logical clock of the newest record of a success; 0 if there is none. */
+    long lastSent() {
+        return sent.values().stream().mapToLong(Seen::clock).max().orElse(0);
+    }
+
+    /** Whether one of them has to go now, whatever its sender knows of the quota. */
+    boolean isUrgent(List<Due> due) {
+        return traits.isReadByPeople() ? Pacing.hasNewAlarm(due) : !due.isEmpty();
+    }
+
     boolean wasTold(AlarmMessages alarm) {
         return alarm.messages().stream().anyMatch(this::isSent);
     }

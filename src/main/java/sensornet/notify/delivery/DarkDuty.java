@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
+import sensornet.internal.duty.Overdue;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
@@ -107,6 +108,17 @@ final class DarkDuty implements Duty {
 
     private boolean hasNewPost(String target) {
         return postedAt.getOrDefault(target, Long.MIN_VALUE) > renewedAt.getOrDefault(target, Long.MAX_VALUE);
+    }
+
+    /** The wait is short enough for the next host to renew before the message comes. */
+    @Override
+    public Optional<Takeover.Owed> owed(Lane lane, DeliveryState state, Wake wake) {
+        String target = lane.traits.target();
+        long thirdMs = darkMs(target, state) / 3;
+        long due = scheduled.stream().filter(message -> message.key().startsWith(target + " "))
+                .mapToLong(message -> message.since() + Math.max(thirdMs, message.value().renewMs())).max().orElse(Long.MIN_VALUE);
+        return thirdMs > 0 && wake.hasCome(due) && recording.test(wake)
+                ? Optional.of(new Takeover.Owed(due, Math.min(Overdue.PATIENCE_MS, thirdMs))) : Optional.empty();
     }
 
     @Override

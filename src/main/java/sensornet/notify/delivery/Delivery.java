@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import sensornet.alarm.Notice;
+import sensornet.internal.duty.Lapses;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.logbook.Edit;
@@ -19,7 +20,8 @@ import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
  * One member's part in sending messages. On each channel one host has the {@link Turn}. It sends what the logbook does not show
- * as sent, and records that; if it fails, it passes the turn on. All that matters is in the logbook, so any host may die.
+ * as sent, and records that; if it fails, it passes the turn on. If it does neither, the next host takes the turn.
+ * All that matters is in the logbook, so any host may die.
  *
  * <p>One thread at a time. Call {@link #step} at the start, after each event or roster of the logbook, after {@link #finished},
  * and when {@link Step#wakeAt} has come.
@@ -47,6 +49,8 @@ public final class Delivery {
     private final KindReader<Turn> turns = new KindReader<>(Turn.KIND, Turn::of);
     private final KindReader<SendRecord> records = new KindReader<>(SendRecord.KIND, SendRecord::of);
     private final Sweeper sweeper = new Sweeper();
+    private final Reach reach = new Reach();
+    private final Lapses lapses;
     /** What a full logbook did not take, by key. It counts here, or the same message would go out again and again. */
     private final Map<String, Seen<SendRecord>> unrecorded = new LinkedHashMap<>();
     private BooleanSupplier maySend = () -> true;
@@ -91,10 +95,11 @@ public final class Delivery {
         this.logbook = logbook;
         this.hushed = hushed;
         this.recording = recording;
+        lapses = new Lapses(logbook);
         own.forEach(spec -> lanes.put(spec.id(), new Lane(spec,
                 traits.getOrDefault(spec.id(), new ChannelTraits(spec.kind().word(), spec.id(), false, 0)))));
         errands = new ErrandPlanner(logbook, lanes.values().stream().filter(lane -> traits.containsKey(lane.spec.id())).toList(), hushed,
-                this::isRecording);
+                this::vouches);
     }
 
     /** No API. Whether an errand under way should be broken off, as when another host has its turn now. */
@@ -130,11 +135,12 @@ public final class Delivery {
             }
             if (maySend.getAsBoolean()) {
                 sendsSince = Math.min(sendsSince, now);
+                reach.observe(state, hushed, wake);
                 lanes.values().forEach(lane -> next(lane, wake).ifPresent(sends::add));
                 sends.addAll(errands.step(state, offer, wake));
             }
         }
-        if (state.roster.isWatcher() || state.roster.caughtUp() && !unrecorded.isEmpty()) {
+        if (lapses.sweeps(state.roster) || state.roster.caughtUp() && !unrecorded.isEmpty()) {
             append(sweeper.sweep(state, hushed, wake), wake);
         } else if (state.roster.caughtUp()) {
             sweeper.pause();
@@ -189,8 +195,10 @@ public final class Delivery {
         }
         if (!isSelf(sender)) {
             relieve(lane, channel, sender, wake);
+            channel.rota.hosts.stream().filter(this::isSelf).forEach(self -> standBy(lane, channel, self, wake));
             return Optional.empty();
         }
+        lane.takeover.rest();
         List<Due> due = due(lane, channel, wake);
         List<Due> eligible = lane.eligible(due, channel, sender, wake);
         boolean held = !lane.isRested(channel, true, wake);
@@ -209,7 +217,7 @@ public final class Delivery {
                 return Optional.empty();
             }
         }
-        boolean pings = lane.spec.kind() == ChannelSpec.Kind.PING && lane.isRested(channel, false, wake) && isRecording(wake);
+        boolean pings = lane.spec.kind() == ChannelSpec.Kind.PING && lane.isRested(channel, false, wake) && vouches(wake);
         return pings ? lane.begin(new Send(lane.spec, List.of()), wake.now) : Optional.empty();
     }
 
@@ -242,14 +250,24 @@ public final class Delivery {
                 .ifPresent(self -> hand(lane, channel, self, wake));
     }
 
-    private void hand(Lane lane, ChannelState channel, Seen<ChannelOffer> host, Wake wake) {
-        Seen<Turn> last = channel.rota.turn;
-        pass(lane, channel.rota.failure().passedTo(host, last == null ? 0 : wake.now - last.since()), wake);
+    private void standBy(Lane lane, ChannelState channel, Seen<ChannelOffer> self, Wake wake) {
+        List<Due> due = due(lane, channel, wake);
+        if (lane.takesOver(due, channel, self, lapses, wake) && unrecorded.isEmpty()) {
+            hand(lane, channel, self, wake);
+            // Hosts may differ on what can wait, and on the pauses of a channel that fails. That is no fault of the other.
+            if (channel.isUrgent(due) && !channel.rota.isFailing()) {
+                append(List.of(Lapses.relieved(channel.rota.sender().host(), self.host(), "a message to " + lane.spec.id())), wake);
+            }
+        }
     }
 
-    /** No event says that sensors are heard again, so this asks for another step. */
-    private boolean isRecording(Wake wake) {
-        return state.roster.recording() && (recording.getAsBoolean() || wake.hasCome(wake.now + RECORDING_CHECK_MS));
+    private void hand(Lane lane, ChannelState channel, Seen<ChannelOffer> host, Wake wake) {
+        pass(lane, channel.rota.handedTo(host, wake.now), wake);
+    }
+
+    /** Whether to tell a service outside that all works. No event says that sensors are heard again, so this asks for another step. */
+    private boolean vouches(Wake wake) {
+        return state.roster.recording() && !reach.isLost() && (recording.getAsBoolean() || wake.hasCome(wake.now + RECORDING_CHECK_MS));
     }
 
     /** Records how a request ended. */
@@ -285,7 +303,8 @@ public final class Delivery {
             return;
         }
         lane.succeeded(send, now);
-        if (channel != null && channel.rota.turn != null && !channel.rota.turn.value().equals(Turn.working(self, offer))) {
+        if (channel != null && channel.rota.turn != null && !channel.rota.isWithAnother(self)
+                && !channel.rota.turn.value().equals(Turn.working(self, offer))) {
             pass(lane, Turn.working(self, offer), wake);
         }
     }

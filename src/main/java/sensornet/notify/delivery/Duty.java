@@ -34,6 +34,11 @@ interface Duty {
     /** Called only if there is work. */
     Optional<Errand> next(Lane lane, DeliveryState state, Wake wake);
 
+    /** What the host with the turn should be doing now, as far as the logbook can show it. Called only if there is work. */
+    default Optional<Takeover.Owed> owed(Lane lane, DeliveryState state, Wake wake) {
+        return Optional.empty();
+    }
+
     /** What to record of an errand that has succeeded. */
     default List<Edit> done(Lane lane, Errand errand, ServiceAnswer answer, long begunAt) {
         return List.of();

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import sensornet.internal.duty.Lapses;
 import sensornet.internal.message.DoneMark;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
@@ -37,6 +38,7 @@ final class ErrandPlanner {
     private static final long STAGGER_MS = 15_000;
 
     private final Logbook logbook;
+    private final Lapses lapses;
     private final DarkDuty dark;
     private final List<Duty> duties;
     private final Map<String, Lane> lanes = new HashMap<>();
@@ -55,6 +57,7 @@ final class ErrandPlanner {
         final String key;
         final Duty duty;
         final Lane lane;
+        final Takeover takeover = new Takeover();
         /** Null unless an errand is under way. */
         Send running;
         long begunAt;
@@ -73,6 +76,7 @@ final class ErrandPlanner {
 
     ErrandPlanner(Logbook logbook, List<Lane> own, Predicate<String> hushed, Predicate<Wake> recording) {
         this.logbook = logbook;
+        lapses = new Lapses(logbook);
         dark = new DarkDuty(recording);
         duties = List.of(new ListenDuty(), dark, new MemoDuty(), new EmergencyDuty(hushed));
         for (Lane lane : own) {
@@ -133,7 +137,7 @@ final class ErrandPlanner {
         quotas.values().forEach(quota -> quota.next(wake).ifPresent(sends::add));
         proofs.values().forEach(proof -> proof.next(state, wake).ifPresent(sends::add));
         jobs.values().forEach(job -> next(job, state, wake).ifPresent(sends::add));
-        if (state.roster.isWatcher()) {
+        if (lapses.sweeps(state.roster)) {
             Stream<Edit> idle = turns.stream().filter(turn -> !rotas.containsKey(turn.key()) && wake.hasCome(turn.at() + FORGET_MS))
                     .map(turn -> Edit.remove(TURN, turn.key()));
             append(Stream.concat(idle, duties.stream().flatMap(duty -> duty.sweep(state, wake))).limit(MAX_EDITS).toList());
@@ -158,9 +162,16 @@ final class ErrandPlanner {
                 succeeded(job);
             }
         }
-        if (job.running != null || !hasTurn
-                || !wake.hasCome(Math.max(job.notBefore, Math.max(rota.backsOffUntil(), rota.heldUntil(job.lane.traits.target()))))
-                || !listens && !mayUse(job.lane, state, wake)) {
+        boolean isReady = job.running == null && rota != null
+                && wake.hasCome(Math.max(job.notBefore, Math.max(rota.backsOffUntil(), rota.heldUntil(job.lane.traits.target()))))
+                && (listens || mayUse(job.lane, state, wake));
+        if (isReady && !hasTurn) {
+            rota.hosts.stream().filter(host -> host.host().equals(state.roster.self()) && host.clock() == offer)
+                    .forEach(self -> standBy(job, rota, self, state, wake));
+            return Optional.empty();
+        }
+        job.takeover.rest();
+        if (!isReady) {
             return Optional.empty();
         }
         job.running = job.duty.next(job.lane, state, wake).map(errand -> new Send(job.lane.spec, List.of(), List.of(), errand))
@@ -173,9 +184,17 @@ final class ErrandPlanner {
         return Optional.ofNullable(job.running);
     }
 
+    private void standBy(Job job, Rota rota, Seen<ChannelOffer> self, DeliveryState state, Wake wake) {
+        Takeover.Owed owed = job.duty.owed(job.lane, state, wake).orElseGet(() -> Takeover.suspected(rota, self, lapses));
+        if (wake.hasCome(job.takeover.at(rota, self, owed, wake.now))) {
+            append(List.of(rota.handedTo(self, wake.now).edit(TURN, job.key)));
+        }
+    }
+
     /** After a pause that the service has asked for, a waiting alarm gets the first request. */
     private static boolean mayUse(Lane lane, DeliveryState state, Wake wake) {
-        Rota alarms = state.channels.get(lane.spec.id()).rota;
+        ChannelState channel = state.channels.get(lane.spec.id()); // null while the logbook has not taken this host's offer
+        Rota alarms = channel == null ? new Rota() : channel.rota;
         return alarms.failure().holdMs() == 0 || wake.hasCome(alarms.heldUntil(lane.traits.target()) + FULL_MS);
     }
 

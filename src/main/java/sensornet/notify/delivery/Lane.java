@@ -15,11 +15,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
+import sensornet.internal.duty.Lapses;
+import sensornet.internal.duty.Overdue;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.notify.delivery.ChannelState.Due;
 import sensornet.notify.delivery.SendResult.Verdict;
 
-/** One channel of this host while it has the turn: what goes out next, and when. */
+/** One channel of this host while it has the turn: what goes out next, and when. Without the turn: when to take it. */
 final class Lane {
     /** A burst is over when nothing has come for this time. */
     private static final long QUIET_MS = 1_000;
@@ -31,6 +33,9 @@ final class Lane {
     final ChannelSpec spec;
     final ChannelTraits traits;
     final Pacing pacing = new Pacing();
+    final Takeover takeover = new Takeover();
+    /** The takeover before which the quota was last asked for. */
+    private long askedBefore;
     /** How many requests of this channel have used its quota. */
     long requests;
     private long begunAt;
@@ -77,6 +82,21 @@ final class Lane {
             Seen<SendRecord> refusal = channel.refusal(message.notice(), self);
             return from != null && (refusal == null || traits.isReadByPeople() || refusal.at() < from);
         }).toList();
+    }
+
+    /** Whether to take the turn from another host, which has left these messages unsent or is not trusted with the ping. */
+    boolean takesOver(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, Lapses lapses, Wake wake) {
+        // What both hosts were refused is owed only when both may try again.
+        boolean owes = (due.stream().anyMatch(message -> channel.refusal(message.notice(), self) == null)
+                || !eligible(eligible(due, channel, self, wake), channel, channel.rota.sender(), wake).isEmpty())
+                && isRested(channel, false, wake);
+        long at = takeover.at(channel.rota, self, owes ? new Takeover.Owed(channel.lastSent(), Overdue.PATIENCE_MS)
+                : spec.kind() == ChannelSpec.Kind.PING ? Takeover.suspected(channel.rota, self, lapses) : null, wake.now);
+        if (owes && at != askedBefore && wake.hasCome(at - Overdue.PATIENCE_MS / 2)) {
+            askedBefore = at;
+            requests++; // makes this host ask for the quota, which the other may only be sparing
+        }
+        return wake.hasCome(at);
     }
 
     /**

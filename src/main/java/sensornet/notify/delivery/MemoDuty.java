@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
+import sensornet.internal.duty.Overdue;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.DoneMark;
 import sensornet.internal.message.Errand;
@@ -26,6 +27,8 @@ final class MemoDuty implements Duty {
     private static final long BRIEF_MS = 5 * MINUTE_MS;
     private static final long ACKNOWLEDGED_MS = 60 * MINUTE_MS;
     private static final long SUMMARY_MS = 7 * 24 * 60 * MINUTE_MS;
+    /** Longer than it may take to make a report and to mail it. */
+    private static final long REPORT_MS = 8 * MINUTE_MS;
     /** One tap may acknowledge many alarms, whose events arrive one by one. */
     private static final long GATHER_MS = 300;
 
@@ -109,6 +112,17 @@ final class MemoDuty implements Duty {
                 .filter(memo -> memo.isSummary() || lane.pacing.quotaLeft >= RESERVE).reduce((older, newer) -> newer);
         newest.ifPresent(memo -> records.put(lane.spec.id(), List.of(new DoneMark(memo.key(), "").edit(markKey(channel, memo.key())))));
         return newest.map(Errand.Tell::new);
+    }
+
+    /** Other memos may be left out to spare the quota. */
+    @Override
+    public Optional<Takeover.Owed> owed(Lane lane, DeliveryState state, Wake wake) {
+        ChannelState channel = state.channels.get(lane.spec.id());
+        List<Memo> summaries = unsent(channel, state, wake.now).stream().filter(Memo::isSummary).toList();
+        List<String> keys = Stream.concat(summaries.stream().map(Memo::key),
+                acknowledged(channel, state, wake.now).stream().map(AlarmMessages::id)).toList();
+        boolean hasReport = lane.spec.kind() == Kind.MAIL && summaries.stream().anyMatch(memo -> !memo.attachment().isEmpty());
+        return keys.isEmpty() ? Optional.empty() : Optional.of(new Takeover.Owed(keys, hasReport ? REPORT_MS : Overdue.PATIENCE_MS));
     }
 
     private Errand announce(ChannelState channel, List<AlarmMessages> alarms) {

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 import sensornet.base.BoundedMap;
@@ -55,6 +56,12 @@ final class Pacing {
         Map<String, List<Due>> bySubject = new LinkedHashMap<>();
         due.forEach(message -> bySubject.computeIfAbsent(message.notice().subject(), subject -> new ArrayList<>()).add(message));
         return bySubject.values().stream().filter(messages -> wake.hasCome(earliest(messages))).flatMap(List::stream).toList();
+    }
+
+    /** Whether they put a subject in alarm that was not. That never waits. */
+    static boolean hasNewAlarm(List<Due> due) {
+        return due.stream().map(Due::notice).collect(Collectors.groupingBy(Notice::subject)).values().stream()
+                .anyMatch(notices -> notices.get(0).state() == State.RAISED && notices.get(notices.size() - 1).state() != State.CLEARED);
     }
 
     private long earliest(List<Due> ofSubject) {

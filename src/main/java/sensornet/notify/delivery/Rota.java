@@ -21,6 +21,21 @@ final class Rota {
                 .findFirst().orElse(hosts.isEmpty() ? null : hosts.get(0));
     }
 
+    /** The logical clock of the turn; 0 if it has never been passed. */
+    long turnClock() {
+        return turn == null ? 0 : turn.clock();
+    }
+
+    /** Whether another host has the turn. One whose request ends after it was relieved has no turn to pass on. */
+    boolean isWithAnother(String self) {
+        return !hosts.isEmpty() && !sender().host().equals(self);
+    }
+
+    /** The turn as it is, for that host. */
+    Turn handedTo(Seen<ChannelOffer> host, long now) {
+        return failure().passedTo(host, turn == null ? 0 : now - turn.since());
+    }
+
     /** The other hosts in the order in which they get the turn after this one. */
     List<Seen<ChannelOffer>> after(String host) {
         int index = hosts.stream().map(Seen::host).toList().indexOf(host);
@@ -49,7 +64,7 @@ final class Rota {
 
     /** The turn of the next host. Empty if the logbook would learn nothing: the only host has failed as before. */
     Optional<Turn> afterFailure(String self, int failures, long backoffMs, SendResult result, String target) {
-        return Stream.concat(after(self).stream(), hosts.stream()).findFirst()
+        return Stream.concat(after(self).stream(), hosts.stream()).findFirst().filter(next -> !isWithAnother(self))
                 .map(next -> Turn.afterFailure(next, failures, backoffMs, self, result, target))
                 .filter(next -> !next.host().equals(self) || next.holdMs() > 0 || !next.problem().equals(failure().problem()));
     }

@@ -9,7 +9,8 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
- * Which host sends on a channel. Only the host that has the turn passes it on, and never while it sends.
+ * Which host sends on a channel. The host that has the turn passes it on, and never while it sends. Another gets it otherwise only by a
+ * {@link Takeover}.
  *
  * @param offer the clock of that host's {@link ChannelOffer}: a host that restarts has lost its turn
  * @param failures tries in a row that failed, on any host

@@ -1,0 +1,43 @@
+package sensornet;
+
+import java.util.Locale;
+import java.util.Optional;
+import sensornet.base.Threads;
+import sensornet.internal.duty.Part;
+import sensornet.internal.duty.SelfCheck;
+
+/** Runs the {@link SelfCheck} on the thread {@code self-check}, which waits for none of the parts that it checks. */
+final class SelfCheckThread implements AutoCloseable {
+    private static final long LATE_NANOS = 3 * SelfCheck.LOOK_MS * 1_000_000;
+
+    private final SelfCheck check;
+    private volatile long lookedAt = System.nanoTime();
+    private volatile boolean isClosed;
+
+    SelfCheckThread(SelfCheck check) {
+        this.check = check;
+    }
+
+    void start() {
+        Threads.start("self-check", () -> {
+            while (Threads.sleep(SelfCheck.LOOK_MS) && !isClosed) {
+                check.look();
+                lookedAt = System.nanoTime();
+            }
+        });
+    }
+
+    /** For the watchdog: a part that a restart of this peer may mend. */
+    Optional<String> stalledPart() {
+        if (System.nanoTime() - lookedAt > LATE_NANOS) {
+            return Optional.of("The self-check");
+        }
+        return check.stalled().stream().filter(part -> part != Part.CATCH_UP).findFirst()
+                .map(part -> "The " + part.name().toLowerCase(Locale.ROOT) + " thread");
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+    }
+}

@@ -1,0 +1,82 @@
+package sensornet.alarm;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.stream.Stream;
+import sensornet.internal.duty.Lapses;
+import sensornet.internal.duty.Overdue;
+import sensornet.internal.duty.Part;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Roster;
+
+/**
+ * A member that is not the watcher decides as the watcher does, and writes only what stays unwritten. It waits anew for each message: two
+ * members that disagree then cannot raise and end an alarm in turn without a pause.
+ */
+final class Deputy {
+    private final Lapses lapses;
+    private final Overdue present = new Overdue();
+    /** Only for series with doubts. Weak, since a series that is no longer watched keeps its doubts. */
+    private final Map<Track, Overdue> late = new WeakHashMap<>();
+    private Roster roster;
+
+    Deputy(Lapses lapses) {
+        this.lapses = lapses;
+    }
+
+    /** Call it first in each step. Returns whether this member decides at all, as the watcher or after it. */
+    boolean takesPart(Roster next) {
+        roster = next;
+        late.keySet().removeIf(track -> track.doubts.due() == Long.MAX_VALUE);
+        // Without readings every sensor looks silent. That is told only if nobody knows better.
+        boolean isBlind = lapses.isStalled(roster.self(), Part.FEED)
+                && roster.keepers().stream().anyMatch(host -> !lapses.isStalled(host, Part.FEED) && !lapses.isStalled(host, Part.ALARM));
+        // A watcher of release 0.3.0 reaches other findings, and would end what this member raises.
+        boolean takesPart = !isBlind && !roster.keepers().isEmpty()
+                && roster.older().contains(watcher()) == roster.older().contains(roster.self());
+        if (!takesPart || roster.isWatcher()) {
+            present.clear();
+            late.keySet().forEach(track -> track.doubts.postpone(Now.LONG_AGO)); // a new watcher tells them at once
+            late.clear();
+        }
+        return takesPart;
+    }
+
+    private String watcher() {
+        return roster.keepers().get(0);
+    }
+
+    private long waitMs() {
+        return Overdue.waitMs(roster.keepers().indexOf(roster.self()));
+    }
+
+    /** Whether it is a message, or one waits for it. The rest only tidies up, at times on which members need not agree. */
+    static boolean matters(Edit edit) {
+        return edit.kind().equals(AlarmBook.RULE)
+                || edit.action() == Edit.Action.PUT && List.of(Notice.KIND, AlarmBook.RAISED, AlarmBook.GONE).contains(edit.kind());
+    }
+
+    /** Whether the watcher should long have made one of these edits. */
+    boolean isOverdue(List<Edit> edits, Assessment result) {
+        List<Object> owed = new ArrayList<>(edits.stream().filter(Deputy::matters).map(edit -> edit.kind() + " " + edit.key()).toList());
+        if (!owed.isEmpty()) { // short alarms may follow each other, so that none gets old: then any next decision is owed
+            owed.add(Stream.concat(result.book.raised.all().stream(), result.book.cleared.all().stream())
+                    .mapToLong(alarm -> alarm.event().clock()).max().orElse(0));
+        }
+        return result.isDue(present.at(owed, waitMs(), result.now.steady()));
+    }
+
+    /** The same for what a pass of {@link LateCheck} has found in one series. The passes go on while they find anything. */
+    boolean isOverdue(Track track, List<Assessment.Late> untold, Now now) {
+        List<String> owed = untold.stream().map(each -> each.raised().id()).toList();
+        return late.computeIfAbsent(track, any -> new Overdue()).at(owed, waitMs(), now.steady()) <= now.steady();
+    }
+
+    /** Adds who wrote them in whose place. */
+    List<Edit> signed(List<Edit> edits) {
+        return edits.isEmpty() ? edits
+                : Stream.concat(edits.stream(), Stream.of(Lapses.relieved(watcher(), roster.self(), "an alarm"))).toList();
+    }
+}

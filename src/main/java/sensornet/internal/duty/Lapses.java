@@ -1,0 +1,76 @@
+package sensornet.internal.duty;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.internal.health.Finding;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.logbook.Roster;
+
+/** What the logbook says of hosts that half work. Each has at most one value of each kind, under its id. Any thread. */
+public record Lapses(Logbook logbook) {
+    /** A host's own word, from its {@link SelfCheck}. */
+    static final String STALLED = "host.stalled";
+    /** The word of the member that had to act in its place. */
+    static final String RELIEVED = "host.relieved";
+
+    /** The best comes first. */
+    public enum Standing { SOUND, RELIEVED, STALLED }
+
+    /** @param work what was overdue, such as "an alarm" */
+    public static Edit relieved(String host, String by, String work) {
+        return Edit.put(RELIEVED, host, Map.of(Edit.SUMMARY, by + " had to stand in for " + host + ", since " + work + " was overdue"));
+    }
+
+    /** @param partners the hosts with which it cannot exchange events */
+    static Edit stalled(String host, Collection<Part> parts, Collection<String> partners) {
+        Stream<String> lag = partners.isEmpty() ? Stream.empty() : Stream.of("cannot bring its logbook level with that of "
+                + partners.stream().limit(5).collect(Collectors.joining(", ")));
+        return Edit.put(STALLED, host, Map.of("parts", parts.stream().map(Part::name).collect(Collectors.joining(" ")), Edit.SUMMARY,
+                host + " " + Stream.concat(parts.stream().map(part -> part.trouble), lag).collect(Collectors.joining("; it "))));
+    }
+
+    private String stalledParts(String host) {
+        return logbook.get(STALLED, host).map(event -> event.field("parts")).orElse("");
+    }
+
+    public boolean isStalled(String host, Part part) {
+        return List.of(stalledParts(host).split(" ")).contains(part.name());
+    }
+
+    /** @param since a logical clock: that the host was relieved before then does not count */
+    public Standing standing(String host, long since) {
+        return !stalledParts(host).isEmpty() ? Standing.STALLED
+                : logbook.get(RELIEVED, host).filter(event -> event.clock() > since).isPresent() ? Standing.RELIEVED : Standing.SOUND;
+    }
+
+    /** Whether this peer removes what delivery needs no more: it is the first keeper that can. */
+    public boolean sweeps(Roster roster) {
+        return roster.caughtUp() && roster.keepers().stream().filter(host -> !isStalled(host, Part.NOTIFY)).findFirst()
+                .filter(roster.self()::equals).isPresent();
+    }
+
+    /** Of the whole view, since a host that half works may not be able to report itself. */
+    public List<Finding> findings() {
+        List<String> keepers = logbook.roster().keepers();
+        List<Finding> found = new ArrayList<>();
+        for (LogbookEvent lapse : all()) {
+            if (keepers.contains(lapse.key())) {
+                String kind = lapse.kind().equals(RELIEVED) ? "host_relieved"
+                        : List.of("", Part.CATCH_UP.name()).contains(lapse.field("parts")) ? "logbook_lags" : "host_stalled";
+                found.add(Finding.trouble(kind, lapse.key(), lapse.field(Edit.SUMMARY), kind.equals("host_stalled")
+                        ? "read its log, and restart it" : "read the logs of the hosts, and restart the one that reports a fault"));
+            }
+        }
+        return found;
+    }
+
+    List<LogbookEvent> all() {
+        return Stream.of(STALLED, RELIEVED).flatMap(kind -> logbook.all(kind).stream()).toList();
+    }
+}

@@ -1,0 +1,48 @@
+package sensornet.notify.delivery;
+
+import java.util.List;
+import sensornet.internal.duty.Lapses;
+import sensornet.internal.duty.Overdue;
+
+/** This host while another has the {@link Turn} at one job. It says when to take the turn without being given it. */
+final class Takeover {
+    private final Overdue overdue = new Overdue();
+
+    /**
+     * Work that is due, and whose end the logbook would show.
+     *
+     * @param progress changes whenever some of it was done
+     * @param patienceMs for how long the next host waits for that
+     */
+    record Owed(Object progress, long patienceMs) {
+    }
+
+    /**
+     * Call it, or {@link #rest}, in each step. Each new turn gets the whole time.
+     *
+     * @param owed null if nothing is
+     * @return when to take the turn; {@link Long#MAX_VALUE} for never
+     */
+    long at(Rota rota, Seen<ChannelOffer> self, Owed owed, long now) {
+        if (owed == null) {
+            rest();
+            return Long.MAX_VALUE;
+        }
+        int place = 1 + rota.after(rota.sender().host()).indexOf(self);
+        return overdue.at(List.of(List.of(rota.sender().host(), rota.turnClock(), owed.progress())),
+                Overdue.waitMs(place) * owed.patienceMs() / Overdue.PATIENCE_MS, now);
+    }
+
+    void rest() {
+        overdue.clear();
+    }
+
+    /**
+     * Pings and listening leave no trace in the logbook. They count as owed while their host is known to half work, and this one does
+     * better. Else null.
+     */
+    static Owed suspected(Rota rota, Seen<ChannelOffer> self, Lapses lapses) {
+        boolean isBetter = lapses.standing(self.host(), 0).compareTo(lapses.standing(rota.sender().host(), rota.turnClock())) < 0;
+        return isBetter ? new Owed("", Overdue.PATIENCE_MS / 4) : null; // it has taken its time to become known
+    }
+}

@@ -1,0 +1,59 @@
+package sensornet.internal.duty;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import sensornet.internal.health.Finding;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.MemoryLogbooks;
+
+class SelfCheckTest {
+    private final MemoryLogbooks logbooks = new MemoryLogbooks(() -> 0);
+    private final Logbook logbook = logbooks.host("a");
+    private boolean works = true;
+    private List<String> lagging = List.of();
+    private final SelfCheck check = new SelfCheck(logbook, Map.of(Part.ALARM, () -> works), () -> lagging);
+
+    private List<String> kindsAfter(int looks) {
+        logbooks.view("a");
+        logbooks.settle();
+        for (int i = 0; i < looks; i++) {
+            check.look();
+        }
+        return new Lapses(logbook).findings().stream().map(Finding::kind).toList();
+    }
+
+    @Test
+    void aPartIsStalledAtTheThirdLookAndItsRecoveryEndsAllFindings() {
+        works = false;
+        assertEquals(List.of(), kindsAfter(2));
+        logbook.append("", Lapses.relieved("a", "b", "an alarm"));
+        assertEquals(List.of("host_stalled", "host_relieved"), kindsAfter(1));
+        assertFalse(check.canJudge());
+        works = true;
+        assertEquals(List.of(), kindsAfter(1));
+        assertTrue(check.canJudge());
+    }
+
+    @Test
+    void aLapseWithoutAKnownCauseIsShownForADay() {
+        kindsAfter(1);
+        logbook.append("", Lapses.relieved("a", "b", "an alarm"));
+        assertEquals(List.of("host_relieved"), kindsAfter(8_639));
+        assertEquals(List.of(), kindsAfter(1));
+    }
+
+    @Test
+    void aHostWithoutTheLogbookVouchesForNothing() {
+        lagging = List.of("b");
+        assertEquals(List.of("logbook_lags"), kindsAfter(3));
+        assertTrue(check.canJudge());
+        lagging = List.of("b", "a");
+        assertEquals(List.of("logbook_lags"), kindsAfter(3));
+        assertFalse(check.canJudge());
+    }
+}

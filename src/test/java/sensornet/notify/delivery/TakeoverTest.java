@@ -1,0 +1,109 @@
+package sensornet.notify.delivery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.notify.Notices.cleared;
+import static sensornet.notify.Notices.raised;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import sensornet.alarm.Notice;
+import sensornet.internal.duty.Lapses;
+import sensornet.internal.health.Finding;
+import sensornet.internal.message.ChannelTraits;
+import sensornet.internal.message.Errand;
+import sensornet.internal.message.Memo;
+import sensornet.internal.message.ServiceAnswer;
+import sensornet.notify.delivery.ChannelSpec.Kind;
+
+/** Host a has every turn. Taken from the nodes, it stays in the view and does nothing. */
+class TakeoverTest {
+    private static final long MINUTE = 60_000;
+    private static final ChannelSpec PHONE = ChannelSpec.of("phone", Kind.NTFY, 0);
+    private static final ChannelSpec PING = ChannelSpec.of("ping", Kind.PING, MINUTE);
+
+    private final SendingGroup group = new SendingGroup();
+    private SendResult toAlarms = SendResult.SENT;
+    private double quota = 1;
+
+    private void start(long darkMs) {
+        group.traits.put("phone", new ChannelTraits("ntfy", "topic", true, darkMs));
+        group.service = (host, send) -> send.errand() instanceof Errand.Renew
+                ? new SendResult(new ServiceAnswer.Scheduled("id", group.now + darkMs, 0))
+                : send.errand() instanceof Errand.AskQuota ? new SendResult(new ServiceAnswer.Quota(quota))
+                : send.notices().isEmpty() ? SendResult.SENT : toAlarms;
+        Stream.of("a", "b", "c").forEach(id -> group.start(id, PHONE, PING));
+        group.run(10_000);
+    }
+
+    private List<String> hosts(Class<? extends Errand> type) {
+        return group.errands(type).stream().map(SendingGroup.Try::host).toList();
+    }
+
+    private List<String> findings() {
+        return new Lapses(group.any().logbook).findings().stream().map(Finding::text).toList();
+    }
+
+    @Test
+    void theNextHostSendsAfterAMinuteAndThenListensAndPingsToo() {
+        start(0);
+        group.nodes.remove("a");
+        group.hand(raised("f"));
+        group.run(MINUTE - 1);
+        assertEquals(List.of(), group.received("phone"));
+        group.run(30_000);
+        assertEquals(List.of("f raised"), group.received("phone"));
+        assertEquals(List.of("a", "b"), hosts(Errand.Listen.class));
+        assertEquals(2, group.received("ping").size());
+        assertEquals(List.of("b had to stand in for a, since a message to phone was overdue"), findings());
+    }
+
+    @Test
+    void theThirdHostSendsIfTheSecondDoesNotEither() {
+        start(0);
+        group.nodes.keySet().retainAll(List.of("c"));
+        group.hand(raised("f"));
+        group.run(76_000);
+        assertEquals(List.of("f raised"), group.received("phone"));
+    }
+
+    @Test
+    void aSummaryIsSentAndDarkIsRenewedInTime() {
+        start(45 * MINUTE);
+        group.nodes.remove("a");
+        group.any().logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "", true, "").edit());
+        group.run(17 * MINUTE);
+        assertEquals(List.of("b"), hosts(Errand.Tell.class));
+        assertEquals(List.of("a", "b"), hosts(Errand.Renew.class).stream().distinct().toList());
+    }
+
+    @Test
+    void aHostThatIsSlowOrSparesTheQuotaKeepsItsTurn() {
+        quota = 0.3;
+        group.requestMs = 25_000;
+        start(0);
+        group.hand(raised("f"));
+        group.run(5 * MINUTE);
+        group.hand(cleared("f"));
+        group.run(30 * MINUTE);
+        assertEquals(List.of("f raised"), group.received("phone"));
+        assertEquals(List.of(), group.any().logbook.all(Turn.KIND));
+    }
+
+    @Test
+    void pingAndDarkStopWhileAnAlarmReachesNobody() {
+        start(3 * MINUTE);
+        toAlarms = SendResult.failed("503");
+        group.hand(raised("f"));
+        group.run(2 * MINUTE);
+        group.tries.clear();
+        group.run(30 * MINUTE);
+        assertEquals(List.of(), group.received("ping"));
+        assertEquals(List.of(), hosts(Errand.Renew.class));
+        toAlarms = SendResult.SENT;
+        group.run(3 * MINUTE);
+        assertTrue(!group.received("ping").isEmpty() && !hosts(Errand.Renew.class).isEmpty());
+        assertEquals(List.of(), findings());
+    }
+}
