@@ -195,7 +195,7 @@ public final class Peer {
         space.start();
         PeerWarnings warnings = new PeerWarnings(config.peerId(), space, store, logbookFile, services);
         StatusSource status = keepStatus(store, warnings);
-        services.health().start(status::snapshot, () -> warnings.findings(groupName));
+        services.health().start(status::snapshot, () -> warnings.findings(protocol.group(), groupName));
         if (page.isOn()) {
             page.start(http -> services.serve(http, status, disk, this::held, version));
         }

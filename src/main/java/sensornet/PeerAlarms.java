@@ -3,15 +3,18 @@ package sensornet;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.alarm.AlarmBoard;
@@ -110,11 +113,6 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return notifier;
     }
 
-    /** What is wrong with the channels of this host. */
-    List<Finding> channelFindings() {
-        return notifier.channelFindings();
-    }
-
     private Set<String> channelNames() {
         return notifier.channelNames();
     }
@@ -150,13 +148,27 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     /** What only this host knows. It does not block. */
     List<Finding> ownFindings() {
-        return List.of();
+        return Stream.concat(notifier.channelFindings().stream(), Stream.of(thread.trouble(), watcher.recordTrouble(thread.now()))
+                .filter(Objects::nonNull).map(this::cannotJudge)).toList();
     }
 
+    /** A watcher that hangs or fails must not take the rest of the list with it. */
     List<Finding> groupFindings(Predicate<String> isThermometer) {
-        synchronized (watcher) {
-            return watcher.groupFindings(isThermometer, thread.now());
+        if (!Collections.disjoint(selfCheck.stalled(), List.of(Part.ALARM, Part.FEED))) {
+            return List.of(cannotJudge("it cannot say which alarms are open"));
         }
+        try {
+            synchronized (watcher) {
+                return watcher.groupFindings(isThermometer, thread.now());
+            }
+        } catch (RuntimeException e) {
+            return List.of(cannotJudge("it cannot say which alarms are open (" + e + ")"));
+        }
+    }
+
+    private Finding cannotJudge(String why) {
+        String self = logbook.roster().self();
+        return Finding.trouble("cannot_judge", self, self + ": " + why, "read its log, and restart it");
     }
 
     @Override

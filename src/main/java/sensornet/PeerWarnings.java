@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sensornet.group.GroupView;
 import sensornet.internal.health.Finding;
 import sensornet.internal.host.Sandbox;
 import sensornet.mdns.GroupName;
@@ -19,8 +20,9 @@ record PeerWarnings(String host, DiskSpace space, Store store, PeerLogbook logbo
     }
 
     /** @param name null without {@code --mdns} */
-    List<Finding> findings(GroupName name) {
+    List<Finding> findings(GroupView group, GroupName name) {
         List<Finding> found = new ArrayList<>(Stream.concat(ofHost(host + ": "), ofSharing()).toList());
+        found.addAll(logbook.findings(group));
         Optional.ofNullable(name).flatMap(GroupName::conflict)
                 .ifPresent(conflict -> found.add(Finding.advice("name_taken", "", conflict, "peer link prints the present address")));
         return found;

@@ -252,6 +252,11 @@ public final class AlarmWatcher {
                 || List.of(AlarmBook.RULE, AlarmBook.RETIRED, AlarmBook.CHANNELS).contains(kind);
     }
 
+    /** No API. Null, or why this host could not read its record lately. Any thread. */
+    public String recordTrouble(Now now) {
+        return tracker.trouble(now);
+    }
+
     /** No API. The same state as findings of the group. */
     public List<Finding> groupFindings(Predicate<String> isThermometer, Now now) {
         Checked checked = check(now);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import sensornet.FreePorts;
 import sensornet.cli.PeerCommand;
 import sensornet.client.HttpText;
 import sensornet.internal.api.PeerClient;
@@ -43,6 +44,7 @@ class FindingsIT {
     private NtfyServer ntfy;
     private HttpServer webhook;
     private volatile int webhookStatus = 200;
+    private int webhookPortOfB;
 
     @FunctionalInterface
     private interface Step {
@@ -62,12 +64,17 @@ class FindingsIT {
 
     static Stream<Row> rows() {
         return Stream.of(
-                new Row("no_dark", "when all hosts are dead", true, 0, lab -> lab.start(-20, RULE)),
+                new Row("buttons_local", "point to localhost", true, 0, lab -> lab.start(-20, RULE)),
                 new Row("no_value", "has never given a value", false, 3,
                         lab -> lab.start(-20, RULE, "--sensor", "fz9=exec:echo bad password hunter2 >&2; exit 1")),
                 new Row("channel_failing", "503", false, 0, lab -> {
                     lab.start(-20, RULE);
                     lab.webhookStatus = 503;
+                    assertEquals(1, lab.run(lab.hosts.get(0), "alarm", "test").code());
+                }),
+                new Row("channel_unreachable", "b cannot reach channel hook", false, 0, lab -> {
+                    lab.webhookPortOfB = FreePorts.next();
+                    lab.start(-20, RULE);
                     assertEquals(1, lab.run(lab.hosts.get(0), "alarm", "test").code());
                 }),
                 new Row("no_limit", "fz1 has rules, but no limit", false, 0, lab -> lab.start(18, "fz1 silent for 1h")),
@@ -93,6 +100,7 @@ class FindingsIT {
             exchange.close();
         });
         webhook.start();
+        webhookPortOfB = webhook.getAddress().getPort();
     }
 
     @AfterEach
@@ -149,7 +157,7 @@ class FindingsIT {
     private PeerProcess start(String id, String... more) throws IOException {
         List<String> options = options(more);
         options.addAll(List.of("--notify", "phone=ntfy://" + ntfy.address() + "/lab?reply=yes",
-                "--notify", "hook=http://127.0.0.1:" + webhook.getAddress().getPort() + "/"));
+                "--notify", "hook=http://127.0.0.1:" + (id.equals("b") ? webhookPortOfB : webhook.getAddress().getPort()) + "/"));
         PeerProcess host = peers.startAt(peers.dir().resolve("data"), id, options);
         host.awaitLogged("Updated group view");
         hosts.add(host);

@@ -50,7 +50,8 @@ class WalkIT {
                 hosts.add(join(lan, 2, first("sensornet-join:\\S+", screen)));
                 hosts.add(join(lan, 3, first("sensornet-join:\\S+", screen)));
                 try (TerminalSession doctor = terminal(lan, 3, documented("doctor"))) {
-                    doctor.await("Nothing found").awaitExit(0);
+                    doctor.await("advice: dark= of channel").awaitExit(3); // the test's ntfy stands in the same network
+                    assertTrue(doctor.screen().strip().lines().count() == 1, doctor.screen());
                 }
                 abortAChangeAndThenChangeLimits(lan);
 

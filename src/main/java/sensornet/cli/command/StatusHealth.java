@@ -22,6 +22,7 @@ record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
         FindingList all = new FindingList(views().size() == 1 ? List.of() : List.of(Finding.trouble("several_views", "",
                 "they are not in one view: " + String.join(", ", views()), "if that lasts, repair the network between them")));
         all = all.plus(peers.stream().flatMap(peer -> MemberFindings.withReasons(peer).stream()).toList());
+        all = all.plus(missing().stream().map(Finding::hostMissing).toList());
         boolean hasList = lists.stream().anyMatch(list -> list.failure() == null);
         for (int i = 0; i < peers.size(); i++) {
             PeerStatus peer = peers.get(i);

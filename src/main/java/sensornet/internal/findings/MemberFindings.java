@@ -18,7 +18,7 @@ public final class MemberFindings {
     }
 
     /**
-     * The same on all members.
+     * The same on all members that have caught up.
      *
      * @param toMeet what lets this host meet others
      */
@@ -32,6 +32,10 @@ public final class MemberFindings {
         if (!state.view().quorate()) {
             found.add(Finding.trouble("below_quorum", "", "the group does not accept readings: below --quorum " + state.quorum() + ": "
                     + members.size() + " peers", "start the other hosts, or repair the network between them"));
+        }
+        if (!roster.caughtUp()) {
+            found.add(Finding.trouble("catching_up", self, self + " does not have all of the group's rules and alarms yet",
+                    "if that lasts, see the logs of the hosts"));
         }
         if (members.size() == 1) {
             found.add(Finding.advice("one_host", self, self + " is alone, so no host takes over when it dies",

@@ -17,7 +17,7 @@ import sensornet.model.Member;
 
 class WholeGroupTest {
     private static final String WELL = """
-            {"missing":[],"view":{"quorate":true,"members":[{"id":"b"},{"id":"a"}]}}""";
+            {"peer":{"id":"a","phase":"LEADER"},"log":{},"missing":[],"view":{"quorate":true,"members":[{"id":"b"},{"id":"a"}]}}""";
 
     @Test
     void onlyTheMembersOfTheViewAreTheWholeGroup() throws IOException {
