@@ -57,7 +57,7 @@ final class NtfySchedule {
         long extra = Math.max(0, Math.min(quota.affordableMs() - usual, STRETCHED_MS - renew.darkMs()));
         long delayMs = Math.min(MOST_MS, renew.darkMs() + extra) / 1_000 * 1_000;
         String text = "The group " + group + " has not been heard for " + DurationText.words(delayMs)
-                + ". Its power or its internet may be down, or it has stopped recording. No alarm can reach you.";
+                + ". Its power or its internet may be down, or it cannot record, judge or send. No alarm can reach you.";
         SendResult result = schedule(topic.uri, id, delayMs, text);
         return !result.isSent() ? result
                 : new SendResult(new ServiceAnswer.Scheduled(id, quota.serverMs() + delayMs, extra > 0 ? usual + extra : 0));
