@@ -49,12 +49,12 @@ await() {
     echo "ok  $1"
 }
 
-# start ID [options]: its readings are those of the last feed. They come from a file, since Wine cannot look into a pipe of Linux.
+# start ID [options]: its readings are those of the last feed. They come through a pipe, into which Wine cannot look ahead.
 start() {
     rm -f "$1.out"
     touch readings "$1.out"
     mv readings "$1.in"
-    peer --peer-id "$1" --keep-data --sensor stdin "${@:2}" <"$1.in" >"$1.out" 2>&1 &
+    peer --peer-id "$1" --keep-data --sensor stdin "${@:2}" < <(cat "$1.in") >"$1.out" 2>&1 &
     await "$1 is in the group" grep -q 'is now part of the network' "$1.out"
 }
 

@@ -1,5 +1,7 @@
 package sensornet.sensor.text;
 
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Clock;
@@ -28,12 +30,27 @@ public final class StdinSource implements SensorSource {
     }
 
     public StdinSource(SourceSetup setup) {
-        this(setup.stdin(), setup.sensor(), setup.options(), setup.clock(), setup.former());
+        this(readable(setup.stdin()), setup.sensor(), setup.options(), setup.clock(), setup.former());
     }
 
     private StdinSource(InputStream in, String own, SensorOptions options, Clock clock, FormerIds former) {
         parser = new StdinParser(own, true, options, clock, new Remarks(LOG::warn, LOG::warn).of("stdin: "), former);
         pump = new LinePump("stdin", in, parser);
+    }
+
+    /** {@code System.in} asks after each read whether more waits, and fails if its source cannot tell, as a pipe into Wine cannot. */
+    private static InputStream readable(InputStream in) {
+        try {
+            in.available();
+            return in;
+        } catch (IOException e) {
+            return in != System.in ? in : new FileInputStream(FileDescriptor.in) {
+                @Override
+                public int available() {
+                    return 0;
+                }
+            };
+        }
     }
 
     @Override
