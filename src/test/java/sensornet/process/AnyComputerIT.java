@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FreePorts;
 import sensornet.Peer;
 import sensornet.cli.PeerCommand;
+import sensornet.internal.host.SystemFailure;
 
 /** Peers on one computer that is not the usual Linux, or that a program starts. */
 class AnyComputerIT {
@@ -66,6 +68,31 @@ class AnyComputerIT {
         PeerProcess peer = start("a", PeerProcess.Launch.of("-cp", System.getProperty("java.class.path"), Supplier.class.getName()),
                 "--sensor", "stdin", "--join-timeout", "100ms", "--broadcast-port", Integer.toString(FreePorts.next()));
         assertEquals(1, Peers.awaitSameRows(1, List.of(peer)).readings("a").size());
+    }
+
+    @Test
+    void quotesThatAShellHasPassedOnStayText() {
+        String said = Commands.output("sh", "-c", "! \"$@\"", "sh", PeerProcess.javaCommand(), "-jar", PeerProcess.JAR.toString(),
+                "verify", "'attic'");
+        assertTrue(said.contains("no directory 'attic'"), said);
+    }
+
+    /** Chinese texts in ASCII: "refused" and "timed out" are both four question marks. */
+    @Test
+    void aTextThatLostItsLettersProvesNoDeath() {
+        Commands.assumeWorks("test", "-e", "/usr/share/locale/zh_CN/LC_MESSAGES/libc.mo");
+        Commands.assumeWorks("localedef", "-i", "C", "-f", "ANSI_X3.4-1968", peers.dir().resolve("zh_CN").toString());
+        Commands.run("env", "LOCPATH=" + peers.dir(), "LC_ALL=zh_CN", "LANGUAGE=zh_CN", PeerProcess.javaCommand(),
+                "-cp", System.getProperty("java.class.path"), TimedOut.class.getName());
+    }
+
+    static final class TimedOut {
+        private TimedOut() {
+        }
+
+        public static void main(String[] args) {
+            assertFalse(SystemFailure.REFUSED.isCauseOf(new ConnectException("????")));
+        }
     }
 
     static final class Supplier {

@@ -40,7 +40,8 @@ public enum SystemFailure {
     /** False in doubt. */
     public boolean isCauseOf(Throwable failure) {
         String text = textOf(failure);
-        return text.contains(english) || texts().contains(text);
+        // Where the locale's encoding lacks the letters of its language, "refused" and "timed out" can both be "????".
+        return text.contains(english) || (this != REFUSED || text.codePoints().anyMatch(Character::isLetter)) && texts().contains(text);
     }
 
     static boolean isTranslated() {
