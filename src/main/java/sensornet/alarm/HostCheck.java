@@ -19,9 +19,10 @@ final class HostCheck {
         this.hasChannel = hasChannel;
     }
 
-    static String sentence(String host, String since, List<String> sensors) {
+    static String sentence(String host, String since, List<String> sensors, List<String> travellers) {
         return "Host " + host + " has been missing since " + since + (sensors.isEmpty() ? ""
-                : ", and with it " + (sensors.size() == 1 ? "the sensor " : sensors.size() + " sensors: ") + Sentences.some(sensors));
+                : ", and with it " + (sensors.size() == 1 ? "the sensor " : sensors.size() + " sensors: ") + Sentences.some(sensors))
+                + (travellers.isEmpty() ? "" : " (as seen from " + Sentences.some(travellers) + ", which may have been away)");
     }
 
     /** @param stranded the watched sensors of each host that is gone */
@@ -66,7 +67,7 @@ final class HostCheck {
         if (gone != null && result.isDue(presence.missingFor(source.host(), forMs, result.now))) {
             long since = presence.went(source.host(), result.now);
             result.found(result.alarm(source, salt + " " + gone.event().id(), since, Alarm.Evidence.NONE,
-                    sentence(source.host(), result.clock(since), sensors)));
+                    sentence(source.host(), result.clock(since), sensors, presence.travellers())));
         }
     }
 

@@ -143,6 +143,11 @@ final class Presence {
         return members.stream().allMatch(this::isOnlooker) && !absent().stream().allMatch(this::isOnlooker);
     }
 
+    /** The members, if all of them may come and go; otherwise none. They cannot tell their own trip from the death of the others. */
+    List<String> travellers() {
+        return members.stream().allMatch(book.retired::has) ? members.stream().sorted().toList() : List.of();
+    }
+
     /** Whether it has been in a view with this member since that started. */
     boolean hasSeen(String host) {
         return changed.containsKey(host);

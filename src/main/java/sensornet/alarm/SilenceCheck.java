@@ -182,7 +182,7 @@ final class SilenceCheck {
             } else if (gone != null) {
                 long since = presence.went(key.host(), now);
                 result.found(result.alarm(rule.source("", key.host()), gone.event().id().toString(), since, Alarm.Evidence.NONE,
-                        HostCheck.sentence(key.host(), result.clock(since), all)));
+                        HostCheck.sentence(key.host(), result.clock(since), all, presence.travellers())));
             }
         }
     }

@@ -102,4 +102,21 @@ class OnlookerAlarmTest {
         assertEquals(List.of("box"),
                 g.member("laptop").watcher.book.raised.all().stream().map(alarm -> alarm.value().source().sensor()).toList());
     }
+
+    @Test
+    void withAChannelTheAlarmOfATripSaysWhoSawIt() throws RuleException {
+        start("freezer above -15", channels);
+        g.cut(List.of("pi"), List.of("laptop"));
+        g.run(3 * MINUTE);
+        assertTold("freezer (as seen from laptop, which may have been away)");
+    }
+
+    @Test
+    void aLaptopThatKnowsNoOtherHostIsNotAway() throws RuleException {
+        g.channels = List.of();
+        g.start("laptop");
+        g.ask((desk, now) -> desk.retire("laptop", false, now));
+        g.run(MINUTE);
+        assertTrue(g.member("laptop").watcher.presence.isOnlooker("laptop") && !g.member("laptop").watcher.presence.isAway());
+    }
 }
