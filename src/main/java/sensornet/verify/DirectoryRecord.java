@@ -98,12 +98,13 @@ public final class DirectoryRecord {
 
     /** @throws IOException one line, if it cannot be listed */
     static List<Path> csvFiles(Path path) throws IOException {
+        if (Files.exists(path) && !Files.isDirectory(path)) {
+            throw new IOException(path + " is a file and not a data directory");
+        }
         try (Stream<Path> list = LiveFiles.list(path)) {
             return list.filter(f -> CsvName.matches(f.toFile().getName()) && LiveFiles.isFile(f)).sorted().toList();
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException | NotDirectoryException e) {
             throw new IOException("there is no directory " + path, e);
-        } catch (NotDirectoryException e) {
-            throw new IOException(path + " is a file and not a data directory", e);
         }
     }
 
