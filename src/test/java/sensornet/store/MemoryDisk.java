@@ -108,6 +108,7 @@ public class MemoryDisk implements Disk {
     /** Time passes only while somebody waits for a file. */
     private long pausedMs;
     private int scanMs;
+    private String heldNext;
 
     public MemoryDisk followWindows(boolean follow) {
         isWindows = follow;
@@ -119,6 +120,11 @@ public class MemoryDisk implements Disk {
     /** Another program holds the file for so long, and shares it with nobody who comes later. */
     public void hold(String name, long millis) {
         files.get(name).heldUntil = pausedMs + millis;
+    }
+
+    /** Another program takes the file for good, between two steps of a change. */
+    public void holdAfterNextRename(String name) {
+        heldNext = name;
     }
 
     /** A virus scanner holds each file for so long after it was closed or renamed. */
@@ -366,6 +372,10 @@ public class MemoryDisk implements Disk {
             reach(to);
             relink(from, to);
             hold(to, scanMs);
+            if (heldNext != null) {
+                hold(heldNext, Integer.MAX_VALUE);
+                heldNext = null;
+            }
         }
 
         @Override

@@ -20,6 +20,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.internal.file.FileHeld;
+import sensornet.internal.file.LiveFiles;
 import sensornet.journal.StoreOp;
 
 /** Windows' rules for open files, on any system. {@link HeldFilesTest} has the real ones. */
@@ -149,5 +150,44 @@ class WindowsRulesTest {
         try (InputStream rows = new GZIPInputStream(Files.newInputStream(month))) {
             assertEquals(fixture.csv("s1"), new String(rows.readAllBytes(), StandardCharsets.UTF_8));
         }
+    }
+
+    @Test
+    void theOldFileReturnsIfTheNewOneIsSeizedHalfWay() throws IOException {
+        MemoryDisk disk = oldAndNew();
+        disk.open("file");
+        disk.holdAfterNextRename("file.tmp");
+        assertThrows(FileHeld.class, () -> disk.rename("file.tmp", "file"));
+        assertEquals(List.of("file", "file.tmp"), disk.list());
+    }
+
+    @Test
+    void aLeftoverDoesNotRiseAgainWhenItsSuccessorIsDeletedOrRenamed() throws IOException {
+        MemoryDisk disk = oldAndNew();
+        disk.list().forEach(name -> disk.put(name + ".being-replaced", new byte[3]));
+        disk.delete("file");
+        disk.rename("file.tmp", "other");
+        disk.crash(new Random(1), MemoryDisk.Loss.NONE);
+        assertEquals(List.of("other"), disk.list());
+    }
+
+    @Test
+    void anExpiredPartThatABackupHoldsIsDeletedLater() throws IOException {
+        StoreFixture fixture = new StoreFixture();
+        record(fixture, 300);
+        String first = fixture.disk.list().stream().filter(name -> name.startsWith("sealed-1-")).findFirst().orElseThrow();
+        for (long held : List.of(FOR_DAYS, FOR_DAYS, 0L)) { // a part goes one trim after it has expired
+            fixture.disk.hold(first, held);
+            fixture.execute(new StoreOp.Trim(payloads.size() - 1));
+            record(fixture, 3);
+            assertEquals(held > 0, fixture.disk.exists(first));
+        }
+    }
+
+    @Test
+    void readersTakeTheFileBesideAHeldOne(@TempDir Path dir) throws IOException {
+        Path held = Files.write(dir.resolve("s1.csv"), new byte[1]);
+        Files.write(dir.resolve("s1.csv.beside"), new byte[2]);
+        assertEquals(2, LiveFiles.attributes(held).size());
     }
 }

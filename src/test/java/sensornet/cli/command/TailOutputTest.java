@@ -103,4 +103,14 @@ class TailOutputTest {
             assertTrue(message.contains("is of a release that gives no positions"), message);
         }
     }
+
+    @Test
+    void aFileThatHadSteppedAsideAtACrashStillCounts() throws IOException {
+        try (ResumeFile file = new ResumeFile(dir.resolve("sent"))) {
+            tail(new ByteArrayOutputStream(), file);
+            String saved = file.load().text();
+            Files.move(dir.resolve("sent"), dir.resolve("sent.being-replaced"));
+            assertEquals(saved, file.load().text());
+        }
+    }
 }
