@@ -148,7 +148,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     /** What only this host knows. It does not block. */
     List<Finding> ownFindings() {
-        return Stream.concat(notifier.channelFindings().stream(), Stream.of(thread.trouble(), watcher.recordTrouble(thread.now()))
+        return Stream.concat(notifier.channelFindings().stream(), Stream.of(thread.trouble(), watcher.recordTrouble())
                 .filter(Objects::nonNull).map(this::cannotJudge)).toList();
     }
 

@@ -47,6 +47,7 @@ public final class AlarmWatcher {
     private long expected = Long.MAX_VALUE;
     private volatile boolean isInformed;
     private volatile Set<String> snoozed = Set.of();
+    private volatile String recordTrouble;
 
     /**
      * @param channels the names of all channels in the group
@@ -195,6 +196,7 @@ public final class AlarmWatcher {
             }
         }
         snoozed = hushed;
+        recordTrouble = tracker.trouble(now);
         return new Checked(result, hosts.missed());
     }
 
@@ -253,8 +255,8 @@ public final class AlarmWatcher {
     }
 
     /** No API. Null, or why this host could not read its record lately. Any thread. */
-    public String recordTrouble(Now now) {
-        return tracker.trouble(now);
+    public String recordTrouble() {
+        return recordTrouble;
     }
 
     /** No API. The same state as findings of the group. */

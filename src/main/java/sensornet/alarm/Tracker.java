@@ -41,8 +41,8 @@ final class Tracker {
     private List<Rule> rules = List.of();
     private long namesVersion;
     private int streaks;
-    private volatile String trouble;
-    private volatile long troubleEnds = Now.LONG_AGO;
+    private String trouble;
+    private long troubleEnds = Now.LONG_AGO;
     /** Rows from the files count as having arrived then: only after a start may newer ones be just behind them. */
     private long started = Now.LONG_AGO;
 

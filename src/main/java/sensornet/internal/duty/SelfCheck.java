@@ -39,7 +39,7 @@ public final class SelfCheck {
     private final Map<EventId, Integer> lapseLooks = new HashMap<>();
     private volatile List<Part> stalled = List.of();
     /** A start or a recovery has probably ended the fault for which a host was relieved. */
-    private boolean isMended = true;
+    private volatile boolean isMended = true;
 
     /**
      * @param probes each says whether its part has done its work since the last call, and does not block

@@ -71,7 +71,8 @@ class DevicePollTest {
         assertEquals(List.of(), poll.read(Instant.EPOCH));
         assertEquals(2, log.size(), "once a spell: " + log);
         assertTrue(log.get(0).startsWith("Sensor attic: no temperature from bme280 at 1-0076, asked 3 times: "), log.get(0));
-        assertTrue(log.get(0).endsWith("in_temp_input: Input/output error"), log.get(0));
+        String eio = assertThrows(IOException.class, () -> Files.readAllBytes(device.resolve("in_temp_input"))).getMessage();
+        assertTrue(log.get(0).endsWith("in_temp_input: " + eio), log.get(0));
     }
 
     @Test
