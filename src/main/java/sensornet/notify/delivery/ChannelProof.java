@@ -37,6 +37,15 @@ final class ChannelProof {
     /** The ids of the tests that wait for the proof under way, and of all that have had one. */
     private List<String> asking = List.of();
     private List<String> served = List.of();
+    /** A failure that no proof can repeat: as long as its message is under way, and once another host has sent that message. */
+    private Miss suspected;
+    private Miss confirmed;
+
+    private record Miss(Notice message, SendResult result) {
+        String problem() {
+            return Notice.line(result.problem(), Turn.MAX_PROBLEM);
+        }
+    }
 
     /** @param staggerMs puts off the first proof and the daily ones */
     ChannelProof(Lane lane, long staggerMs) {
@@ -86,6 +95,10 @@ final class ChannelProof {
         asking = tests.stream().filter(test -> !served.contains(test)
                 && !state.marks.containsKey(key(test, lane.spec.id(), state.roster.self()))).toList();
         served = tests;
+        if (confirmed != null && confirmed.result.verdict() == Verdict.FAILED && !asking.isEmpty()
+                && !asking.contains(confirmed.message.alarm())) {
+            confirmed = null; // a passing fault counts until the next test
+        }
         isRunning = !asking.isEmpty() || wake.hasCome(dueAt);
         return isRunning ? Optional.of(new Send(lane.spec, List.of(), List.of(), new Errand.Prove())) : Optional.empty();
     }
@@ -98,6 +111,9 @@ final class ChannelProof {
             works();
             dueAt = now + (result.retryAfterMs() > 0 ? result.retryAfterMs() : DAY_MS + staggerMs);
         } else {
+            if (confirmed != null && confirmed.result.problem().equals(result.problem())) {
+                confirmed = null; // the proof sees this fault, and so will see its end
+            }
             // One failure may be a blip, unless the service has said no for good. And what a test has shown, all views must show.
             if (problem.isEmpty() && (pauseMs > 0 || !asking.isEmpty() || result.verdict() == Verdict.FORBIDDEN)) {
                 problem = fault;
@@ -109,16 +125,40 @@ final class ChannelProof {
             });
             dueAt = now + Math.max(pauseMs, Turn.holdMs(result));
         }
-        return asking.stream().map(test -> new DoneMark(test, fault).edit(key(test, lane.spec.id(), self))).toList();
+        String answer = fault.isEmpty() && confirmed != null ? "at its last message: " + confirmed.problem() : fault;
+        return asking.stream().map(test -> new DoneMark(test, answer).edit(key(test, lane.spec.id(), self))).toList();
     }
 
     /** A message or a ping has ended. After a failure the next host takes over, and the channel looks well: so look now, not tomorrow. */
-    void observe(SendResult result, long now) {
+    void observe(Send send, SendResult result, long now) {
+        suspected = isBeyondProof(send, result) ? new Miss(send.notices().get(0), result) : null;
         if (result.isSent()) {
             works();
+            confirmed = null;
         } else if (pauseMs == 0 && dueAt != null && result.verdict() != Verdict.FORBIDDEN) {
             dueAt = Math.min(dueAt, now + MAX_RETRY_MS);
         }
+    }
+
+    /** The proof of a webhook only connects, and that of a command only finds it. Outside a test, a passing fault may be a blip. */
+    private boolean isBeyondProof(Send send, SendResult result) {
+        if (result.isSent() || send.notices().isEmpty()) {
+            return false;
+        }
+        boolean isWebhook = lane.spec.kind() == ChannelSpec.Kind.WEBHOOK;
+        return result.verdict() != Verdict.FAILED ? isWebhook
+                : send.notices().get(0).state() == Notice.State.TEST && (isWebhook || lane.spec.kind() == ChannelSpec.Kind.RUN);
+    }
+
+    /** If all hosts fail with a message, the fault is the channel's, and ends when any of them gets through. */
+    void read(DeliveryState state) {
+        ChannelState channel = state.channels.get(lane.spec.id());
+        if (suspected != null && channel != null) {
+            Receipt.Status status = channel.receipt(suspected.message).status();
+            confirmed = status == Receipt.Status.SENT ? suspected : confirmed;
+            suspected = status == Receipt.Status.WAITING ? suspected : null;
+        }
+        finding(state.roster.self()).ifPresent(state.findings::add);
     }
 
     private void works() {
@@ -126,7 +166,12 @@ final class ChannelProof {
         problem = "";
     }
 
-    Optional<Finding> finding(String self) {
+    private Optional<Finding> finding(String self) {
+        if (problem.isEmpty() && confirmed != null) {
+            return Optional.of(Finding.trouble("channel_unreachable", lane.spec.id(),
+                    self + " could not send on channel " + lane.spec.id() + " (" + confirmed.problem() + "), but another host could",
+                    "compare the --notify of " + self + " with that of the others, and restart it"));
+        }
         String option = lane.spec.kind() == ChannelSpec.Kind.PING ? "--ping" : "--notify";
         return problem.isEmpty() ? Optional.empty() : Optional.of(Finding.trouble("channel_unreachable", lane.spec.id(),
                 self + " cannot reach channel " + lane.spec.id() + " (" + problem + ")",

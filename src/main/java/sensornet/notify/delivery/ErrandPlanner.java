@@ -101,7 +101,7 @@ final class ErrandPlanner {
     /** Also adds the marks, the findings and the failures of errands to the state. */
     void read(DeliveryState state, Duty.Reading reading) {
         turns = reading.of(turnReader);
-        proofs.values().forEach(proof -> proof.finding(state.roster.self()).ifPresent(state.findings::add));
+        proofs.values().forEach(proof -> proof.read(state));
         // A mark is removed after its memo: in this order no memo is seen without it.
         reading.of(markReader).forEach(mark -> state.marks.put(mark.key(), mark));
         duties.forEach(duty -> duty.read(reading));
@@ -206,7 +206,7 @@ final class ErrandPlanner {
     void finished(Send send, SendResult result, long now) {
         ChannelProof proof = proofs.get(send.channel().id());
         if (proof != null && (send.errand() == null || send.errand() instanceof Errand.Tell)) {
-            proof.observe(result, now);
+            proof.observe(send, result, now);
         }
         if (proof != null && send.errand() instanceof Errand.Prove) {
             append(proof.finished(result, logbook.roster().self(), now));

@@ -210,4 +210,37 @@ class ErrandsTest {
         assertEquals(List.of(0L, 1L, 1L, 2L, 62L), group.errands(Errand.Renew.class).stream().map(t -> t.at() / MINUTE).toList());
         assertTrue(findings("a").get(0).contains("dark= is stretched"));
     }
+
+    /** The webhook takes every connection, but answers the messages of those hosts so. Returns the findings of host c a while later. */
+    private List<String> afterMessage(Notice notice, String hosts, SendResult answer) {
+        group.service = (host, send) -> send.errand() == null && hosts.contains(host) ? answer : SendResult.SENT;
+        group.hand(notice);
+        group.run(10 * MINUTE);
+        return findings("c");
+    }
+
+    @Test
+    void aConnectionDoesNotMakeUpForAMessageThatOnlyThisHostWasRefused() {
+        startThree(false, 0, HOOK);
+        assertEquals(List.of("c could not send on channel hook (HTTP 404), but another host could"),
+                afterMessage(raised("f"), "c", SendResult.refused("HTTP 404")));
+        assertEquals(1, afterMessage(Notice.test("t", 0, "test"), "", SendResult.SENT).size());
+        assertEquals(List.of(), afterMessage(raised("g"), "ab", SendResult.failed("HTTP 503")));
+        assertEquals(List.of(), findings("b"), "a blip");
+    }
+
+    @Test
+    void aPassingFaultInATestIsListedUntilTheNextTest() {
+        startThree(false, 0, HOOK);
+        assertEquals(1, afterMessage(Notice.test("t", 0, "test"), "c", SendResult.failed("HTTP 503")).size());
+        assertEquals(List.of(), afterMessage(Notice.test("u", 0, "test"), "", SendResult.SENT));
+    }
+
+    @Test
+    void aWebhookThatRefusedAllHostsLeavesNoFindingOnceItIsMended() {
+        startThree(false, 0, HOOK);
+        afterMessage(raised("f"), "abc", SendResult.refused("HTTP 404"));
+        afterMessage(cleared("f"), "", SendResult.SENT);
+        List.of("a", "b", "c").forEach(host -> assertEquals(List.of(), findings(host)));
+    }
 }
