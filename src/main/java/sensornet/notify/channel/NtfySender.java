@@ -17,6 +17,8 @@ import sensornet.notify.delivery.SendResult;
 
 /** Sends to one topic of ntfy. */
 final class NtfySender extends BulletinSender {
+    /** At 4,096 bytes ntfy turns the text into an attachment, or refuses it. */
+    private static final int MAX_BYTES = 4_000;
     /**
      * For all that we put into a message. A push has 4,000 bytes of JSON, and holds each field twice, for Android and for iOS. The server
      * cuts only Android's text, and if that is not enough, no push comes.
@@ -120,8 +122,11 @@ final class NtfySender extends BulletinSender {
         boolean isPlain = title.matches("[ -~]*") && !title.contains("=?");
         String beside = title + tags + (click.isEmpty() ? link : click);
         boolean isAnyRinging = traits.hasButtons() && bulletin.isAnyRinging();
-        Bulletin.Excerpt shown = bulletin.excerpt(excerpt -> jsonBytes(beside + excerpt.text() + buttons(bulletin, excerpt, isAnyRinging))
-                <= PUSH_BYTES - (traits.hasButtons() ? BUTTON_IDS_BYTES : 0));
+        Bulletin.Excerpt shown = bulletin.excerpt(MAX_BYTES);
+        if (bulletin.news() != Bulletin.News.SUMMARY || !shown.alarms().isEmpty()) { // a calm summary is a record, and so stays whole
+            shown = bulletin.excerpt(excerpt -> jsonBytes(beside + excerpt.text() + buttons(bulletin, excerpt, isAnyRinging))
+                    <= PUSH_BYTES - (traits.hasButtons() ? BUTTON_IDS_BYTES : 0));
+        }
         return topic.call(topic.uri, shown.text())
                 .header("X-Title", isPlain ? title : "=?UTF-8?B?" + Base64.getEncoder().encodeToString(title.getBytes(UTF_8)) + "?=")
                 .header("X-Priority", bulletin.isUrgent() || priority.matches("min|low|1|2") ? priority

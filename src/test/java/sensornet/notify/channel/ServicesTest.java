@@ -32,6 +32,7 @@ import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Errand;
+import sensornet.internal.message.Memo;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.notify.ErrandContext;
 import sensornet.notify.StandIn;
@@ -234,5 +235,14 @@ class ServicesTest {
     @Test
     void ntfyAsAWebhookGetsAdvice() {
         assertTrue(sender("https://ntfy.sh/secret").advice().endsWith("write ntfy://TOPIC"));
+    }
+
+    @Test
+    void aCalmSummaryOfSixtySensorsReachesNtfyWholeAndWithoutASound() {
+        String text = "Day: all is well." + "\nFreezer in room 104: -22.4 to -19.5 °C".repeat(60);
+        sender("ntfy://" + server.address() + "/lab?reply=yes&priority=5")
+                .perform(new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", text, "", true, "")), context);
+        assertEquals("low", server.last().headers().getFirst("X-Priority"));
+        assertEquals(text, server.last().body());
     }
 }
