@@ -16,6 +16,8 @@ import sensornet.internal.quantity.ColumnMeaning;
 /** The open alarms, and where the rules protect less than they seem to. Every member reaches the same. */
 record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm z", Locale.ENGLISH);
+    /** Anything warmer may be a garage in winter, with a limit for the summer. */
+    private static final double FREEZER_CELSIUS = -10;
 
     /** @param isThermometer of an id */
     List<Finding> all(Predicate<String> isThermometer) {
@@ -28,9 +30,6 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
             found.add(Finding.trouble(Finding.QUIET, Sentences.some(quiet), "no rule can judge what has fallen quiet: "
                     + Sentences.some(quiet), "check power, cable or radio"));
         }
-        board.snoozes().forEach(snooze -> found.add(Finding.trouble(Finding.SNOOZED, snooze.name(), snooze.name() + " is snoozed until "
-                + MOMENT.format(Instant.ofEpochMilli(snooze.until()).atZone(result.zone)),
-                "wait, or end that with peer alarm snooze \"" + snooze.subject() + "\" 0")));
         board.rules().stream().filter(listed -> listed.sensors() == 0).map(listed -> listed.rule().text())
                 .forEach(rule -> found.add(Finding.trouble("rule_without_sensor", rule, "the rule '" + rule + "' watches no sensor",
                         "connect the sensor, or correct the rule with peer alarm edit")));
@@ -41,6 +40,10 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
             }
             sensor.tracks().forEach(track -> farLimit(sensor.name, track).ifPresent(found::add));
         });
+        // After the faults that nobody has chosen, since a view may show only the first few.
+        board.snoozes().forEach(snooze -> found.add(Finding.trouble(Finding.SNOOZED, snooze.name(), snooze.name() + " is snoozed until "
+                + MOMENT.format(Instant.ofEpochMilli(snooze.until()).atZone(result.zone)),
+                "wait, or end that with peer alarm snooze \"" + snooze.subject() + "\" 0")));
         List<String> unwatched = board.unwatched().stream().map(result.names::name).sorted().toList();
         if (!unwatched.isEmpty()) {
             found.add(Finding.advice(Finding.UNWATCHED, Sentences.some(unwatched), "no rule watches " + Sentences.some(unwatched),
@@ -77,7 +80,7 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
         boolean isCelsius = ColumnMeaning.of(track.rules.quantity()).isCelsius();
         boolean isFar = isCelsius && RuleAdvice.isFar(limits, value);
         boolean isSlip = RuleAdvice.allowsEveryPercent(track.rules.quantity(), limits) || isCelsius && RuleAdvice.lacksMinus(limits, value)
-                || isFar && value < 0 && high > 0 && !Double.isFinite(low);
+                || isFar && value <= FREEZER_CELSIUS && high > 0 && !Double.isFinite(low);
         return limits.isBad(value) || !isSlip && !isFar ? Optional.empty() : Optional.of(new Finding("limit_far",
                 isSlip ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, name, name + " can hardly ring, since it is far from "
                         + Sentences.some(rules.stream().map(rule -> "'" + rule.text() + "'").toList()),

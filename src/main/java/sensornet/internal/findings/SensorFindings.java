@@ -1,5 +1,7 @@
 package sensornet.internal.findings;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +21,7 @@ import sensornet.query.SensorTable;
 public final class SensorFindings {
     private static final double WEAK_PERCENT = 20;
     private static final int REMIND_DAYS = 30;
+    private static final Duration GONE = Duration.ofDays(2);
 
     private SensorFindings() {
     }
@@ -34,10 +37,13 @@ public final class SensorFindings {
         return ids;
     }
 
-    /** By the newest value, since the battery may have been changed. */
-    public static List<Finding> ofBatteries(List<SensorTable.Last> sensors, Catalog names) {
+    /** By the newest value, since the battery may have been changed. Many radio sensors then get a new id, and the old one falls quiet. */
+    public static List<Finding> ofBatteries(List<SensorTable.Last> sensors, Catalog names, Instant now) {
         List<Finding> found = new ArrayList<>();
         for (SensorTable.Last sensor : sensors) {
+            if (sensor.pace().heard() < now.minus(GONE).toEpochMilli()) {
+                continue;
+            }
             String name = names.name(sensor.id());
             sensor.forEach((column, value) -> {
                 if (!value.isEmpty() && ColumnMeaning.of(column).isBattery() && isWeak(column, Double.parseDouble(value))) {

@@ -2,13 +2,17 @@ package sensornet.internal.findings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.catalog.Catalog;
 import sensornet.internal.health.Finding;
+import sensornet.query.Pace;
+import sensornet.query.SensorTable;
 
 class SensorFindingsTest {
     @Test
@@ -24,5 +28,13 @@ class SensorFindingsTest {
         "battery,12,true", "battery,90,false", "battery,12.6,false", "battery,3,false", "battery_v,12,false"})
     void aBatteryIsWeakByItsFlagOrItsPercent(String column, double value, boolean isWeak) {
         assertEquals(isWeak, SensorFindings.isWeak(column, value));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"25,1", "49,0"})
+    void theBatteryOfASensorThatIsGoneIsForgotten(int hours, int findings) {
+        SensorTable.Last sensor = new SensorTable.Last("s", 1, "", List.of("sequence", "timestamp", "sensor_id", "battery_ok"), "1,,s,0",
+                new Pace(0, 60_000));
+        assertEquals(findings, SensorFindings.ofBatteries(List.of(sensor), Catalog.EMPTY, Instant.ofEpochSecond(hours * 3_600L)).size());
     }
 }
