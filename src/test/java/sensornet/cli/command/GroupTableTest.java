@@ -3,6 +3,7 @@ package sensornet.cli.command;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -79,5 +80,22 @@ class GroupTableTest {
         String text = table("'\\u001b[2Jx\\u009b'", "'\\u001b]0;y':1");
         assertFalse(text.replace("\n", "").matches("(?s).*\\p{Cc}.*"), text);
         assertTrue(text.contains("?[2Jx?") && text.contains("?]0;y 1"), text);
+    }
+
+    @Test
+    void twoViewsAreAProblemAndFail() {
+        String alone = "{'peer':{'id':'X','http':'127.0.0.1:2','phase':'LEADER'},'view':{'id':1,'leader':'X','members':[{'id':'X'}]},"
+                .concat("'missing':[],'log':{},'queues':{},'sensors':[]}").replace('\'', '"');
+        PeerStatus a = read(alone.replace('X', 'a'));
+        PeerStatus b = read(alone.replace('X', 'b'));
+        assertFalse(new StatusHealth(List.of(a), AlarmStatus.NONE).fails());
+        assertTrue(new StatusHealth(List.of(a, b), AlarmStatus.NONE).fails());
+        assertTrue(shown(a, b).contains("1 problem.\n! they are not in one view"), shown(a, b));
+    }
+
+    @Test
+    void withoutAnAnswerNotAllIsWell() {
+        assertFalse(new StatusHealth(List.of(peer("a", Instant.now())), AlarmStatus.NONE)
+                .findings(List.of(new HttpText.Said("a", null, new IOException("timed out")))).isWell());
     }
 }

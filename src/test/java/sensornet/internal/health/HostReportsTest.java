@@ -106,4 +106,9 @@ class HostReportsTest {
             assertEquals(before, events(), "round " + round);
         }
     }
+
+    @Test
+    void aSeverityOfALaterReleaseIsTrouble() {
+        assertEquals(Finding.Severity.TROUBLE, Finding.Severity.of("grave"));
+    }
 }

@@ -1,0 +1,27 @@
+package sensornet.internal.findings;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.internal.health.Finding;
+import sensornet.internal.health.FindingList;
+import sensornet.logbook.Roster;
+import sensornet.model.Identity;
+import sensornet.model.Member;
+import sensornet.model.View;
+import sensornet.status.Snapshot;
+
+class MemberFindingsTest {
+    @ParameterizedTest
+    @CsvSource({"true,true,[]", "false,true,[below_quorum]", "true,false,[catching_up]"})
+    void aHostNeedsItsQuorumAndTheWholeLogbook(boolean isQuorate, boolean isCaughtUp, String expected) {
+        Member self = new Member(new Identity("a", 1), "127.0.0.1", 1);
+        Snapshot state = new Snapshot(null, self, "g", null, null, new View(null, List.of(self), isQuorate), true, true, 1, 0, 0, 0, 0, 0,
+                null, 0, List.of(), 0, 0, List.of(), null, 0, null, null, null, List.of(), null, List.of(), List.of());
+        Roster roster = new Roster("a", List.of("a"), List.of("a"), isQuorate, isCaughtUp, List.of());
+        assertEquals(expected, new FindingList(MemberFindings.ofView(state, roster, true, "")).of(Finding.Severity.TROUBLE).stream()
+                .map(Finding::kind).toList().toString());
+    }
+}
