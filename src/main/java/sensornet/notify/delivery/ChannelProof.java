@@ -169,12 +169,12 @@ final class ChannelProof {
     private Optional<Finding> finding(String self) {
         if (problem.isEmpty() && confirmed != null) {
             return Optional.of(Finding.trouble("channel_unreachable", lane.spec.id(),
-                    self + " could not send on channel " + lane.spec.id() + " (" + confirmed.problem() + "), but another host could",
+                    "host " + self + " could not send on channel " + lane.spec.id() + " (" + confirmed.problem() + "), but another could",
                     "compare the --notify of " + self + " with that of the others, and restart it"));
         }
         String option = lane.spec.kind() == ChannelSpec.Kind.PING ? "--ping" : "--notify";
         return problem.isEmpty() ? Optional.empty() : Optional.of(Finding.trouble("channel_unreachable", lane.spec.id(),
-                self + " cannot reach channel " + lane.spec.id() + " (" + problem + ")",
+                "host " + self + " cannot reach channel " + lane.spec.id() + " (" + problem + ")",
                 "check the network and the " + option + " of " + self + ", and run peer alarm test"));
     }
 }

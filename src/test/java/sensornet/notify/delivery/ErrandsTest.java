@@ -156,7 +156,7 @@ class ErrandsTest {
         group.run(10_000);
         assertEquals(List.of(3, List.of()), List.of(group.tries.size(), findings("a")));
         group.run(26 * HOUR - MINUTE);
-        assertEquals(List.of("a cannot reach channel hook (down in hour 24)"), findings("a"));
+        assertEquals(List.of("host a cannot reach channel hook (down in hour 24)"), findings("a"));
         group.run(3 * MINUTE);
         assertEquals(List.of(), findings("a"));
         assertEquals(6, group.errands(Errand.Prove.class).size());
@@ -222,7 +222,7 @@ class ErrandsTest {
     @Test
     void aConnectionDoesNotMakeUpForAMessageThatOnlyThisHostWasRefused() {
         startThree(false, 0, HOOK);
-        assertEquals(List.of("c could not send on channel hook (HTTP 404), but another host could"),
+        assertEquals(List.of("host c could not send on channel hook (HTTP 404), but another could"),
                 afterMessage(raised("f"), "c", SendResult.refused("HTTP 404")));
         assertEquals(1, afterMessage(Notice.test("t", 0, "test"), "", SendResult.SENT).size());
         assertEquals(List.of(), afterMessage(raised("g"), "ab", SendResult.failed("HTTP 503")));
