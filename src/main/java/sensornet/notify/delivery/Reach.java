@@ -2,6 +2,7 @@ package sensornet.notify.delivery;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.internal.duty.Overdue;
 import sensornet.notify.delivery.ChannelState.Due;
@@ -17,9 +18,19 @@ final class Reach {
     /** A group without channels has promised no message. */
     void observe(DeliveryState state, Predicate<String> hushed, Wake wake) {
         List<ChannelState> channels = state.channels.values().stream().filter(c -> c.spec.kind() != ChannelSpec.Kind.PING).toList();
-        boolean areStuck = !channels.isEmpty() && channels.stream().allMatch(channel -> isStuck(channel, state, hushed, wake));
-        List<Long> progress = channels.stream().map(ChannelState::lastSent).toList();
-        isLost = wake.hasCome(overdue.at(areStuck ? List.of(progress) : List.of(), WAIT_MS, wake.now));
+        List<ChannelState> stuck = channels.stream().filter(channel -> isStuck(channel, state, hushed, wake)).toList();
+        Stream<List<ChannelState>> audiences = stuck.isEmpty() ? Stream.empty()
+                : Stream.concat(Stream.of(channels), ofUntoldAlarms(channels, state, hushed));
+        List<List<Long>> progress = audiences.filter(audience -> !audience.isEmpty() && stuck.containsAll(audience)).distinct()
+                .map(audience -> audience.stream().map(ChannelState::lastSent).toList()).toList();
+        isLost = wake.hasCome(overdue.at(progress, WAIT_MS, wake.now));
+    }
+
+    /** The channels of each open alarm that nobody knows of. A channel that its rule leaves out is no help, however well it works. */
+    private static Stream<List<ChannelState>> ofUntoldAlarms(List<ChannelState> channels, DeliveryState state, Predicate<String> hushed) {
+        return state.alarms.stream().filter(alarm -> !alarm.isTest() && !alarm.isOver() && !hushed.test(alarm.id()))
+                .filter(alarm -> channels.stream().noneMatch(channel -> channel.wasTold(alarm)))
+                .map(alarm -> channels.stream().filter(channel -> channel.concerns(alarm, state.route(alarm))).toList());
     }
 
     /** A failure that passes by itself counts only while a message waits: nothing else would show its end. */

@@ -2,12 +2,15 @@ package sensornet.notify.delivery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.notify.Notices.addressed;
 import static sensornet.notify.Notices.cleared;
 import static sensornet.notify.Notices.raised;
 
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.alarm.Notice;
 import sensornet.internal.duty.Lapses;
 import sensornet.internal.health.Finding;
@@ -105,5 +108,20 @@ class TakeoverTest {
         group.run(3 * MINUTE);
         assertTrue(!group.received("ping").isEmpty() && !hosts(Errand.Renew.class).isEmpty());
         assertEquals(List.of(), findings());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "phone, false", "ops, true", "'phone,ops', true"})
+    void aSecondChannelKeepsThePingGoingOnlyIfTheAlarmIsMeantForIt(String to, boolean pings) {
+        group.service = (host, send) -> send.channel().equals(PHONE) ? SendResult.failed("503") : SendResult.SENT;
+        group.start("a", PHONE, ChannelSpec.of("ops", Kind.WEBHOOK, 0), PING);
+        group.run(10_000);
+        group.hand(addressed(raised("f"), to));
+        for (int minute = 0; minute < 5; minute++) {
+            group.tries.clear();
+            group.hand(addressed(raised("other" + minute), "ops"));
+            group.run(MINUTE);
+        }
+        assertEquals(pings, !group.received("ping").isEmpty());
     }
 }
