@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.time.ZoneOffset;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import sensornet.alarm.AlarmWatcher;
 import sensornet.alarm.Lookback;
@@ -18,9 +19,7 @@ import sensornet.process.Await;
 class AlarmThreadTest {
     @Test
     void aThreadAtRestMakesProgressAndOneThatHangsDoesNot() {
-        AlarmWatcher watcher = new AlarmWatcher(new MemoryLogbooks(System::currentTimeMillis).restart("a", true),
-                new Lookback(new MemoryReadings(), ImportedRows.NONE, SensorNames.IDS), Set::of, new OwnHost(true, () -> null),
-                ZoneOffset.UTC);
+        AlarmWatcher watcher = watcher(Set::of);
         Semaphore obstacle = new Semaphore(1);
         try (AlarmThread thread = new AlarmThread(watcher, () -> {
             obstacle.acquireUninterruptibly();
@@ -38,5 +37,24 @@ class AlarmThreadTest {
             obstacle.release();
             Await.until("it steps again", thread::makesProgress);
         }
+    }
+
+    @Test
+    void aStepThatFailsIsNoProgress() {
+        AlarmWatcher watcher = watcher(() -> {
+            throw new IllegalStateException("broken");
+        });
+        Semaphore steps = new Semaphore(0);
+        try (AlarmThread thread = new AlarmThread(watcher, steps::release)) {
+            thread.start();
+            Await.until("it has tried", steps::tryAcquire);
+            assertFalse(thread.makesProgress());
+        }
+    }
+
+    private static AlarmWatcher watcher(Supplier<Set<String>> channels) {
+        return new AlarmWatcher(new MemoryLogbooks(System::currentTimeMillis).restart("a", true),
+                new Lookback(new MemoryReadings(), ImportedRows.NONE, SensorNames.IDS), channels, new OwnHost(true, () -> null),
+                ZoneOffset.UTC);
     }
 }

@@ -48,4 +48,11 @@ class ServiceWatchdogTest {
         stalled = Optional.empty();
         assertEquals(List.of("WATCHDOG=1"), check());
     }
+
+    @Test
+    void aStartWhoseWorkCannotBeMeasuredIsExtended() {
+        startWork = -1;
+        check();
+        assertEquals(List.of("EXTEND_TIMEOUT_USEC=120000000", "WATCHDOG=1"), check());
+    }
 }

@@ -1,6 +1,7 @@
 package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
@@ -8,6 +9,8 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import sensornet.internal.duty.Lapses;
+import sensornet.logbook.Roster;
 
 /** An alarm while hosts die, restart and are cut off. */
 class AlarmTakeoverTest extends FreezerScenario {
@@ -107,5 +110,13 @@ class AlarmTakeoverTest extends FreezerScenario {
         assertEquals(List.of(), g.board("a").alarms(), "a has not seen the good readings, and must not undo the all-clear");
         g.run(20 * MINUTE);
         heard();
+    }
+
+    @Test
+    void nobodyStandsInForAWatcherWhoseReleaseReachesOtherFindings() {
+        Deputy deputy = new Deputy(new Lapses(g.member("b").logbook));
+        List<String> all = List.of("a", "b", "c");
+        assertFalse(deputy.takesPart(new Roster("b", all, all, true, true, List.of("a"))));
+        assertTrue(deputy.takesPart(new Roster("b", all, all, true, true, List.of("c"))));
     }
 }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
@@ -55,5 +57,20 @@ class SelfCheckTest {
         lagging = List.of("b", "a");
         assertEquals(List.of("logbook_lags"), kindsAfter(3));
         assertFalse(check.canJudge());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ALARM, false, a", "FEED, false, a", "NOTIFY, true, b", "LOGBOOK, true, a"})
+    void aStalledPartCostsOnlyTheDutiesThatNeedIt(Part part, boolean judges, String sweeper) {
+        logbooks.view("a", "b");
+        logbooks.settle();
+        SelfCheck stalled = new SelfCheck(logbook, Map.of(part, () -> false), List::of);
+        for (int i = 0; i < 3; i++) {
+            stalled.look();
+        }
+        assertEquals(judges, stalled.canJudge());
+        for (String host : List.of("a", "b")) {
+            assertEquals(host.equals(sweeper), new Lapses(logbook).sweeps(logbooks.host(host).roster()), host);
+        }
     }
 }

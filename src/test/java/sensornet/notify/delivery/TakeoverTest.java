@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.alarm.Notice;
+import sensornet.internal.capacity.LogbookShare;
 import sensornet.internal.duty.Lapses;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
@@ -117,11 +118,21 @@ class TakeoverTest {
         group.start("a", PHONE, ChannelSpec.of("ops", Kind.WEBHOOK, 0), PING);
         group.run(10_000);
         group.hand(addressed(raised("f"), to));
-        for (int minute = 0; minute < 5; minute++) {
-            group.tries.clear();
-            group.hand(addressed(raised("other" + minute), "ops"));
-            group.run(MINUTE);
-        }
+        group.run(3 * MINUTE);
+        group.tries.clear();
+        group.run(2 * MINUTE);
         assertEquals(pings, !group.received("ping").isEmpty());
+    }
+
+    @Test
+    void allThatATakeoverWritesIsInTheShareOfTheAlarms() {
+        start(45 * MINUTE);
+        group.nodes.remove("a");
+        group.hand(raised("f"));
+        group.run(2 * MINUTE);
+        group.any().logbook.history(event -> {
+            assertEquals(LogbookShare.ALARMS, LogbookShare.of(event.kind()), event.kind());
+            return true;
+        });
     }
 }
