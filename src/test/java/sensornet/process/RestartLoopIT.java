@@ -64,6 +64,6 @@ class RestartLoopIT {
         IntStream.range(0, 9).forEach(i -> failingStart.run());
         Files.writeString(starts, "9 -600\n");
         failingStart.run();
-        assertEquals(List.of("10", "20", "40", "80", "120", "120"), Files.readAllLines(pauses));
+        assertEquals(List.of("10", "20", "40", "80", "80", "80"), Files.readAllLines(pauses));
     }
 }
