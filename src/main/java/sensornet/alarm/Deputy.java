@@ -30,9 +30,9 @@ final class Deputy {
     boolean takesPart(Roster next) {
         roster = next;
         late.keySet().removeIf(track -> track.doubts.due() == Long.MAX_VALUE);
-        // Without readings every sensor looks silent. That is told only if nobody knows better.
+        // Without readings every sensor looks silent. That is told only if nobody knows better and would stand in.
         boolean isBlind = lapses.isStalled(roster.self(), Part.FEED)
-                && roster.keepers().stream().anyMatch(host -> !lapses.isStalled(host, Part.FEED) && !lapses.isStalled(host, Part.ALARM));
+                && roster.deputies().stream().anyMatch(host -> !lapses.isStalled(host, Part.FEED) && !lapses.isStalled(host, Part.ALARM));
         // A watcher of release 0.3.0 reaches other findings, and would end what this member raises.
         boolean takesPart = !isBlind && !roster.keepers().isEmpty()
                 && roster.older().contains(watcher()) == roster.older().contains(roster.self());

@@ -237,7 +237,8 @@ public final class Replication implements ViewListener {
         }
         exchanges.values().forEach(Exchange::request);
         List<Member> older = members.stream().filter(m -> !m.identity().reads(WireVersion.CALIBRATION)).toList();
-        setRoster(new Roster(roster.self(), ids(keepers), ids(members), view.quorate(), exchanges.isEmpty(), ids(older)));
+        setRoster(new Roster(roster.self(), ids(keepers), ids(members), view.quorate(), exchanges.isEmpty(), ids(older),
+                ids(keepers.stream().filter(m -> m.identity().reads(WireVersion.FINDINGS)).toList())));
         advance();
     }
 
@@ -288,7 +289,8 @@ public final class Replication implements ViewListener {
         }
         boolean inView = !roster.keepers().isEmpty();
         if (inView && behind == 0 && !roster.caughtUp()) {
-            setRoster(new Roster(roster.self(), roster.keepers(), roster.members(), roster.recording(), true, roster.older()));
+            setRoster(new Roster(roster.self(), roster.keepers(), roster.members(), roster.recording(), true, roster.older(),
+                    roster.deputies()));
         }
         confirm(inView ? lowest : -1);
     }

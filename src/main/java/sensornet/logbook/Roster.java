@@ -12,12 +12,20 @@ import java.util.List;
  * @param recording whether the view has its quorum
  * @param caughtUp whether this peer holds all that the keepers held when the view began. False for a moment after each new view
  * @param older the members that run a release before 0.4.0
+ * @param deputies the keepers that stand in for a watcher that does not act: those of release 0.5.0 or later
  */
-public record Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp, List<String> older) {
+public record Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp, List<String> older,
+        List<String> deputies) {
     public Roster {
         keepers = List.copyOf(keepers);
         members = List.copyOf(members);
         older = List.copyOf(older);
+        deputies = List.copyOf(deputies);
+    }
+
+    /** Where no keeper runs release 0.4.0. */
+    public Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp, List<String> older) {
+        this(self, keepers, members, recording, caughtUp, older, keepers.stream().filter(keeper -> !older.contains(keeper)).toList());
     }
 
     /** Where all keepers run this release. */

@@ -8,8 +8,12 @@ import static sensornet.alarm.AlarmGroup.MINUTE;
 import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import sensornet.internal.duty.Lapses;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.MemoryLogbooks;
 import sensornet.logbook.Roster;
 
 /** An alarm while hosts die, restart and are cut off. */
@@ -25,6 +29,16 @@ class AlarmTakeoverTest extends FreezerScenario {
         heard();
         g.view("b", "c");
         heard("raised", "cleared");
+    }
+
+    @Test
+    void aWatcherWithoutReadingsStepsBackOnlyForAReleaseThatStandsIn() {
+        Logbook logbook = new MemoryLogbooks(() -> 0).host("a");
+        logbook.append("", Edit.put("host.stalled", "a", Map.of("parts", "FEED")));
+        Deputy deputy = new Deputy(new Lapses(logbook));
+        List<String> all = List.of("a", "b");
+        assertFalse(deputy.takesPart(new Roster("a", all, all, true, true, List.of(), all)));
+        assertTrue(deputy.takesPart(new Roster("a", all, all, true, true, List.of(), List.of("a"))));
     }
 
     @Test

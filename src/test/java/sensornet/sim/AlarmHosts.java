@@ -109,7 +109,8 @@ final class AlarmHosts {
         @Override
         public Roster roster() {
             Roster r = real.roster();
-            return new Roster(r.self(), r.keepers(), r.members(), r.recording(), r.caughtUp() && peer != neverCaughtUp, r.older());
+            return new Roster(r.self(), r.keepers(), r.members(), r.recording(), r.caughtUp() && peer != neverCaughtUp, r.older(),
+                    r.deputies());
         }
 
         @Override

@@ -96,7 +96,7 @@ class ScenarioLogbookTest {
         confirmed(put("C", "1", "above -15"));
         awaitCaughtUp("A", "B", "C");
         List<String> all = List.of("p3", "p2", "p1"); // no simulated peer announces that it applies calibrations
-        g.same(new Roster("p2", List.of("p2", "p1"), all, true, true, all), logbook("B").roster(), "roster");
+        g.same(new Roster("p2", List.of("p2", "p1"), all, true, true), logbook("B").roster(), "roster");
         converge();
     }
 

@@ -57,7 +57,7 @@ final class Upgrade {
         if (sim.calm() || host.everStarted() && sim.hooks.drawsAccidents() && rng.chance(0.3)) {
             waiting.remove(host);
         }
-        int upgraded = sim.withLogbook && !withoutLogbook.contains(host) ? WireVersion.LOGBOOK : WireVersion.FURTHER;
+        int upgraded = sim.withLogbook && !withoutLogbook.contains(host) ? WireVersion.NEWEST : WireVersion.FURTHER;
         return Identity.drawn(id, random, waiting.contains(host) ? WireVersion.FIRST : upgraded);
     }
 

@@ -11,7 +11,7 @@ import sensornet.json.JsonWriter;
 public record FindingList(List<Finding> all) {
     public static final String PATH = "/findings";
     /** Twice as many as alarms can be open, so that they push out no trouble. */
-    private static final int MAX_LISTED = 2_000;
+    private static final int MAX_LISTED = 4_000;
 
     /** Findings of one severity keep their order. What several hosts say alike counts once. */
     public FindingList {
