@@ -32,6 +32,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.FreePorts;
 import sensornet.cli.PeerCommand;
+import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.quantity.TemperatureScale;
 import sensornet.json.JsonReader;
 
 /** The same day goes in through {@code stdin}, {@code listen:} and {@code import}, and must mean the same at every output. */
@@ -145,7 +147,9 @@ class OneMeaningIT {
             peer.feed(List.of(now(course, "piped")));
             post(now(course, "posted"));
             for (String way : List.of("piped", "posted")) {
-                Pattern told = Pattern.compile(course.id(way) + "[^\"]* " + (course.expected + " " + course.unit).strip() + "(?! °)");
+                String rounded = ColumnMeaning.of(course.column).reading(Double.parseDouble("" + course.expected), TemperatureScale.C)
+                        .split(" ")[0];
+                Pattern told = Pattern.compile(course.id(way) + "[^\"]* " + (rounded + " " + course.unit).strip() + "(?! °)");
                 Await.until("a message says " + told, () -> told.matcher(text(messages)).find());
             }
         }
