@@ -64,6 +64,7 @@ public final class Peer {
     private final String version;
     private final Counters counters = new Counters();
     private final CompletableFuture<Exit> exit = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> firstView = new CompletableFuture<>();
     private final PageServer page;
     private final ServiceWatchdog watchdog = new ServiceWatchdog();
     private final TemperatureOffsets offsets = new TemperatureOffsets();
@@ -138,6 +139,7 @@ public final class Peer {
             throw new PeerFailure(e.getMessage(), e);
         }
         long started = System.nanoTime();
+        peer.rehearse();
         Exit why = peer.exit.join();
         peer.close();
         if (why.code() != 0) {
@@ -183,6 +185,7 @@ public final class Peer {
         clock = new PauseAwareClock(); // not earlier: the work before it would count as a pause
         protocol = new PeerProtocol(settings, self, recovered, new RealEffects(),
                 clock, new Random());
+        protocol.group().addListener(() -> firstView.complete(true));
         timer = new TimerThread(this::tick, protocol::restMs);
         storeThread = new StoreThread(store, protocol);
         space = new DiskSpace(config.peerDir(), this::heldForForecast, config.keepFor());
@@ -223,6 +226,14 @@ public final class Peer {
     private void tick() {
         protocol.onTick();
         rates.onTick(System.nanoTime());
+    }
+
+    /** Waits for the first view: before it there is no leader to lose, and the start needs the processor. */
+    private void rehearse() {
+        CompletableFuture.anyOf(firstView, exit).join();
+        if (!exit.isDone() && !Rehearsal.run()) {
+            LOG.debug("no election was rehearsed: the first one takes longer");
+        }
     }
 
     /** A stop that comes meanwhile waits for this, so that {@link #close} ends every sensor. */
