@@ -174,8 +174,10 @@ public final class Peer {
         disk = new TimedDisk(directory.disk());
         Store store = new Store(disk, config.keepData(), config.fsync(), System::nanoTime, System::currentTimeMillis,
                 config.archive() == null ? null : new Archive(config.archive(), config.peerDir(), config.peerId()));
+        DiskFindings card = new DiskFindings(config.peerId(), disk::isSlow, System::nanoTime);
+        store.onDamage(card::onDamage);
         Recovered recovered = store.open(config.settings().options().keepForMs());
-        logbookFile = new PeerLogbook(config.peerDir());
+        logbookFile = new PeerLogbook(config.peerDir(), card::onDamage);
         Member self = whereabouts.network().self();
         LOG.info("Listening on {}, group {}, {} readings from before in {}", self.address(),
                 config.group(), recovered.log().last(), config.peerDir());
@@ -196,7 +198,7 @@ public final class Peer {
         services.start(logbookFile);
         rates = new Rates(storeThread::deliveredUpTo);
         space.start();
-        PeerWarnings warnings = new PeerWarnings(config.peerId(), space, store, logbookFile, services);
+        PeerWarnings warnings = new PeerWarnings(config.peerId(), space, store, card, logbookFile, services);
         StatusSource status = keepStatus(store, warnings);
         services.health().start(status::snapshot, () -> warnings.findings(protocol.group(), groupName));
         if (page.isOn()) {
@@ -437,7 +439,8 @@ public final class Peer {
         @Override
         public void flush(boolean patient) {
             whereabouts.network().flush();
-            storeThread.flush(patient);
+            // A reader that waits for a slow disk takes in no heartbeat meanwhile, and its healthy partner would be given up.
+            storeThread.flush(patient && !disk.isSlow());
             timer.hurry();
         }
 

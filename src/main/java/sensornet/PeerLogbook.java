@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import sensornet.group.GroupView;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.EventLog;
@@ -26,9 +27,10 @@ final class PeerLogbook implements AutoCloseable {
     private GroupLogbook logbook;
 
     /** Reads the file. Call it after the store has opened the directory, which may clear it. */
-    PeerLogbook(Path directory) throws IOException {
+    PeerLogbook(Path directory, Consumer<String> onDamage) throws IOException {
         this.directory = directory;
         LogbookFile file = new LogbookFile(new RealDisk(directory));
+        file.onDamage(onDamage);
         try {
             file.open(log::recover);
         } catch (IOException e) {

@@ -12,7 +12,7 @@ import sensornet.status.DiskSpace;
 import sensornet.store.Store;
 
 /** What the parts of a peer warn of. Any thread; nothing here blocks. */
-record PeerWarnings(String host, DiskSpace space, Store store, PeerLogbook logbook, PeerServices services) {
+record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card, PeerLogbook logbook, PeerServices services) {
 
     /** The {@code warnings} of {@code /status}. Each makes {@code status} exit with 3, so this list takes no new kind. */
     List<String> lines() {
@@ -22,6 +22,7 @@ record PeerWarnings(String host, DiskSpace space, Store store, PeerLogbook logbo
     /** @param name null without {@code --mdns} */
     List<Finding> findings(GroupView group, GroupName name) {
         List<Finding> found = new ArrayList<>(Stream.concat(ofHost(host + ": "), ofSharing()).toList());
+        found.addAll(card.list());
         found.addAll(logbook.findings(group));
         Optional.ofNullable(name).flatMap(GroupName::conflict)
                 .ifPresent(conflict -> found.add(Finding.advice("name_taken", "", conflict, "peer link prints the present address")));

@@ -55,7 +55,7 @@ final class Rehearsal {
     private Rehearsal() {
     }
 
-    /** Plays on the calling thread, and returns whether the two survivors came to a new view. */
+    /** Plays on the calling thread, and returns whether the two survivors came to a view with the next leader. */
     static boolean run() {
         if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext logging)) {
             return false; // people would read of peers that do not exist
@@ -81,7 +81,8 @@ final class Rehearsal {
         }
         alive.remove(leader);
         alive.values().forEach(peer -> peer.onKilled(leader));
-        return settle();
+        return settle() && alive.values().stream().allMatch(peer -> peer.group().view().leader().id().equals("b")
+                && !peer.group().view().contains(leader));
     }
 
     private Identity start(String id) {
@@ -189,7 +190,7 @@ final class Rehearsal {
     }
 
     /** Drops what one thread logs, whatever the user's configuration is. */
-    private static final class Silence extends TurboFilter {
+    static final class Silence extends TurboFilter {
         private final Thread silent = Thread.currentThread();
 
         @Override

@@ -3,7 +3,9 @@ package sensornet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.core.spi.FilterReply;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import sensornet.base.LogLines;
@@ -13,6 +15,12 @@ class RehearsalTest {
     @Test
     void theMadeUpPeersBecomeAGroupAndReplaceTheirLeader() {
         assertTrue(Rehearsal.run());
+    }
+
+    @Test
+    void whatTheRealPeerLogsMeanwhileIsLeftToItsConfiguration() {
+        Rehearsal.Silence silence = new Rehearsal.Silence();
+        assertEquals(FilterReply.NEUTRAL, CompletableFuture.supplyAsync(() -> silence.decide(null, null, null, "", null, null)).join());
     }
 
     @Test

@@ -46,7 +46,7 @@ public final class DataDirectory implements AutoCloseable {
      *         directory has changed then
      */
     public static DataDirectory lock(Path path) throws IOException {
-        Inspection.of(path); // before the lock file is made
+        Inspection.refuseLater(path); // before the lock file is made
         DataDirectory locked = new DataDirectory(path);
         try {
             FileChanges.PATIENT.recoverAll(path);
@@ -73,7 +73,7 @@ public final class DataDirectory implements AutoCloseable {
                 throw new IOException("data directory " + path + " is in use by another process" + pid(taken)
                         + "; stop that one, or choose another --peer-id or --data-dir");
             }
-            writePid(path.resolve(LOCK), taken);
+            writePid(taken);
             synchronized (guard) {
                 channel = taken;
                 key = lockKey();
@@ -113,12 +113,13 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void writePid(Path file, FileChannel channel) throws IOException {
+    /** The pid is only for people. On a full disk the start must go on without it, since expiry may make room. */
+    private static void writePid(FileChannel channel) throws IOException {
+        ByteBuffer pid = ByteBuffer.wrap((ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII));
         try {
-            channel.truncate(0);
-            channel.write(ByteBuffer.wrap((ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII)), 0);
+            channel.truncate(channel.write(pid, 0)); // in this order, so that the file never gives up the block that it has
         } catch (IOException e) {
-            throw RealDisk.named(file, e);
+            channel.truncate(0); // the pid of an earlier run would name another process
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import sensornet.internal.file.LiveFiles;
+import sensornet.internal.file.ReadErrors;
 import sensornet.store.csv.MissingRows;
 import sensornet.store.file.FileView;
 import sensornet.store.file.LineScanner;
@@ -63,6 +64,28 @@ public record Inspection(long before, long last, long committed, long complete) 
         return new Inspection(before <= journal.last ? before : 0, journal.last, journal.committed, journal.complete);
     }
 
+    /** Throws as {@link #of(Path)} does, but passes over what the disk cannot read: the start repairs that. */
+    static void refuseLater(Path directory) throws IOException {
+        for (Path file : recordsIn(directory)) {
+            try {
+                look(file, SealedFiles.isName(file.toFile().getName()), new MissingRows(Map.of()));
+            } catch (IOException e) {
+                if (!ReadErrors.isDamage(e)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Unlike an error of the disk, it has a class of its own. */
+    private static final class Refusal extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Refusal(String line, Throwable cause) {
+            super(line, cause);
+        }
+    }
+
     private static List<Path> recordsIn(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
@@ -91,8 +114,8 @@ public record Inspection(long before, long last, long committed, long complete) 
             for (boolean more = scanner.next(); more; more = !isSealed && scanner.next()) {
                 boolean sound = line.parse(scanner.buf, scanner.from, scanner.to);
                 if (!sound && line.sealed) {
-                    throw new IOException(path + " was written by a later version of this program (byte " + scanner.offset
-                            + "; this one reads format " + JournalLine.VERSION + "): use that version; nothing was changed");
+                    throw new Refusal(path + " was written by a later version of this program (byte " + scanner.offset
+                            + "; this one reads format " + JournalLine.VERSION + "): use that version; nothing was changed", null);
                 }
                 if (sound && line.kind == JournalLine.BASE) {
                     before = line.first;
@@ -110,7 +133,7 @@ public record Inspection(long before, long last, long committed, long complete) 
         } catch (NoSuchFileException e) {
             return new Inspection(0, 0, 0, 0); // a peer runs there, and has deleted the file
         } catch (AccessDeniedException e) {
-            throw new IOException("cannot read " + path + " (permission denied)", e);
+            throw new Refusal("cannot read " + path + " (permission denied)", e);
         }
     }
 }

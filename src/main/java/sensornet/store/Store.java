@@ -1,11 +1,13 @@
 package sensornet.store;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,6 +58,8 @@ public final class Store {
     private static final int FORCED_PIECE = 256 * 1024;
     /** The pause after there was no room to seal anything, or another program held the journal. */
     private static final long NO_ROOM_NANOS = 600_000_000_000L;
+    /** Twice a week, so that a round which has to wait for readings still ends within the week. */
+    private static final long CHECK_NANOS = Duration.ofHours(84).toNanos();
     private final Disk disk;
     private final boolean keepData;
     private final boolean fsync;
@@ -83,6 +87,8 @@ public final class Store {
     private long added;
     /** Nothing is sealed before this time. */
     private long sealAt;
+    /** When the newest round of checks began. */
+    private long checkedAt;
     /** The journal's last entry at the last call of {@link #tidy}. */
     private long lastSeen;
 
@@ -113,6 +119,7 @@ public final class Store {
         this.archive = archive;
         this.nanos = nanos;
         this.sealAt = nanos.getAsLong();
+        this.checkedAt = sealAt;
         this.disk = disk;
         this.keepData = keepData;
         this.fsync = fsync;
@@ -123,6 +130,11 @@ public final class Store {
         flood = new FloodGauge(nanos);
         time = new TrustedClock(disk, journal, nanos);
         ages = new AgeSearch(journal, clock, time);
+    }
+
+    /** No API. @param listener told in a few words of each damage, and what became of it. Call it before {@link #open} */
+    public void onDamage(Consumer<String> listener) {
+        journal.onDamage(listener);
     }
 
     /**
@@ -535,6 +547,10 @@ public final class Store {
     }
 
     private boolean isSealing() {
+        if (nanos.getAsLong() - checkedAt >= CHECK_NANOS) {
+            checkedAt = nanos.getAsLong();
+            journal.checkAgain();
+        }
         return nanos.getAsLong() - sealAt >= 0 && journal.isSealing(delivered);
     }
 

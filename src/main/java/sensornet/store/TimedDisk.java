@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/** A disk that measures how long it takes to force something to it. Everything else is passed on unchanged. */
+/** A disk that measures how long it takes to write and force something to it. Everything else is passed on unchanged. */
 public final class TimedDisk implements Disk {
     private final Disk disk;
     private final LongAdder forces = new LongAdder();
     private final LongAdder nanos = new LongAdder();
+    /** Apart, since the system's cache can keep appends quick while every force is slow. */
+    private final WriteTimes appendTimes = new WriteTimes();
+    private final WriteTimes forceTimes = new WriteTimes();
 
     public TimedDisk(Disk disk) {
         this.disk = disk;
@@ -24,6 +27,11 @@ public final class TimedDisk implements Disk {
         return nanos.sum();
     }
 
+    /** No API. Whether at least half of the latest writes took a second or more. Any thread. */
+    public boolean isSlow() {
+        return appendTimes.isSlow() || forceTimes.isSlow();
+    }
+
     private interface Force {
         void run() throws IOException;
     }
@@ -31,7 +39,9 @@ public final class TimedDisk implements Disk {
     private void timed(Force force) throws IOException {
         long start = System.nanoTime();
         force.run();
-        nanos.add(System.nanoTime() - start);
+        long took = System.nanoTime() - start;
+        nanos.add(took);
+        forceTimes.add(took);
         forces.increment();
     }
 
@@ -51,7 +61,9 @@ public final class TimedDisk implements Disk {
 
             @Override
             public void append(byte[] buf, int off, int len) throws IOException {
+                long start = System.nanoTime();
                 file.append(buf, off, len);
+                appendTimes.add(System.nanoTime() - start);
             }
 
             @Override

@@ -61,10 +61,7 @@ class FullDiskIT {
     @Test
     void aStartWithoutRoomNamesTheFileAndWhatToDo() throws IOException {
         disk = new SmallDisk(peers.dir().resolve("small"));
-        Path page = Files.write(disk.dir().resolve("page"), new byte[4096]);
         disk.fill();
-        assertNames(startOnSmallDisk(), "lock");
-        Files.delete(page); // room for the lock and for nothing else
         assertNames(startOnSmallDisk(), "keep-data");
     }
 
@@ -78,6 +75,7 @@ class FullDiskIT {
         disk.fill();
         first.feed(Collections.nCopies(500, "DATA|young||21.5||"));
         assertSaysSoAndEnds(first);
+        Files.write(disk.dir().resolve("p3/lock"), new byte[0]); // so that not even the pid has room
         disk.fill();
 
         Path archive = disk.dir().resolve("archive");

@@ -37,6 +37,7 @@ public class MemoryDisk implements Disk {
 
     /** A file's content, whatever its name is. */
     private static final class Node {
+        long badSector = Long.MIN_VALUE;
         byte[] content = new byte[256];
         int size;
         /** The forced content is content[0..forced) and then this, which was cut off since. */
@@ -90,6 +91,7 @@ public class MemoryDisk implements Disk {
         }
     }
 
+    private static final int SECTOR = 4_096;
     private final TreeMap<String, Node> files = new TreeMap<>();
     /** How to take back what happened to names since the directory was forced, oldest first. */
     private final List<Undo> undo = new ArrayList<>();
@@ -180,6 +182,11 @@ public class MemoryDisk implements Disk {
 
     public void failReads(boolean fail) {
         failReads = fail;
+    }
+
+    /** The sector with that byte cannot be read any more, for as long as this file exists. */
+    public void failSector(String name, long at) {
+        files.get(name).badSector = at - at % SECTOR;
     }
 
     public void failWrites(boolean fail) {
@@ -425,7 +432,7 @@ public class MemoryDisk implements Disk {
         @Override
         public int read(long pos, byte[] buf, int off, int len) throws IOException {
             check();
-            if (failReads) {
+            if (failReads || pos <= node.badSector + SECTOR - 1 && pos + len > node.badSector && pos < node.size) {
                 throw new IOException("Input/output error");
             }
             if (pos >= node.size) {

@@ -105,7 +105,8 @@ class StoreRecoveryTest {
 
     /** What was acknowledged is lost then, so the peer must not count towards a quorum (attack F4). */
     @Test
-    void bitRotInTheMiddleEndsTheJournalThereAndCostsTheHistory() throws IOException {
+    void bitRotPastRepairEndsTheJournalThereAndCostsTheHistory() throws IOException {
+        put("s1.csv", f.csv("s1").replaceAll("\n([5-9]|1[0-5]),2", "\n$1,x"));
         byte[] bytes = journal();
         bytes[bytes.length / 2] ^= 4;
         putJournal(bytes);
@@ -279,7 +280,8 @@ class StoreRecoveryTest {
 
     /** Each line is whole, and still they are no journal. */
     @Test
-    void aMissingLineEndsTheJournalThere() throws IOException {
+    void aMissingLineWithoutItsRowsEndsTheJournalThere() throws IOException {
+        f.disk.delete("s1.csv");
         String whole = new String(journal(), StandardCharsets.US_ASCII);
         int from = whole.indexOf(" E 9 ") - 8;
         int to = whole.indexOf('\n', from) + 1;

@@ -93,10 +93,8 @@ class StoreStartLogTest {
     @Test
     void aBadLineBeforeAGoodOneIsCalledDamaged() throws IOException {
         String whole = record().text("journal");
-        String rest = "bad\n" + whole.lines().toList().get(1) + "\n";
-        put("journal", whole + rest);
-        assertEquals(List.of("memory: the journal was damaged at byte " + whole.length() + ": " + rest.length()
-                + " bytes from there on were moved to damaged-1; it now ends at sequence 5"), start(true, Journal.class));
+        put("journal", whole + "bad\n" + whole.lines().toList().get(1) + "\n");
+        assertEquals(List.of("memory: the journal was damaged after sequence 5, and is repaired from the CSV files"), start(true, Journal.class));
     }
 
     @Test

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.internal.file.ReadErrors;
 import sensornet.journal.JournalSnapshot;
 import sensornet.journal.StoreEvents.ReadResult;
 import sensornet.journal.StoreOp;
@@ -51,6 +53,8 @@ public final class Journal {
     /** Whether {@link #open} found any record, other than the version of the format. */
     private boolean hasRecords;
     private boolean dropsTorn;
+    private boolean triedRepair;
+    private Consumer<String> damage = what -> { };
     /** The growing file was written since the last {@link #takeGrown}. At first, a killed process may have left it unforced. */
     private boolean grown = true;
 
@@ -64,7 +68,12 @@ public final class Journal {
         this.disk = disk;
         this.fsync = fsync;
         this.numbers = new JournalNumbers(SealedPart.stride(sealed));
-        this.past = new SealedPart(disk, sealed, numbers);
+        this.past = new SealedPart(disk, sealed, numbers, what -> damage.accept(what));
+    }
+
+    /** No API. @param listener told in a few words of each damage, and what became of it. Call it before {@link #open} */
+    public void onDamage(Consumer<String> listener) {
+        damage = listener;
     }
 
     /**
@@ -86,6 +95,7 @@ public final class Journal {
             read();
             past.open(false);
             whole = false;
+            tellCut();
         }
         past.begin();
         trimViews();
@@ -94,8 +104,37 @@ public final class Journal {
         return whole;
     }
 
-    /** Reads the growing file. The first bad line and everything after it is moved aside. */
+    private void tellCut() {
+        damage.accept("could not repair its damaged journal; rows after number " + last() + " that no other host has are in its orphaned-rows files");
+    }
+
+    /** Reads the growing file. What is past repair is moved aside, with everything after it. */
     private boolean read() throws IOException {
+        try {
+            return readLines();
+        } catch (IOException e) {
+            GrowingRepair.Result result = ReadErrors.isDamage(e) && file != null ? repair() : GrowingRepair.Result.NOT_REPAIRED;
+            if (result == GrowingRepair.Result.NOT_REPAIRED) {
+                throw e;
+            }
+            return readRepaired(result);
+        }
+    }
+
+    private GrowingRepair.Result repair() throws IOException {
+        boolean isFirst = !triedRepair;
+        triedRepair = true;
+        return isFirst ? GrowingRepair.run(disk, numbers) : GrowingRepair.Result.NOT_REPAIRED;
+    }
+
+    private boolean readRepaired(GrowingRepair.Result result) throws IOException {
+        LOG.warn("{}: the journal was damaged after sequence {}, and is repaired from the CSV files", disk, last());
+        damage.accept("repaired a damaged part of its journal");
+        file.close();
+        return readLines() && result == GrowingRepair.Result.EXACT;
+    }
+
+    private boolean readLines() throws IOException {
         file = disk.open(NAME);
         numbers.reset();
         committed = 0;
@@ -133,6 +172,10 @@ public final class Journal {
         while (scanner.next()) {
             tailOnly &= !(scanner.complete && line.parse(scanner.buf, scanner.from, scanner.to));
         }
+        GrowingRepair.Result result = tailOnly ? GrowingRepair.Result.NOT_REPAIRED : repair();
+        if (result != GrowingRepair.Result.NOT_REPAIRED) {
+            return readRepaired(result);
+        }
         String aside = SideFile.nextName(disk, "damaged-");
         try (SideFile to = new SideFile(disk, aside)) {
             to.copy(file, at);
@@ -145,6 +188,9 @@ public final class Journal {
         }
         LOG.warn("{}: the journal was {} at byte {}: {} bytes from there on were moved to {}; it now ends at sequence {}",
                 disk, tailOnly ? "torn" : "damaged", at, bytes, aside, last());
+        if (!tailOnly) {
+            tellCut();
+        }
         return tailOnly;
     }
 
@@ -275,6 +321,11 @@ public final class Journal {
     /** How many entries the growing file has. */
     public long growing() {
         return last() - numbers.start();
+    }
+
+    /** No API. Has {@link #seal} check all sealed files once more. */
+    public void checkAgain() {
+        past.checkAgain();
     }
 
     /** Whether {@link #seal} has work. */

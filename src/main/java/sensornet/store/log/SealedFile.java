@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
+import sensornet.internal.file.ReadErrors;
 import sensornet.model.Base;
 import sensornet.payload.Scan;
 import sensornet.store.Disk;
@@ -29,12 +30,12 @@ import sensornet.store.file.SideFile;
  * </pre>
  */
 public final class SealedFile extends ReadOnlyFile {
-    /** The file is not what was written. It has another name by now, so the next start takes it for missing. */
+    /** The file is not what was written, or the disk cannot read it. */
     public static final class Damage extends IOException {
         private static final long serialVersionUID = 1;
 
         Damage(String name) {
-            super(name + " is damaged; start again, and what it held is fetched from the other peers");
+            super(name + " is damaged; start again, and what it held comes back from the CSV files or the other peers");
         }
     }
 
@@ -75,18 +76,26 @@ public final class SealedFile extends ReadOnlyFile {
     }
 
     private ByteBuffer bytes(long at, long length) throws IOException {
-        if (at < 0 || length < 0 || length > Integer.MAX_VALUE / 2) {
+        if (at < 0 || length < 0 || length > Math.min(file.size(), Integer.MAX_VALUE / 2)) {
             throw damaged();
         }
         byte[] bytes = new byte[(int) length];
         for (int done = 0; done < length; ) {
-            int n = file.read(at + done, bytes, done, (int) length - done);
+            int n = readSome(at + done, bytes, done);
             if (n <= 0) {
                 throw damaged();
             }
             done += n;
         }
         return ByteBuffer.wrap(bytes);
+    }
+
+    private int readSome(long at, byte[] bytes, int from) throws IOException {
+        try {
+            return file.read(at, bytes, from, bytes.length - from);
+        } catch (IOException e) {
+            throw ReadErrors.isDamage(e) ? (Damage) damaged().initCause(e) : e;
+        }
     }
 
     private long crc(byte[] bytes) {

@@ -36,15 +36,24 @@ public final class SealedFiles {
      */
     private static final int MOST_OPEN = 500;
     private final Disk disk;
+    private final Repair repair;
     /** Ascending, each beginning where the one before ends. */
     private final List<Part> parts = new ArrayList<>();
     private final Map<Part, DiskFile> open = new HashMap<>();
-    /** Trusted at the start. They are checked one after another while the peer runs; {@link #block} of the first is next. */
+    /** Trusted for now. They are checked one after another while the peer runs; {@link #block} of the first is next. */
     private final Deque<Part> unchecked = new ArrayDeque<>();
     private int block;
+    /** The newest part that was checked as a whole. A long read opens one part many times. */
+    private Part sound;
 
-    SealedFiles(Disk disk) {
+    /** Writes a damaged or missing file anew, or finds that it cannot. */
+    interface Repair {
+        boolean run(Part part) throws IOException;
+    }
+
+    SealedFiles(Disk disk, Repair repair) {
         this.disk = disk;
+        this.repair = repair;
     }
 
     public static boolean isName(String name) {
@@ -76,6 +85,7 @@ public final class SealedFiles {
         parts.clear();
         long next = first;
         int used = 0;
+        refillGaps(first, start);
         List<Part> found = among(disk.list());
         for (Part part : found) {
             if (part.first > start) {
@@ -84,19 +94,33 @@ public final class SealedFiles {
             } else if (part.last < first) {
                 parts.add(part); // deleted by the next trim
                 used++;
-            } else if (part.first <= next && next <= part.last && isSound(part)) {
+            } else if (part.first <= next && next <= part.last && (hasIndex(part) || repair.run(part))) {
                 add(part);
                 next = part.last + 1;
                 used++;
             }
         }
-        unchecked.addAll(parts);
+        checkAgain();
         return used == found.size() && next > start;
     }
 
+    /** Makes a file for each stretch of entries that no file has, where that is possible. */
+    private void refillGaps(long first, long start) throws IOException {
+        long next = first;
+        for (Part part : among(disk.list())) {
+            if (part.first > next && part.first <= start) {
+                repair.run(new Part(next, part.first - 1));
+            }
+            next = part.first <= start ? Math.max(next, part.last + 1) : next;
+        }
+        if (next <= start) {
+            repair.run(new Part(next, start));
+        }
+    }
+
     /** Whether the file ends with its index, so it is whole, unless single bytes are damaged. */
-    private boolean isSound(Part part) throws IOException {
-        try (SealedFile file = open(part)) {
+    private boolean hasIndex(Part part) throws IOException {
+        try (SealedFile file = openUnchecked(part)) {
             return file.blocks() > 0;
         } catch (SealedFile.Damage e) {
             return false;
@@ -107,14 +131,40 @@ public final class SealedFiles {
         return !unchecked.isEmpty();
     }
 
+    /** Begins another round of {@link #check}, unless one is under way. */
+    void checkAgain() {
+        if (unchecked.isEmpty()) {
+            unchecked.addAll(parts);
+        }
+    }
+
     /** Checks the next block. */
     void check() throws IOException {
-        try (SealedFile file = open(unchecked.peek())) {
-            file.packed(block++);
-            if (block == file.blocks()) {
-                unchecked.remove();
-                block = 0;
+        Part part = unchecked.peek();
+        try (SealedFile file = openUnchecked(part)) {
+            if (block < file.blocks()) {
+                file.packed(block++);
+                return;
             }
+        } catch (SealedFile.Damage e) {
+            replace(part, e);
+        }
+        unchecked.remove();
+        block = 0;
+    }
+
+    /** If the file is past repair it gets another name, so that the next start fetches what it held from other peers. */
+    private void replace(Part part, SealedFile.Damage damage) throws IOException {
+        DiskFile old = open.remove(part);
+        if (old != null) {
+            old.close();
+        }
+        if (!repair.run(part)) {
+            disk.rename(part.name(), SideFile.nextName(disk, "damaged-"));
+            throw damage;
+        }
+        if (old != null) {
+            keepOpen(part);
         }
     }
 
@@ -142,13 +192,39 @@ public final class SealedFiles {
         return null;
     }
 
-    /** The text of a part, to be closed by the caller. */
+    /** The text of a part, to be closed by the caller. Damage is repaired first: in the middle of a read that would be too late. */
     SealedFile open(Part part) throws IOException {
+        if (!part.equals(sound)) {
+            try (SealedFile file = openUnchecked(part)) {
+                for (int i = 0; i < file.blocks(); i++) {
+                    file.packed(i);
+                }
+            } catch (SealedFile.Damage e) {
+                replace(part, e);
+            }
+            sound = part;
+        }
+        return openUnchecked(part);
+    }
+
+    SealedFile openUnchecked(Part part) throws IOException {
         DiskFile file = open.get(part);
         if (file == null && !disk.exists(part.name())) {
-            throw new IOException(part.name() + " was removed; start again, and what it held is fetched from the other peers");
+            throw new IOException(part.name() + " was removed; start again, and what it held comes back from the CSV files or the other peers");
         }
-        return new SealedFile(disk, file == null ? disk.open(part.name()) : file, part.name(), file == null);
+        return read(file == null ? disk.open(part.name()) : file, part, file == null);
+    }
+
+    /** @param closes whether the file is closed with the result, and if there is none */
+    static SealedFile read(DiskFile file, Part part, boolean closes) throws IOException {
+        try {
+            return new SealedFile(null, file, part.name(), closes);
+        } catch (IOException e) {
+            if (closes) {
+                file.close();
+            }
+            throw e;
+        }
     }
 
     void add(Part part) throws IOException {
@@ -192,6 +268,7 @@ public final class SealedFiles {
         }
         block = part.equals(unchecked.peek()) ? 0 : block;
         unchecked.remove(part);
+        sound = null;
         disk.delete(part.name());
     }
 
@@ -208,6 +285,7 @@ public final class SealedFiles {
         }
         open.clear();
         unchecked.clear();
+        sound = null;
         block = 0;
     }
 }

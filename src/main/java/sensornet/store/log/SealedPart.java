@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.model.Base;
@@ -32,6 +33,7 @@ public final class SealedPart {
     private final JournalNumbers numbers;
     private final SealedFiles files;
     private final BaseFile baseFile;
+    private final Consumer<String> onDamage;
     /** Null if the journal holds everything from entry 1 on. */
     private Base base;
     private Sealer sealer;
@@ -39,12 +41,16 @@ public final class SealedPart {
     private JournalCopy shorter;
     private BaseSearch search;
 
-    /** @param size bytes of text in a sealed file */
-    SealedPart(Disk disk, int size, JournalNumbers numbers) {
+    /**
+     * @param size bytes of text in a sealed file
+     * @param onDamage told what was found and done
+     */
+    SealedPart(Disk disk, int size, JournalNumbers numbers, Consumer<String> onDamage) {
         this.disk = disk;
         this.size = size;
         this.numbers = numbers;
-        this.files = new SealedFiles(disk);
+        this.onDamage = onDamage;
+        this.files = new SealedFiles(disk, this::repair);
         this.baseFile = new BaseFile(disk);
     }
 
@@ -84,7 +90,7 @@ public final class SealedPart {
         if (parts.isEmpty() || parts.get(0).first() > numbers.start()) {
             base = numbers.startBase();
         } else {
-            try (SealedFile first = files.open(parts.get(0))) {
+            try (SealedFile first = files.openUnchecked(parts.get(0))) {
                 base = first.base();
             } catch (SealedFile.Damage e) {
                 return; // then the journal has lost its beginning
@@ -95,6 +101,18 @@ public final class SealedPart {
         } else {
             baseFile.write(base);
         }
+    }
+
+    private boolean repair(SealedFiles.Part part) throws IOException {
+        if (part.last() <= before()) {
+            return true; // it holds nothing any more, and the next trim deletes it
+        }
+        boolean isRepaired = part.last() <= numbers.start() && SealedRepair.run(disk, part, base, numbers);
+        if (isRepaired) {
+            LOG.warn("{}: {} was damaged or missing, and is repaired from the CSV files; no reading is lost", disk, part.name());
+            onDamage.accept("repaired a damaged part of its journal");
+        }
+        return isRepaired;
     }
 
     /** The growing file is another one by now, or was cut: sealing begins again. */
@@ -117,9 +135,13 @@ public final class SealedPart {
         return new JournalLines(files, growing, numbers, seq);
     }
 
-    /** Whether there are sealed files that were trusted at the start and not checked since. */
+    /** Whether there are sealed files that this round of checks has not come to. */
     boolean isChecking() {
         return files.isChecking();
+    }
+
+    void checkAgain() {
+        files.checkAgain();
     }
 
     /** Checks the next piece of them. */
@@ -294,7 +316,9 @@ public final class SealedPart {
         List<SealedFiles.Part> front = files.holding(before() + 1) == null ? List.of() : List.copyOf(files.parts());
         numbers.reset();
         for (SealedFiles.Part part : front) {
-            readAgain(part);
+            try (SealedFile file = files.open(part)) {
+                Heads.add(file, numbers);
+            }
         }
         List<String> aside = new ArrayList<>();
         if (disk.length(Journal.NAME) > 0) {
@@ -312,25 +336,6 @@ public final class SealedPart {
         }
         LOG.warn("{}: a part of the journal is missing or damaged; it now ends at sequence {}, and {} files that come after that "
                 + "were moved aside, to damaged-N", disk, last, aside.size());
-    }
-
-    /** Finds out what the lost file knew of this one. */
-    private void readAgain(SealedFiles.Part part) throws IOException {
-        JournalLine line = new JournalLine();
-        try (SealedFile file = files.open(part)) {
-            if (file.base() != null) {
-                numbers.views().add(file.base().view()); // of the first file: that view may have begun before it, in one that is trimmed
-            }
-            LineScanner scanner = new LineScanner(file, file.begin());
-            while (scanner.nextOffset() < file.size()) {
-                JournalLines.read(scanner, line);
-                if (line.kind == JournalLine.VIEW) {
-                    numbers.views().add(line.toMark(line.toIdentity()));
-                } else {
-                    numbers.lookForFurther(line);
-                }
-            }
-        }
     }
 
     /** Gives up what was begun, and closes all files. */

@@ -13,7 +13,7 @@ import sensornet.store.file.SideFile;
 
 /** Writes a {@link SealedFile}. */
 final class SealedWriter implements AutoCloseable {
-    /** Of the file until it is complete. */
+    /** Of the sealer's file until it is complete. */
     static final String NAME = "sealed";
     private final SideFile file;
     private final Bytes lines = new Bytes(64 * 1024);
@@ -28,9 +28,12 @@ final class SealedWriter implements AutoCloseable {
     private long blockSeq;
     private long blockHash;
 
-    /** @param base what comes before the first line; null if that is entry 1 */
-    SealedWriter(Disk disk, Base base) throws IOException {
-        file = new SideFile(disk, NAME);
+    /**
+     * @param name of the file until it is complete
+     * @param base what comes before the first line; null if that is entry 1
+     */
+    SealedWriter(Disk disk, String name, Base base) throws IOException {
+        file = new SideFile(disk, name);
         JournalLine.format(file.buffer(), JournalLine.WITH_BASE);
         if (base != null) {
             Bytes head = new Bytes(1024);

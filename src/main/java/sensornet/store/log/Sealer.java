@@ -16,7 +16,7 @@ import sensornet.store.file.LineScanner;
  */
 final class Sealer implements AutoCloseable {
     /** Compressing so much takes a few milliseconds, and acknowledgements may have to wait for it. */
-    private static final int BLOCK = 64 * 1024;
+    static final int BLOCK = 64 * 1024;
     /** The most blocks that one call seals. Between two calls the store looks at its files and at the free space. */
     private static final int MOST_BLOCKS = 16;
 
@@ -64,7 +64,7 @@ final class Sealer implements AutoCloseable {
      */
     void run(DiskFile growing, ViewList views, BooleanSupplier goesOn) throws IOException {
         if (writer == null) {
-            writer = new SealedWriter(disk, base);
+            writer = new SealedWriter(disk, SealedWriter.NAME, base);
         }
         if (isFull()) {
             finish(views);

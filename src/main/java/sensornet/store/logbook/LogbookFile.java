@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,9 +33,15 @@ public final class LogbookFile implements AutoCloseable {
     /** What is forced: bytes, and events. */
     private long size;
     private long count;
+    private Consumer<String> damage = what -> { };
 
     public LogbookFile(Disk disk) {
         this.disk = disk;
+    }
+
+    /** No API. @param listener told in a few words of each damage, and what became of it. Call it before {@link #open} */
+    public void onDamage(Consumer<String> listener) {
+        damage = listener;
     }
 
     /**
@@ -64,6 +71,7 @@ public final class LogbookFile implements AutoCloseable {
             rewrite(damaged);
             LOG.warn("{}: moved {} damaged lines of the logbook to {}; their events come back if another host has them", disk,
                     damaged.cardinality(), DAMAGED);
+            damage.accept("found damaged lines in its logbook; they come back if another host has them");
         }
         file.truncate(size);
         force(); // the last process may have died between writing and forcing, and these events count as stored from now on
@@ -189,6 +197,7 @@ public final class LogbookFile implements AutoCloseable {
         long skip = position % INDEX_EVERY;
         while (lines.next()) {
             if (lines.type() == LogbookLines.Type.DAMAGED || lines.type() == LogbookLines.Type.TORN) {
+                damage.accept("cannot pass on its damaged logbook until it is restarted");
                 throw new IOException("it is damaged at byte " + lines.offset() + "; restart this peer to repair it");
             }
             if (lines.type() == LogbookLines.Type.EVENT && skip-- <= 0 && !batch.offer(lines.text())) {

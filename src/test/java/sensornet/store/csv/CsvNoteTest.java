@@ -1,7 +1,8 @@
 package sensornet.store.csv;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.store.StoreFixture.A;
 import static sensornet.store.StoreFixture.mark;
@@ -61,8 +62,10 @@ class CsvNoteTest {
         content[content.length / 2] ^= 1;
         f.disk.put(old, content);
         assertEquals(220, f.reopen().log().last());
+        assertArrayEquals(content, f.disk.content(old));
         f.disk.remove(CsvNote.NAME);
-        assertThrows(IOException.class, f::reopen);
+        f.reopen();
+        assertFalse(java.util.Arrays.equals(content, f.disk.content(old)), "it was read, and so repaired");
     }
 
     @Test

@@ -200,6 +200,15 @@ class SealedPartTest {
     }
 
     /** What is left is the journal up to the damage; the peer does not count towards a quorum, and fetches the rest. */
+    /** The CSV file loses the rows of that part too, so that it cannot be repaired. */
+    private static void withoutRows(StoreFixture store, SealedFiles.Part part) {
+        String rows = store.csv("s1");
+        for (long seq = part.first(); seq <= part.last(); seq++) {
+            rows = rows.replace("\n" + seq + ",2", "\n" + seq + ",x");
+        }
+        store.disk.put("s1.csv", rows.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+    }
+
     private void endsBefore(SealedFiles.Part damaged) throws IOException {
         assertEquals(damaged.first() - 1, f.reopen().log().last());
         assertEquals(History.NONE, f.recovered.history());
@@ -211,8 +220,9 @@ class SealedPartTest {
     }
 
     @Test
-    void aDamagedFileIsFoundWhileThePeerRunsAndEndsTheJournalAtTheNextStart() throws IOException {
+    void aFilePastRepairIsFoundWhileThePeerRunsAndEndsTheJournalAtTheNextStart() throws IOException {
         SealedFiles.Part damaged = part(4);
+        withoutRows(f, damaged);
         byte[] content = f.disk.content(damaged.name());
         content[content.length / 3] ^= 4;
         f.disk.put(damaged.name(), content);
@@ -220,23 +230,26 @@ class SealedPartTest {
             f.reopen();
             f.finish();
         });
-        assertEquals(damaged.name() + " is damaged; start again, and what it held is fetched from the other peers", e.getMessage());
+        assertEquals(damaged.name() + " is damaged; start again, and what it held comes back from the CSV files or the other peers",
+                e.getMessage());
         endsBefore(damaged);
     }
 
     @Test
-    void aTornFileEndsTheJournalAtOnce() throws IOException {
+    void aTornFileWithoutItsRowsEndsTheJournalAtOnce() throws IOException {
         for (int length : new int[] {0, 10, 300}) {
             SealedFiles.Part torn = part(sealed().size() - 3);
             f.disk.put(torn.name(), java.util.Arrays.copyOf(f.disk.content(torn.name()), length));
+            withoutRows(f, torn);
             endsBefore(torn);
         }
     }
 
     @Test
-    void aMissingFileEndsTheJournal() throws IOException {
+    void aMissingFileWithoutItsRowsEndsTheJournal() throws IOException {
         SealedFiles.Part missing = part(3);
         f.disk.remove(missing.name());
+        withoutRows(f, missing);
         endsBefore(missing);
     }
 
@@ -251,6 +264,7 @@ class SealedPartTest {
         SealedFiles.Part missing = part(5);
         assertTrue(missing.first() > 401 && missing.last() < 501);
         f.disk.remove(missing.name());
+        withoutRows(f, missing);
         assertEquals(missing.first() - 1, f.reopen().log().last());
         assertEquals(List.of(mark(4, 301), mark(5, 401)), f.recovered.log().views());
         f.execute(new StoreOp.Trim(351));
@@ -338,6 +352,7 @@ class SealedPartTest {
         }
         List<SealedFiles.Part> parts = SealedFiles.among(plain.disk.list());
         plain.disk.remove(parts.get(1).name());
+        withoutRows(plain, parts.get(1));
         assertEquals(parts.get(0).last(), plain.reopen().log().last());
         assertFalse(plain.recovered.further());
     }

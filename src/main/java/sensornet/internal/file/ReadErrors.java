@@ -1,0 +1,14 @@
+package sensornet.internal.file;
+
+import java.io.IOException;
+
+/** Tells a disk that cannot read a place of an open file from the other reasons for which reading fails. */
+public final class ReadErrors {
+    private ReadErrors() {
+    }
+
+    /** Java has a subclass for a closed channel, an interrupt and all that concerns a file's name, and none for the system's EIO. */
+    public static boolean isDamage(IOException e) {
+        return e.getClass() == IOException.class;
+    }
+}

@@ -1,0 +1,108 @@
+package sensornet.store.log;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import sensornet.csvfile.CsvHeader;
+import sensornet.csvfile.CsvLine;
+import sensornet.csvfile.CsvName;
+import sensornet.csvfile.CsvRow;
+import sensornet.payload.Payload;
+import sensornet.store.Disk;
+import sensornet.store.DiskFile;
+import sensornet.store.file.LineScanner;
+
+/** Makes readings of the rows of the CSV files again. A row has every field of its payload as it was, so the bytes are the same. */
+final class CsvPayloads {
+    /** So many readings are in memory at a time. */
+    static final int WINDOW = 8_192;
+    private static final int FIRST_FURTHER = CsvHeader.COMMON.size();
+    /** Two rows have this number, so neither can be believed. */
+    private static final byte[] DISPUTED = new byte[0];
+    private final Disk disk;
+    private final CsvRow row = new CsvRow();
+    private final Payload grammar = new Payload();
+
+    CsvPayloads(Disk disk) {
+        this.disk = disk;
+    }
+
+    /** Whether each of these readings has a row. */
+    boolean hasAll(long from, long to) throws IOException {
+        for (long next = from; next <= to; next += WINDOW) {
+            if (window(next, to) == null) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The payloads from {@code from} up to {@code to}, but at most {@link #WINDOW}; null unless each has exactly one row. */
+    byte[][] window(long from, long to) throws IOException {
+        byte[][] found = new byte[(int) Math.min(WINDOW, to - from + 1)][];
+        for (String name : disk.list()) {
+            if (CsvName.matches(name) && disk.isUsable(name)) {
+                try (DiskFile file = new SalvagedFile(disk.open(name))) {
+                    collect(file, CsvName.sensor(name).getBytes(StandardCharsets.US_ASCII), from, found);
+                }
+            }
+        }
+        return Arrays.stream(found).anyMatch(payload -> payload == null || payload == DISPUTED) ? null : found;
+    }
+
+    private void collect(DiskFile file, byte[] sensor, long from, byte[][] found) throws IOException {
+        CsvHeader header = CsvHeader.read(file);
+        int fields = header == null ? FIRST_FURTHER : header.columns().size();
+        LineScanner lines = new LineScanner(file, placeBefore(file, from));
+        int beyond = 0; // one row beyond the range may only have a damaged number
+        while (beyond < 2 && lines.next()) {
+            long seq = lines.complete ? CsvLine.checked(lines.buf, lines.from, lines.to, sensor, fields) : -1;
+            beyond = seq >= from + found.length ? beyond + 1 : 0;
+            if (seq >= from && beyond == 0) {
+                int at = (int) (seq - from);
+                found[at] = found[at] == null ? payload(lines, header) : DISPUTED;
+            }
+        }
+    }
+
+    /** The beginning of a line that is not behind the row {@code seq}. */
+    private static long placeBefore(DiskFile file, long seq) throws IOException {
+        long low = 0;
+        long high = file.size();
+        while (high - low > LineScanner.MAX_LINE) {
+            long middle = (low + high) >>> 1;
+            LineScanner lines = new LineScanner(file, middle);
+            lines.next(); // the rest of a line
+            if (isBefore(lines, seq) && isBefore(lines, seq) && lines.offset < high) { // twice, since a number may be damaged
+                low = lines.offset;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    private static boolean isBefore(LineScanner lines, long seq) throws IOException {
+        long found = lines.next() ? CsvLine.sequence(lines.buf, lines.from, lines.to) : -1;
+        return found >= 0 && found < seq;
+    }
+
+    /** Null if the line is no reading. */
+    private byte[] payload(LineScanner line, CsvHeader header) {
+        row.read(line.buf, line.from, line.to);
+        StringBuilder text = new StringBuilder("DATA|").append(row.text(CsvHeader.SENSOR)).append('|').append(row.text(1));
+        Map<String, String> further = new TreeMap<>();
+        for (int field = CsvHeader.BEFORE_VALUES; field < row.fields(); field++) {
+            if (field < FIRST_FURTHER) {
+                text.append('|').append(row.text(field));
+            } else if (row.from(field) < row.to(field)) {
+                further.put(header.further().get(field - FIRST_FURTHER), row.text(field));
+            }
+        }
+        further.forEach((name, value) -> text.append('|').append(name).append('=').append(value));
+        byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
+        return grammar.read(bytes, 0, bytes.length) == bytes.length ? bytes : null;
+    }
+}
