@@ -80,6 +80,7 @@ public final class Peer {
     private Listeners listeners;
     private PeerServices services;
     private TimedDisk disk;
+    private CheckedDisk checked;
     private Rates rates;
     private DiskSpace space;
     /** Null without {@code --mdns}. */
@@ -172,11 +173,13 @@ public final class Peer {
         page.bind(whereabouts.address());
         listeners = Listeners.bind(calibratedSensors(), whereabouts.address().address());
         disk = new TimedDisk(directory.disk());
-        Store store = new Store(disk, config.keepData(), config.fsync(), System::nanoTime, System::currentTimeMillis,
+        checked = new CheckedDisk(disk, config.peerDir(), System::nanoTime);
+        Store store = new Store(checked, config.keepData(), config.fsync(), System::nanoTime, System::currentTimeMillis,
                 config.archive() == null ? null : new Archive(config.archive(), config.peerDir(), config.peerId()));
         DiskFindings card = new DiskFindings(config.peerId(), disk::isSlow, System::nanoTime);
         store.onDamage(card::onDamage);
         Recovered recovered = store.open(config.settings().options().keepForMs());
+        checked.start();
         logbookFile = new PeerLogbook(config.peerDir(), card::onDamage);
         Member self = whereabouts.network().self();
         LOG.info("Listening on {}, group {}, {} readings from before in {}", self.address(),
@@ -369,6 +372,9 @@ public final class Peer {
         }
         if (storeThread != null) {
             storeThread.close();
+        }
+        if (checked != null) {
+            checked.close();
         }
         if (logbookFile != null) {
             logbookFile.close();

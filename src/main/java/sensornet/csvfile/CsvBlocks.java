@@ -2,13 +2,11 @@ package sensornet.csvfile;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import sensornet.internal.file.LiveFiles;
+import sensornet.internal.file.CheckedFile;
 import sensornet.payload.Scan;
 
 /**
@@ -27,7 +25,7 @@ public final class CsvBlocks implements Closeable {
         void row(CsvRow row);
     }
 
-    private final FileChannel channel;
+    private final CheckedFile file;
     private final Predicate<CsvRow> skipped;
     private final CsvRow row = new CsvRow();
     /** The names of the quantities, in the order of the columns. */
@@ -45,8 +43,13 @@ public final class CsvBlocks implements Closeable {
     /** @param skipped the readings that {@link #forEach} leaves out */
     public CsvBlocks(Path file, Predicate<CsvRow> skipped) throws IOException {
         this.skipped = skipped;
-        channel = LiveFiles.open(file);
-        fill(0, buf.length);
+        this.file = CheckedFile.open(file);
+        try {
+            fill(0, buf.length);
+        } catch (IOException e) {
+            this.file.close();
+            throw e;
+        }
         int end = newline(0);
         headerLength = end + 1;
         row.read(buf, 0, Math.max(0, end));
@@ -56,7 +59,7 @@ public final class CsvBlocks implements Closeable {
     }
 
     public long size() throws IOException {
-        return channel.size();
+        return file.size();
     }
 
     /** Reads the block that begins at {@code at}. False if there is no whole block yet. */
@@ -81,12 +84,7 @@ public final class CsvBlocks implements Closeable {
     }
 
     private void fill(long at, int most) throws IOException {
-        ByteBuffer into = ByteBuffer.wrap(buf, 0, most);
-        int n = 0;
-        while (into.hasRemaining() && n >= 0) {
-            n = channel.read(into, at + into.position());
-        }
-        length = into.position();
+        length = file.fill(at, buf, most);
     }
 
     private int newline(int from) {
@@ -107,6 +105,6 @@ public final class CsvBlocks implements Closeable {
 
     @Override
     public void close() throws IOException {
-        channel.close();
+        file.close();
     }
 }

@@ -2,7 +2,6 @@ package sensornet.csvfile;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import sensornet.internal.file.LiveFiles;
+import sensornet.internal.file.CheckedFile;
 import sensornet.payload.Times;
 
 /**
@@ -27,24 +26,24 @@ public final class SensorFile implements Closeable {
     private static final int MOST_BYTES = 1024 * 1024;
     private static final int GROWTH = 8;
 
-    private final FileChannel channel;
+    private final CheckedFile file;
     /** Null until they are needed. */
     private List<String> columns;
 
     /** @throws IOException it cannot be read; {@code NoSuchFileException} if it is not there */
     public SensorFile(Path file) throws IOException {
-        channel = LiveFiles.open(file);
+        this.file = CheckedFile.open(file);
     }
 
     /** The open file. */
     public FileChannel channel() {
-        return channel;
+        return file.channel();
     }
 
     /** The names of all columns; the six that every file has if there is no header yet. */
     public List<String> columns() throws IOException {
         if (columns == null) {
-            CsvHeader header = CsvHeader.read((at, buf, off, len) -> channel.read(ByteBuffer.wrap(buf, off, len), at));
+            CsvHeader header = CsvHeader.read(file::read);
             columns = header == null ? CsvHeader.COMMON : header.columns();
         }
         return columns;
@@ -57,7 +56,7 @@ public final class SensorFile implements Closeable {
      * @param since only rows with a higher sequence number
      */
     public List<StoredRow> newestRows(int most, long since) throws IOException {
-        long size = channel.size();
+        long size = file.size();
         for (long bytes = LEAST_BYTES; ; bytes *= GROWTH) {
             long from = Math.max(0, size - Math.min(bytes, MOST_BYTES));
             List<StoredRow> rows = new ArrayList<>();
@@ -117,15 +116,12 @@ public final class SensorFile implements Closeable {
     }
 
     private byte[] bytes(long at, int length) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(length);
-        while (bytes.hasRemaining() && channel.read(bytes, at + bytes.position()) > 0) {
-            // until the buffer is full, or the file ends
-        }
-        return Arrays.copyOf(bytes.array(), bytes.position());
+        byte[] bytes = new byte[length];
+        return Arrays.copyOf(bytes, file.fill(at, bytes, length));
     }
 
     @Override
     public void close() throws IOException {
-        channel.close();
+        file.close();
     }
 }

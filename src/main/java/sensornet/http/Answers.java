@@ -55,11 +55,18 @@ final class Answers {
         send(exchange, status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Refuses for a reason that passes. The commands ask another peer then, or this one again. */
+    static void busy(HttpExchange exchange, String why) throws IOException {
+        exchange.getResponseHeaders().remove("Content-Disposition"); // a browser has to show the reason, not save it
+        exchange.getResponseHeaders().set("Retry-After", "5");
+        text(exchange, 503, why + ": ask again in a moment\n");
+    }
+
     static void json(HttpExchange exchange, String text) throws IOException {
         send(exchange, 200, "application/json", text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static boolean isHead(HttpExchange exchange) {
+    static boolean isHead(HttpExchange exchange) {
         return exchange.getRequestMethod().equals("HEAD");
     }
 

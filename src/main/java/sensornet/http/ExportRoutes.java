@@ -70,13 +70,13 @@ public final class ExportRoutes {
 
     private void inTurn(HttpExchange exchange, HttpHandler handler) throws IOException {
         if (!held.get().current()) {
-            busy(exchange, "the peer is in no view, so its record may be incomplete");
+            Answers.busy(exchange, "the peer is in no view, so its record may be incomplete");
             return;
         }
         try {
             // Only a few may wait, because each holds one of the front's threads.
             if (!free.tryAcquire(free.getQueueLength() < AT_ONCE ? WAIT_MS : 0, TimeUnit.MILLISECONDS)) {
-                busy(exchange, "the peer is busy with " + AT_ONCE + " other exports or reports");
+                Answers.busy(exchange, "the peer is busy with " + AT_ONCE + " other exports or reports");
                 return;
             }
         } catch (InterruptedException e) {
@@ -92,18 +92,11 @@ public final class ExportRoutes {
         }
     }
 
-    private static void busy(HttpExchange exchange, String why) throws IOException {
-        exchange.getResponseHeaders().set("Retry-After", "5");
-        Answers.text(exchange, 503, why + ": ask again in a moment\n");
-    }
-
     private void export(HttpExchange exchange) throws IOException {
         ExportRequest request = ExportRequest.of(options(exchange, ExportRequest.OPTIONS));
         TableExport export = new TableExport(request, record(exchange));
         attach(exchange, request.isXlsx() ? "readings.xlsx" : "readings.csv");
-        if (Answers.begin(exchange, request.isXlsx() ? XLSX : CSV)) {
-            export.writeTo(exchange.getResponseBody());
-        }
+        LateAnswer.send(exchange, request.isXlsx() ? XLSX : CSV, export::writeTo);
     }
 
     private void report(HttpExchange exchange) throws IOException {
@@ -115,9 +108,7 @@ public final class ExportRoutes {
             attach(exchange, "report.csv");
         }
         exchange.getResponseHeaders().set("Content-Security-Policy", REPORT_POLICY);
-        if (Answers.begin(exchange, request.isCsv() ? CSV : "text/html; charset=utf-8")) {
-            report.writeTo(exchange.getResponseBody());
-        }
+        LateAnswer.send(exchange, request.isCsv() ? CSV : "text/html; charset=utf-8", report::writeTo);
     }
 
     private static RequestOptions options(HttpExchange exchange, List<String> names) throws Query.Refused {

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.Note;
+import sensornet.internal.file.DamagedFile;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Gaps;
@@ -100,7 +101,7 @@ final class HistoryHandler implements HttpHandler {
                         });
             } catch (NoSuchFileException e) {
                 // It has no readings yet, or a merge has just removed them.
-            } catch (SensorHistory.NotReady e) {
+            } catch (SensorHistory.NotReady | DamagedFile e) {
                 wait = e.getMessage();
             }
             json.endObject().member("wait", wait);

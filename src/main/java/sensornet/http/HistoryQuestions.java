@@ -22,7 +22,7 @@ final class HistoryQuestions {
     /** Answers, or says why not. */
     void ask(HttpExchange exchange, Question question) throws IOException {
         if (!free.tryAcquire()) {
-            busy(exchange, "more than " + MOST + " questions at a time");
+            Answers.busy(exchange, "more than " + MOST + " questions at a time");
             return;
         }
         try {
@@ -30,14 +30,9 @@ final class HistoryQuestions {
         } catch (SensorHistory.NoSuchQuantity e) {
             Answers.text(exchange, 404, e.getMessage() + "\n");
         } catch (SensorHistory.NotReady e) {
-            busy(exchange, e.getMessage());
+            Answers.busy(exchange, e.getMessage());
         } finally {
             free.release();
         }
-    }
-
-    private static void busy(HttpExchange exchange, String why) throws IOException {
-        exchange.getResponseHeaders().set("Retry-After", "5");
-        Answers.text(exchange, 503, why + ": ask again in a moment\n");
     }
 }

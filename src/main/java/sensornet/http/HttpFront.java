@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
 import sensornet.client.HttpText;
+import sensornet.internal.file.DamagedFile;
 import sensornet.json.JsonWriter;
 import sensornet.tls.Tls;
 
@@ -262,6 +264,10 @@ public final class HttpFront implements AutoCloseable {
     private static void failed(HttpExchange exchange, Throwable e) throws IOException {
         String path = exchange.getRequestURI().getRawPath(); // the query may hold a token
         boolean begun = exchange.getResponseCode() >= 0;
+        if (!begun && (e instanceof UncheckedIOException ? e.getCause() : e) instanceof DamagedFile damaged) { // the store logs it
+            Answers.busy(exchange, damaged.getMessage());
+            return;
+        }
         if (begun && e instanceof IOException || e instanceof ClosedByInterruptException) { // the client has gone, or the peer ends
             LOG.debug("{} {}: {}", exchange.getRemoteAddress(), path, e.toString());
         } else {

@@ -17,7 +17,8 @@ import sensornet.internal.file.FileChanges;
  * each record has a checksum of its block, and records at the end are dropped if their block is gone. Not thread-safe.
  */
 final class BlockIndex implements Closeable {
-    private static final int MAGIC = 0x534e4932; // SNI2
+    /** SNI3. SNI2 has the same layout, but its rows were not checked, so it may sum up damage that a start has repaired since. */
+    private static final int MAGIC = 0x534e4933;
     private static final int HEADER = 2 * Integer.BYTES;
     private static final int FIXED = 4 * Long.BYTES + Integer.BYTES;
     private static final int PER_QUANTITY = 2 * Short.BYTES + 3 * Double.BYTES;

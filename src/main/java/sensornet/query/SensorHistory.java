@@ -218,6 +218,23 @@ public final class SensorHistory implements AutoCloseable {
                 : with(sensor, (csv, index) -> new IntervalSums(csv, quantities, edges, lastSequence).read(index, heartbeat));
     }
 
+    /**
+     * Reads the blocks with rows of that time, and makes nothing of them. It throws what a reader of these rows would meet halfway.
+     *
+     * @param from milliseconds since 1970
+     * @param to the same, exclusive
+     */
+    public void check(String sensor, long from, long to, Heartbeat heartbeat) throws IOException {
+        try (CsvBlocks csv = open(sensor)) {
+            FileBlocks.visit(this, sensor, heartbeat, () -> block -> {
+                if (block.latest() >= from && block.earliest() < to) {
+                    heartbeat.beat();
+                    csv.read(block.start(), block.length());
+                }
+            });
+        }
+    }
+
     /** The rows of that sensor which no answer includes. */
     public RowMask mask(String sensor) {
         return masks.apply(sensor);

@@ -65,6 +65,11 @@ public interface Disk {
         return List.of();
     }
 
+    /** The CSV files in which a reader has found other bytes than were written, until they are replaced. Never waits. */
+    default List<String> damaged() {
+        return List.of();
+    }
+
     /** Deletes the file if it exists. */
     void delete(String name) throws IOException;
 

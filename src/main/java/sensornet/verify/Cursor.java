@@ -166,6 +166,9 @@ final class Cursor {
             buf = Arrays.copyOf(buf, 2 * buf.length);
         }
         int n = files.read(file, position, buf, limit, (int) Math.min(buf.length - limit, size - position));
+        if (n <= 0 && files.has(file, size)) {
+            return false;
+        }
         if (n <= 0) {
             throw new IOException(file + " became shorter while it was read: its peer cut or cleared it; run verify again");
         }

@@ -39,6 +39,11 @@ public final class TableExport {
         if (request.isXlsx()) {
             checkFitsIntoSheet();
         }
+        if (request.everyMs() == 0) { // a long table that met a damaged file halfway could not say why it ends
+            for (String id : sensors.stream().flatMap(sensor -> sensor.ids().stream()).toList()) {
+                record.history().check(id, request.start(), request.end(), record.heartbeat());
+            }
+        }
     }
 
     private void checkFitsIntoSheet() throws IOException {

@@ -369,9 +369,24 @@ public final class CsvFiles implements Journal.ReadingSink {
         if (changed.add(name) && CsvName.matches(name)) {
             withheld.add(BytesKey.of(CsvName.sensor(name)));
             everChanged++;
+            if (isDamaged(name)) {
+                LOG.warn("{}: {} is damaged: it does not hold what was written. It is rebuilt from the journal, and the damaged file is "
+                        + "kept as {}{}. Unless a program has edited it, replace this disk or card", disk, name, CsvName.sensor(name),
+                        FileWatch.REPLACED);
+            }
         }
         forget(name);
         trim.leave(name);
+    }
+
+    /** Whether a reader has found other bytes in the file. If its length has changed too, that was a program and not the disk. */
+    boolean isDamaged(String name) throws IOException {
+        return disk.damaged().contains(name) && isAsLeft(name);
+    }
+
+    /** Whether {@link #findChanged} would find a file that a reader has found damaged. */
+    boolean hasNewDamage() {
+        return !changed.containsAll(disk.damaged());
     }
 
     /** Deletes a file that is to be made anew from the journal, which has more than the file. */
@@ -399,6 +414,11 @@ public final class CsvFiles implements Journal.ReadingSink {
 
     /** Checks the open files, and all files if something is wrong or {@code all}. Returns those that have to be made anew. */
     List<String> findChanged(boolean all) throws IOException {
+        for (String name : disk.damaged()) {
+            if (!changed.contains(name)) {
+                withhold(name);
+            }
+        }
         boolean sound = !all && changed.isEmpty();
         for (String name : open.keySet()) {
             sound = sound && isAsLeft(name);
@@ -435,8 +455,10 @@ public final class CsvFiles implements Journal.ReadingSink {
             close(name + suffix);
             lengths.remove(name + suffix);
             obstacles.move(name);
-            if (disk.exists(name + suffix)) { // otherwise a cut took all its rows
+            if (disk.exists(name + suffix)) {
                 disk.rename(name + suffix, name);
+            } else {
+                disk.delete(name); // a cut took all its rows. The file has moved away, but the disk may still know it as damaged
             }
             noteLength(name);
         }
@@ -482,7 +504,7 @@ public final class CsvFiles implements Journal.ReadingSink {
                     if (lengths != null && width >= 0 && width != columns.of(name).size()) {
                         wrongWidth.add(name);
                     }
-                } catch (FileHeld e) {
+                } catch (FileHeld | ChangedByOthers e) {
                     leaveToWatch(name, e);
                 }
             }

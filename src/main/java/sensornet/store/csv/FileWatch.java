@@ -16,7 +16,8 @@ import sensornet.store.log.PromiseFile;
 /**
  * Notices when another program has removed, replaced or changed files that this peer writes, and makes them anew. The
  * journal is copied from the open file, which nobody can take away. CSV files are made from the journal, a piece after
- * each batch, so that nobody waits for them. Files that stand in their place are renamed, not lost.
+ * each batch, so that nobody waits for them. Files that stand in their place are renamed, not lost. A CSV file that a
+ * reader has found {@linkplain Disk#damaged damaged} takes the same path.
  *
  * <p>The peer does not stop, because the open file may be the only copy of the record that is left. It does stop if
  * another program has written into that file too: the next start finds out what is still sound.
@@ -71,7 +72,7 @@ public final class FileWatch {
 
     /** Whether it is time to check the files: something was written, and it may have gone into a removed file. */
     public boolean isDue(long delivered) throws IOException {
-        return (journal.size() != journalSize || delivered != rows || csv.changed() != making)
+        return (journal.size() != journalSize || delivered != rows || csv.changed() != making || csv.hasNewDamage())
                 && nanos.getAsLong() - lookedAt >= pause;
     }
 
@@ -129,7 +130,11 @@ public final class FileWatch {
             if (files.stream().anyMatch(name -> name.endsWith(CsvCheck.REBUILT))) {
                 pauseAfterFailure(files);
             } else {
-                changed.addAll(files);
+                for (String name : files) {
+                    if (!csv.isDamaged(name)) { // that has had its own warning
+                        changed.add(name);
+                    }
+                }
             }
             begin();
         }

@@ -1,26 +1,29 @@
 package sensornet.store.file;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import sensornet.internal.file.LiveFiles;
+import sensornet.internal.file.CheckedFile;
 
 /**
  * A file that somebody else may be writing, up to the size that it had when this view was made.
  */
 public final class FileView extends ReadOnlyFile {
-    private final FileChannel channel;
+    private final CheckedFile file;
     private final long size;
 
     public FileView(FileChannel channel) throws IOException {
-        this.channel = channel;
-        this.size = channel.size();
+        this(new CheckedFile(channel));
     }
 
-    /** Opens a file that must exist. */
+    private FileView(CheckedFile file) throws IOException {
+        this.file = file;
+        this.size = file.size();
+    }
+
+    /** Opens a file that must exist. A CSV file of this process's peer is checked, so that no damaged row gets into the archive. */
     public static FileView open(Path file) throws IOException {
-        return new FileView(LiveFiles.open(file));
+        return new FileView(CheckedFile.open(file));
     }
 
     @Override
@@ -31,11 +34,11 @@ public final class FileView extends ReadOnlyFile {
     @Override
     public int read(long pos, byte[] buf, int off, int len) throws IOException {
         int n = (int) Math.min(len, size - pos);
-        return n <= 0 ? -1 : channel.read(ByteBuffer.wrap(buf, off, n), pos);
+        return n <= 0 ? -1 : file.read(pos, buf, off, n);
     }
 
     @Override
     public void close() throws IOException {
-        channel.close();
+        file.close();
     }
 }

@@ -1,0 +1,281 @@
+package sensornet;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.base.Threads;
+import sensornet.csvfile.CsvName;
+import sensornet.internal.file.CheckedFile;
+import sensornet.internal.file.DamagedFile;
+import sensornet.internal.file.PageSums;
+import sensornet.internal.file.WrittenFiles;
+import sensornet.store.Disk;
+import sensornet.store.DiskFile;
+import sensornet.store.csv.CsvCheck;
+import sensornet.store.file.ChangedByOthers;
+import sensornet.store.file.SideFile;
+
+/**
+ * The store's disk, which keeps the {@link WrittenFiles} in step with the CSV files. Whatever the store does to a file passes here, so no
+ * wider column, expiry or merge looks like damage. What the store reads is checked too: a copy of damaged rows would get right checksums.
+ */
+final class CheckedDisk implements Disk, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(CheckedDisk.class);
+    /** With the time of the walk itself, that is a week for up to 80 GB. */
+    private static final Duration BETWEEN_WALKS = Duration.ofDays(6);
+    private static final int PIECE = 256 * 1024;
+    /** After each piece, so that a walk reads 1 MB a second. */
+    private static final long REST_MS = 250;
+    /** For checksums. With the shortest pages, it lasts for 16 GB of rows. */
+    private static final long MOST_MEMORY = 8 << 20;
+    private static final int SHARE_OF_HEAP = 32;
+
+    private final Disk disk;
+    private final Path directory;
+    private final WrittenFiles written;
+    /** Until then the start compares the files with the journal, and the checksums are taken from the very bytes that it reads. */
+    private boolean started;
+    private Thread walker;
+
+    CheckedDisk(Disk disk, Path directory, LongSupplier nanos) {
+        this.disk = disk;
+        this.directory = directory;
+        this.written = new WrittenFiles(directory, nanos, Math.min(MOST_MEMORY, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP));
+    }
+
+    /** Call it when the store is open, and before its thread starts. */
+    void start() throws IOException {
+        start(BETWEEN_WALKS);
+    }
+
+    void start(Duration betweenWalks) throws IOException {
+        byte[] piece = new byte[PIECE];
+        for (String name : disk.list()) {
+            if (CsvName.matches(name) && written.findOrBegin(name).length() < disk.length(name)) {
+                readRest(name, piece);
+            }
+        }
+        started = true;
+        written.publish();
+        walker = Threads.start("csv-check", () -> {
+            while (Threads.sleep(betweenWalks.toMillis()) && walk()) {
+                LOG.debug("{}: all CSV files were read", disk);
+            }
+        });
+    }
+
+    /** The start has normally read all of each file. This is for one that it has not. */
+    private void readRest(String name, byte[] piece) throws IOException {
+        try (DiskFile file = open(name)) {
+            for (int n = 0; n >= 0; ) {
+                n = file.read(written.find(name).length(), piece, 0, piece.length);
+            }
+        }
+    }
+
+    /** Finds damage in rows that nobody asks for, while the journal can still replace them. False if interrupted. */
+    private boolean walk() {
+        byte[] piece = new byte[PIECE];
+        for (String name : written.names()) {
+            long at = 0;
+            for (int n = PIECE; n == PIECE && CsvName.matches(name); at += n) {
+                try (CheckedFile file = CheckedFile.open(directory.resolve(name))) { // an open file would keep its room after expiry
+                    n = file.fill(at, piece, PIECE);
+                } catch (IOException e) {
+                    LOG.debug("{} is not read to its end: {}", name, e.toString()); // if it is damaged, the store knows by now
+                    n = 0;
+                }
+                if (!Threads.sleep(REST_MS * n / PIECE)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void close() {
+        written.withdraw();
+        if (walker != null) {
+            walker.interrupt();
+        }
+    }
+
+    @Override
+    public List<String> damaged() {
+        return written.toBeRebuilt().stream().filter(CsvName::matches).toList();
+    }
+
+    /** A CSV file, or one that is going to take the place of one. */
+    private static boolean hasRows(String name) {
+        return CsvName.matches(without(CsvCheck.REBUILT, without(SideFile.TEMP, name)));
+    }
+
+    private static String without(String ending, String name) {
+        return name.endsWith(ending) ? name.substring(0, name.length() - ending.length()) : name;
+    }
+
+    @Override
+    public DiskFile open(String name) throws IOException {
+        DiskFile file = disk.open(name);
+        if (!hasRows(name)) {
+            return file;
+        }
+        PageSums sums = started && file.size() > 0 ? written.find(name) : written.findOrBegin(name);
+        // Another program has put it there, or changed its length. The store finds that out by itself.
+        return sums == null || started && sums.length() != file.size() ? file : new SummedFile(name, file, sums);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        if (hasRows(name)) {
+            written.move(name, null, () -> disk.delete(name));
+        } else {
+            disk.delete(name);
+        }
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+        if (hasRows(from) || hasRows(to)) {
+            written.move(from, hasRows(to) ? to : null, () -> disk.rename(from, to));
+        } else {
+            disk.rename(from, to);
+        }
+    }
+
+    /** The checksums stay until the next file has the name. So a reader in between is refused, and does not see a sensor without rows. */
+    @Override
+    public boolean vacate(String name, String aside) throws IOException {
+        return disk.vacate(name, aside);
+    }
+
+    @Override
+    public boolean exists(String name) throws IOException {
+        return disk.exists(name);
+    }
+
+    @Override
+    public long length(String name) throws IOException {
+        return disk.length(name);
+    }
+
+    @Override
+    public long free() throws IOException {
+        return disk.free();
+    }
+
+    @Override
+    public long openFileLimit() {
+        return disk.openFileLimit();
+    }
+
+    @Override
+    public List<String> list() throws IOException {
+        return disk.list();
+    }
+
+    @Override
+    public long count(String suffix) throws IOException {
+        return disk.count(suffix);
+    }
+
+    @Override
+    public boolean isUsable(String name) throws IOException {
+        return disk.isUsable(name);
+    }
+
+    @Override
+    public List<String> unusable(String suffix) throws IOException {
+        return disk.unusable(suffix);
+    }
+
+    @Override
+    public List<String> taken(String suffix) {
+        return disk.taken(suffix);
+    }
+
+    @Override
+    public void forceDirectory() throws IOException {
+        disk.forceDirectory();
+    }
+
+    @Override
+    public void restore() throws IOException {
+        disk.restore();
+    }
+
+    @Override
+    public String toString() {
+        return disk.toString();
+    }
+
+    private final class SummedFile implements DiskFile {
+        private final String name;
+        private final DiskFile file;
+        private final PageSums sums;
+
+        SummedFile(String name, DiskFile file, PageSums sums) {
+            this.name = name;
+            this.file = file;
+            this.sums = sums;
+        }
+
+        @Override
+        public int read(long pos, byte[] buf, int off, int len) throws IOException {
+            if (started) {
+                return readChecked(pos, buf, off, len);
+            }
+            int n = file.read(pos, buf, off, len);
+            long known = sums.length() - pos;
+            if (known >= 0 && known < n) {
+                sums.add(buf, off + (int) known, n - (int) known);
+            }
+            return n;
+        }
+
+        /** The store already rebuilds a file that throws {@link ChangedByOthers}. No pages are kept: hundreds of files are open. */
+        private int readChecked(long pos, byte[] buf, int off, int len) throws IOException {
+            try {
+                return written.checked(name, sums, file::read).read(pos, buf, off, len);
+            } catch (DamagedFile e) {
+                written.hurry(name);
+                throw (IOException) new ChangedByOthers(name).initCause(e);
+            }
+        }
+
+        @Override
+        public void append(byte[] buf, int off, int len) throws IOException {
+            boolean follows = sums.length() == file.size(); // not if the start appends to a file that it has not read
+            file.append(buf, off, len);
+            if (follows) {
+                sums.add(buf, off, len);
+            }
+        }
+
+        @Override
+        public void truncate(long size) throws IOException {
+            sums.cut(size, this::readChecked);
+            file.truncate(size);
+        }
+
+        @Override
+        public long size() throws IOException {
+            return file.size();
+        }
+
+        @Override
+        public void force() throws IOException {
+            file.force();
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
+    }
+}

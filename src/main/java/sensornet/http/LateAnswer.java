@@ -1,0 +1,57 @@
+package sensornet.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/**
+ * The body of an answer that begins only when much of it is written. Until then, a damaged file can still be refused with its reason;
+ * afterwards the answer can only be broken off. Not thread-safe.
+ */
+final class LateAnswer extends OutputStream {
+    private static final int MOST_HELD = 256 * 1024;
+
+    /** Writes a body, and leaves the stream open. */
+    interface Body {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    private final HttpExchange exchange;
+    private final String type;
+    /** Null once the answer has begun. */
+    private ByteArrayOutputStream held = new ByteArrayOutputStream();
+
+    private LateAnswer(HttpExchange exchange, String type) {
+        this.exchange = exchange;
+        this.type = type;
+    }
+
+    static void send(HttpExchange exchange, String type, Body body) throws IOException {
+        LateAnswer answer = new LateAnswer(exchange, type);
+        if (!Answers.isHead(exchange)) {
+            body.writeTo(answer);
+        }
+        answer.begin();
+    }
+
+    @Override
+    public void write(int b) throws IOException {
+        write(new byte[] {(byte) b}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+        if (held != null && held.size() + length > MOST_HELD) {
+            begin();
+        }
+        (held == null ? exchange.getResponseBody() : held).write(bytes, from, length);
+    }
+
+    private void begin() throws IOException {
+        if (held != null && Answers.begin(exchange, type)) {
+            held.writeTo(exchange.getResponseBody());
+        }
+        held = null;
+    }
+}
