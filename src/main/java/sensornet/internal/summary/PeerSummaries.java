@@ -38,6 +38,7 @@ import sensornet.report.SensorReport;
 public final class PeerSummaries implements SummaryHooks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerSummaries.class);
     private static final long RETRY_MS = 5_000;
+    private static final long REPAIR_MS = 2_000;
     /** Encoded for mail, this stays below the 10 MB that many servers allow. */
     private static final int MAX_REPORT_BYTES = 7 << 20;
 
@@ -108,7 +109,7 @@ public final class PeerSummaries implements SummaryHooks, AutoCloseable {
             case MONTHLY -> "Monthly summary";
         };
         try {
-            return text(heading, schedule.start(day), schedule.end(day), schedule.zone());
+            return AfterRepair.read(REPAIR_MS, () -> text(heading, schedule.start(day), schedule.end(day), schedule.zone()));
         } catch (IOException | UncheckedIOException e) {
             if (stopping) {
                 throw new CancellationException("the next host writes it");
@@ -143,6 +144,10 @@ public final class PeerSummaries implements SummaryHooks, AutoCloseable {
     /** @param token a month, a blank and a zone */
     @Override
     public Attachment attachment(String token) throws IOException {
+        return AfterRepair.read(REPAIR_MS, () -> report(token));
+    }
+
+    private Attachment report(String token) throws IOException {
         String month = token.replaceFirst(" .*", "");
         ReportSource source = record.get();
         RequestOptions options = new RequestOptions(Map.of("month", List.of(month), RequestOptions.ZONE,

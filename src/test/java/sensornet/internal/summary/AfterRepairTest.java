@@ -1,0 +1,35 @@
+package sensornet.internal.summary;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import sensornet.internal.file.DamagedFile;
+import sensornet.internal.file.PageSums;
+import sensornet.internal.file.WrittenFiles;
+
+class AfterRepairTest {
+    private int tries;
+
+    /** Reads a file that is empty until that try, although a byte was written. */
+    private int read(int repairedAt) throws IOException {
+        WrittenFiles files = new WrittenFiles(Path.of("none"), () -> 0, 1_000);
+        PageSums sums = files.findOrBegin("a.csv");
+        sums.add(new byte[1], 0, 1);
+        tries++;
+        return files.checked("a.csv", sums, (at, into, offset, length) -> tries < repairedAt ? -1 : length).read(0, new byte[1], 0, 1);
+    }
+
+    @Test
+    void itWaitsForTheRepair() throws IOException {
+        assertEquals(1, AfterRepair.read(0, () -> read(3)));
+    }
+
+    @Test
+    void itGivesUpOnAFileThatStaysDamaged() {
+        assertThrows(DamagedFile.class, () -> AfterRepair.read(0, () -> read(Integer.MAX_VALUE)));
+        assertEquals(AfterRepair.TRIES, tries);
+    }
+}
