@@ -1,6 +1,7 @@
 package sensornet;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -107,6 +108,16 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         notifier.start();
         thread.start();
         checking.start();
+        Threads.start("alarm-index", this::indexPastAlarms);
+    }
+
+    /** The watcher asks for past alarms under its monitor, and should not be the one that has to go through the file for them. */
+    private void indexPastAlarms() {
+        try {
+            AlarmRecords.outlines(logbook, alarm -> false, 0, past -> false);
+        } catch (UncheckedIOException e) {
+            LOG.debug("past alarms are indexed at the first question", e);
+        }
     }
 
     Notifier notifier() {
@@ -205,7 +216,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     @Override
     public List<AlarmRecords.PastAlarm> history(String sensor, int most) {
         List<String> ids = sensor == null ? List.of() : lookback.names().ids(sensor);
-        return AlarmRecords.history(logbook, alarm -> sensor == null || ids.contains(alarm.source().sensor()), most);
+        return AlarmRecords.outlines(logbook, alarm -> sensor == null || ids.contains(alarm.source().sensor()), most, past -> true);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import sensornet.group.GroupView;
 import sensornet.internal.health.Finding;
+import sensornet.internal.past.IndexedLogbook;
 import sensornet.logbook.EventLog;
 import sensornet.logbook.Logbook;
 import sensornet.protocol.GroupLogbook;
@@ -50,7 +51,7 @@ final class PeerLogbook implements AutoCloseable {
             }
         });
         thread.start(logbook::onStored, logbook::onRead);
-        return logbook;
+        return new IndexedLogbook(logbook, LogbookScan.index(directory));
     }
 
     /** Whether the thread has come to the task that an earlier call gave it. */

@@ -75,8 +75,9 @@ public final class AlarmDesk {
         Predicate<Alarm> isMeant = alarm -> alarm.id().equals(subject) || AlarmBook.concerns(selector, alarm.source(), names);
         List<Alarm> chosen = open.stream().filter(isMeant).toList();
         if (chosen.isEmpty()) {
-            Alarm ended = AlarmRecords.history(watcher.logbook, isMeant, MAX_ENDED).stream()
-                    .filter(past -> past.ending() != null && (past.acknowledgements().isEmpty() || past.alarm().id().equals(subject)))
+            Predicate<AlarmRecords.PastAlarm> isUnseen = past -> past.ending() != null
+                    && (past.acknowledgements().isEmpty() || past.alarm().id().equals(subject));
+            Alarm ended = AlarmRecords.outlines(watcher.logbook, isMeant, MAX_ENDED, isUnseen).stream().filter(isUnseen)
                     .map(AlarmRecords.PastAlarm::ending).reduce((earlier, later) -> later).orElse(null);
             if (ended == null || comment.isEmpty() && !ended.id().equals(subject)) {
                 throw new RuleException("no alarm is open for " + selector + ": " + (ended != null

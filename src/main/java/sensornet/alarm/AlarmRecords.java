@@ -1,18 +1,22 @@
 package sensornet.alarm;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import sensornet.logbook.Edit;
+import sensornet.internal.past.Past;
+import sensornet.internal.past.Past.Entry;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /** What a logbook says about rules and past alarms, for reports and lists. Any thread. */
 public final class AlarmRecords {
+    private static final Comparator<PastAlarm> OLDEST_FIRST = Comparator.comparingLong(past -> past.alarm().since());
+
     /**
      * One alarm from its beginning to its end. Times are milliseconds since 1970.
      *
@@ -52,22 +56,63 @@ public final class AlarmRecords {
      * @throws java.io.UncheckedIOException the file cannot be read
      */
     public static List<PastAlarm> history(Logbook logbook, Predicate<Alarm> wanted, int most) {
-        Map<String, PastAlarm> all = new LinkedHashMap<>();
-        logbook.history(event -> {
-            if (event.action() == Edit.Action.PUT && List.of(AlarmBook.RAISED, AlarmBook.ACK, AlarmBook.CLEARED).contains(event.kind())) {
-                Alarm.of(event).filter(wanted).ifPresent(alarm -> all.compute(alarm.id(),
-                        (id, known) -> with(known != null ? known : new PastAlarm(alarm, 0, List.of(), null), alarm, event)));
+        return Past.ask(logbook, past -> last(past, entry -> wanted.test(read(entry)), most).stream().map(AlarmRecords::whole)
+                .sorted(OLDEST_FIRST).toList());
+    }
+
+    /**
+     * No API. As {@link #history}, but it chooses by outlines, and reads only the alarms that are needed. The others are returned as
+     * outlines. An outline has the id, the source, the times and the number of acknowledgements, but no text and no value.
+     */
+    public static List<PastAlarm> outlines(Logbook logbook, Predicate<Alarm> wanted, int most, Predicate<PastAlarm> needed) {
+        return Past.ask(logbook, past -> last(past, entry -> wanted.test(entry.outline().alarm()), most).stream().map(life -> {
+            PastAlarm outline = outline(life);
+            return needed.test(outline) ? whole(life) : outline;
+        }).sorted(OLDEST_FIRST).toList());
+    }
+
+    /** The events of each of the last alarms. */
+    private static Collection<List<Entry<AlarmOutline>>> last(Past past, Predicate<Entry<AlarmOutline>> wanted, int most) {
+        Map<String, List<Entry<AlarmOutline>>> all = new LinkedHashMap<>();
+        past.each(AlarmOutline.INDEX, entry -> {
+            if (entry.outline().isPut() && !entry.outline().kind().equals(AlarmBook.SNOOZE) && wanted.test(entry)) {
+                all.computeIfAbsent(entry.outline().id(), id -> new ArrayList<>(3)).add(entry);
                 if (all.size() > most) {
                     all.remove(all.keySet().iterator().next());
                 }
             }
-            return true;
         });
-        return all.values().stream().sorted(Comparator.comparingLong(past -> past.alarm().since())).toList();
+        return all.values();
     }
 
-    /** Both sides of a cut may have written the same: the first counts. */
-    private static PastAlarm with(PastAlarm known, Alarm alarm, LogbookEvent event) {
+    private static Alarm read(Entry<AlarmOutline> entry) {
+        return Alarm.of(entry.event()).orElseThrow(); // or it would have no outline
+    }
+
+    private static PastAlarm whole(List<Entry<AlarmOutline>> life) {
+        PastAlarm known = null;
+        for (Entry<AlarmOutline> entry : life) {
+            LogbookEvent event = entry.event();
+            known = with(known, Alarm.of(event).orElseThrow(), entry.outline(), event.author(), event.field("comment"));
+        }
+        return known;
+    }
+
+    private static PastAlarm outline(List<Entry<AlarmOutline>> life) {
+        PastAlarm known = null;
+        for (Entry<AlarmOutline> entry : life) {
+            known = with(known, entry.outline().alarm(), entry.outline(), "", "");
+        }
+        return known;
+    }
+
+    /**
+     * Both sides of a cut may have written the same: the first counts.
+     *
+     * @param before null for the first event of an alarm
+     */
+    private static PastAlarm with(PastAlarm before, Alarm alarm, AlarmOutline event, String author, String comment) {
+        PastAlarm known = before != null ? before : new PastAlarm(alarm, 0, List.of(), null);
         if (event.kind().equals(AlarmBook.RAISED)) {
             return known.raised() != 0 ? known : new PastAlarm(alarm, event.timeMs(), known.acknowledgements(), known.ending());
         }
@@ -75,7 +120,7 @@ public final class AlarmRecords {
             return known.ending() != null ? known : new PastAlarm(known.alarm(), known.raised(), known.acknowledgements(), alarm);
         }
         List<AlarmBoard.Acknowledgement> acks = new ArrayList<>(known.acknowledgements());
-        acks.add(new AlarmBoard.Acknowledgement(event.author(), event.timeMs(), event.field("comment")));
+        acks.add(new AlarmBoard.Acknowledgement(author, event.timeMs(), comment));
         return new PastAlarm(known.alarm(), known.raised(), List.copyOf(acks), known.ending());
     }
 }

@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
+import sensornet.internal.past.Past;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
@@ -16,7 +16,6 @@ import sensornet.logbook.LogbookEvent;
 /** Which excursions people know of, or have asked not to hear of. The logbook's file is read only if its memory cannot say. */
 final class ToldSpans {
     private static final int MOST_EVENTS = 20_000;
-    private static final Set<String> KINDS = Set.of(AlarmBook.CLEARED, AlarmBook.ACK, AlarmBook.SNOOZE);
 
     /**
      * On the sensor's clock.
@@ -97,19 +96,23 @@ final class ToldSpans {
     }
 
     private void readMemory() {
-        result.book.raised.all().forEach(open -> add(open.value(), open.event()));
-        result.book.cleared.all().forEach(over -> add(over.value(), over.event()));
+        result.book.raised.all().forEach(open -> add(AlarmOutline.of(open.value(), open.event())));
+        result.book.cleared.all().forEach(over -> add(AlarmOutline.of(over.value(), over.event())));
     }
 
     private void readFile() {
-        logbook.history(event -> {
-            if (KINDS.contains(event.kind())) {
-                Alarm.of(event).ifPresent(alarm -> add(alarm, event));
-            }
-            if (event.kind().equals(AlarmBook.SNOOZE)) {
-                snooze(event);
-            }
-            return true;
+        Past.ask(logbook, past -> {
+            // The question may be begun again. What was read from memory is added once more after it.
+            List.of(covered.keySet(), order, endedSnoozes, snoozes.keySet()).forEach(Collection::clear);
+            past.each(AlarmOutline.INDEX, entry -> {
+                if (entry.outline().source() != null && !entry.outline().kind().equals(AlarmBook.RAISED)) {
+                    add(entry.outline());
+                }
+                if (entry.outline().kind().equals(AlarmBook.SNOOZE)) {
+                    snooze(entry.event());
+                }
+            });
+            return null;
         });
     }
 
@@ -124,11 +127,10 @@ final class ToldSpans {
         }
     }
 
-    private void add(Alarm alarm, LogbookEvent event) {
-        long to = event.kind().equals(AlarmBook.RAISED) ? Long.MAX_VALUE : alarm.evidence().newest().time();
-        double worst = event.field("recovered").equals("true") ? alarm.evidence().worst() : Double.NaN;
-        Topic topic = result.topic(alarm);
-        covered.computeIfAbsent(topic, t -> new ArrayDeque<>()).add(new Covered(alarm.evidence().from(), to, worst));
+    private void add(AlarmOutline alarm) {
+        long to = alarm.kind().equals(AlarmBook.RAISED) ? Long.MAX_VALUE : alarm.to();
+        Topic topic = Topic.of(alarm.source(), result.names);
+        covered.computeIfAbsent(topic, t -> new ArrayDeque<>()).add(new Covered(alarm.from(), to, alarm.worst()));
         order.add(topic);
         if (order.size() > MOST_EVENTS) {
             covered.computeIfPresent(order.remove(), (oldest, spans) -> {

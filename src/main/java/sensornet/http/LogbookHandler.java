@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import sensornet.internal.past.Past;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
@@ -63,18 +64,19 @@ public final class LogbookHandler implements HttpHandler {
         Deque<LogbookEvent> held = new ArrayDeque<>();
         out.write("[\n");
         try {
-            logbook.history(event -> {
-                if (wanted.test(event)) {
-                    held.add(event);
-                }
-                if (held.size() > Math.max(1, last)) {
-                    LogbookEvent oldest = held.remove();
-                    if (last == 0) {
-                        line(oldest, true, out);
+            if (last > 0) {
+                held.addAll(Past.ask(logbook, past -> past.last(0, Long.MAX_VALUE, wanted, last)));
+            } else {
+                logbook.history(event -> {
+                    if (wanted.test(event)) {
+                        held.add(event);
                     }
-                }
-                return true;
-            });
+                    if (held.size() > 1) {
+                        line(held.remove(), true, out);
+                    }
+                    return true;
+                });
+            }
             while (!held.isEmpty()) {
                 line(held.remove(), !held.isEmpty(), out);
             }

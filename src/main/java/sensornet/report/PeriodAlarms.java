@@ -2,6 +2,7 @@ package sensornet.report;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import sensornet.alarm.Alarm;
 import sensornet.alarm.AlarmRecords;
@@ -20,10 +21,11 @@ final class PeriodAlarms {
 
     PeriodAlarms(Logbook logbook, List<NamedSensor> sensors, ReportPeriod period) {
         Set<String> ids = sensors.stream().flatMap(sensor -> sensor.ids().stream()).collect(Collectors.toSet());
-        List<PastAlarm> last = AlarmRecords.history(logbook, alarm -> ids.contains(alarm.source().sensor()) && start(alarm) < period.to(),
-                MAX_ALARMS);
+        Predicate<PastAlarm> reachesPeriod = past -> end(past) > period.from();
+        List<PastAlarm> last = AlarmRecords.outlines(logbook, alarm -> ids.contains(alarm.source().sensor()) && start(alarm) < period.to(),
+                MAX_ALARMS, reachesPeriod);
         isCut = last.size() == MAX_ALARMS && start(last.get(0).alarm()) > period.from();
-        alarms = last.stream().filter(past -> end(past) > period.from()).toList();
+        alarms = last.stream().filter(reachesPeriod).toList();
     }
 
     /** On the sensor's clock where that is known, as the readings are. */

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import sensornet.export.table.Intervals;
+import sensornet.internal.past.Past;
 import sensornet.logbook.Edit;
 import sensornet.logbook.EventId;
 import sensornet.logbook.Logbook;
@@ -27,22 +27,46 @@ record Tenure(LogbookEvent put, long from, long to, String endedBy) {
 
     /** Reads the logbook's file. The result is in the order of the logbook. */
     static List<Tenure> all(Logbook logbook, Set<String> kinds, long now) {
-        Map<LogbookEvent, Long> times = new TreeMap<>(LogbookEvent.ORDER);
-        long[] believed = {0};
-        Predicate<LogbookEvent> reader = event -> {
-            // One with an impossible time gets that of the event that arrived before it.
-            believed[0] = event.timeMs() >= FIRST && event.timeMs() <= now + Intervals.DAY ? event.timeMs() : believed[0];
-            if (kinds.contains(event.kind())) {
-                times.putIfAbsent(event, Math.min(now, believed[0]));
+        return Past.ask(logbook, past -> {
+            BelievedTimes believed = new BelievedTimes(past, now);
+            past.each(Past.Index.of(kinds), entry -> believed.add(entry.event(), entry.position()));
+            Set<EventId> inForce = new HashSet<>();
+            for (LogbookEvent event : kinds.stream().flatMap(kind -> logbook.all(kind).stream()).toList()) {
+                inForce.add(event.id());
+                believed.add(event, Long.MAX_VALUE); // it may not have reached the disk
             }
-            return true;
-        };
-        logbook.history(reader);
-        Set<EventId> inForce = new HashSet<>();
-        for (LogbookEvent event : kinds.stream().flatMap(kind -> logbook.all(kind).stream()).toList()) {
-            inForce.add(event.id());
-            reader.test(event); // it may not have reached the disk
+            return of(believed.times, inForce, now);
+        });
+    }
+
+    /** Gives events their times. One with an impossible time gets that of the event that arrived before it, of whatever kind. */
+    private static final class BelievedTimes {
+        private final Map<LogbookEvent, Long> times = new TreeMap<>(LogbookEvent.ORDER);
+        private final Past past;
+        private final long now;
+        /** The last possible time up to the position. */
+        private long believed;
+        private long position;
+
+        BelievedTimes(Past past, long now) {
+            this.past = past;
+            this.now = now;
         }
+
+        /** In the order of arrival, so that no part of the file is searched twice. */
+        void add(LogbookEvent event, long at) {
+            believed = isPossible(event) ? event.timeMs()
+                    : past.last(position, at, this::isPossible, 1).stream().map(LogbookEvent::timeMs).findAny().orElse(believed);
+            position = at;
+            times.putIfAbsent(event, Math.min(now, believed));
+        }
+
+        private boolean isPossible(LogbookEvent event) {
+            return event.timeMs() >= FIRST && event.timeMs() <= now + Intervals.DAY;
+        }
+    }
+
+    private static List<Tenure> of(Map<LogbookEvent, Long> times, Set<EventId> inForce, long now) {
         Map<EventId, Tenure> tenures = new LinkedHashMap<>();
         times.forEach((event, time) -> {
             for (EventId replaced : event.replaces()) {

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
+import sensornet.internal.past.Past;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
@@ -55,9 +57,11 @@ public record Calibration(String id, Optional<BigDecimal> offset, Optional<Local
 
     /** Every change, the oldest first. Reads the logbook's file. */
     public static List<Calibration> history(Logbook logbook) {
-        List<LogbookEvent> events = new ArrayList<>();
-        logbook.history(event -> !event.kind().equals(KIND) || events.add(event));
-        return events.stream().sorted(LogbookEvent.ORDER).map(Calibration::of).toList();
+        return Past.ask(logbook, past -> {
+            List<LogbookEvent> events = new ArrayList<>();
+            past.each(Past.Index.of(Set.of(KIND)), entry -> events.add(entry.event()));
+            return events.stream().sorted(LogbookEvent.ORDER).map(Calibration::of).toList();
+        });
     }
 
     public boolean isRemoved() {

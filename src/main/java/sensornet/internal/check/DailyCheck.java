@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import sensornet.internal.past.Past;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
@@ -17,6 +19,7 @@ import sensornet.logbook.LogbookEvent;
 public record DailyCheck(long at, String by) {
     public static final String KIND = "check";
     private static final String KEY = "newest";
+    private static final Past.Index<Long> TIMES = new Past.Index<>(Set.of(KIND), event -> of(event).map(DailyCheck::at));
 
     public Edit edit() {
         return Edit.put(KIND, KEY, Map.of("at", Long.toString(at), "by", by, Edit.SUMMARY, "Checked by " + by));
@@ -34,11 +37,14 @@ public record DailyCheck(long at, String by) {
 
     /** Those from {@code from} up to before {@code to}, oldest first. Reads the logbook's file. */
     public static List<DailyCheck> between(Logbook logbook, long from, long to) {
-        List<DailyCheck> checks = new ArrayList<>();
-        logbook.history(event -> {
-            of(event).filter(check -> check.at >= from && check.at < to).ifPresent(checks::add);
-            return true;
+        return Past.ask(logbook, past -> {
+            List<DailyCheck> checks = new ArrayList<>();
+            past.each(TIMES, entry -> {
+                if (entry.outline() >= from && entry.outline() < to) {
+                    of(entry.event()).ifPresent(checks::add);
+                }
+            });
+            return checks.stream().distinct().sorted(Comparator.comparingLong(DailyCheck::at)).toList();
         });
-        return checks.stream().distinct().sorted(Comparator.comparingLong(DailyCheck::at)).toList();
     }
 }

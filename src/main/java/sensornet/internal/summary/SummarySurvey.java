@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.alarm.Alarm;
 import sensornet.alarm.AlarmRecords;
@@ -87,11 +88,15 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
     /** The newest first. */
     private List<PastAlarm> ended() {
         long checked = DailyCheck.newest(source.logbook()).map(DailyCheck::at).orElse(0L);
-        return AlarmRecords.history(source.logbook(), alarm -> alarm.since() < to, MAX_ALARMS).stream()
-                .filter(past -> past.ending() != null).filter(past -> {
-                    long end = past.ending().since() + past.ending().lastedMs();
-                    return end >= from || past.alarm().source().kind() == Alarm.Kind.LIMIT && past.acknowledgements().isEmpty()
-                            && end > Math.max(checked, to - UNSEEN_MS);
-                }).sorted(Comparator.comparingLong(past -> -past.alarm().since())).toList();
+        Predicate<PastAlarm> isTold = past -> {
+            if (past.ending() == null) {
+                return false;
+            }
+            long end = past.ending().since() + past.ending().lastedMs();
+            return end >= from || past.alarm().source().kind() == Alarm.Kind.LIMIT && past.acknowledgements().isEmpty()
+                    && end > Math.max(checked, to - UNSEEN_MS);
+        };
+        return AlarmRecords.outlines(source.logbook(), alarm -> alarm.since() < to, MAX_ALARMS, isTold).stream().filter(isTold)
+                .sorted(Comparator.comparingLong(past -> -past.alarm().since())).toList();
     }
 }

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.imports.send.ImportedSpans;
+import sensornet.internal.past.Past;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
@@ -112,16 +113,18 @@ public final class OldImports {
 
     /** The declarations and ranges with such an id, in force or not. One reader at a time, since each may take some megabytes. */
     private synchronized List<LogbookEvent> read(Predicate<String> isWanted) {
-        Map<String, LogbookEvent> byKey = new LinkedHashMap<>();
-        logbook.history(event -> {
-            if ((event.kind().equals(PastImport.KIND) || event.kind().equals(CounterRange.KIND)) && event.action() == Edit.Action.PUT
-                    && isWanted.test(PastImport.idOf(event))) {
-                byKey.merge(event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
-                if (byKey.size() > MOST_READ) {
-                    byKey.remove(byKey.keySet().iterator().next());
+        Map<String, LogbookEvent> byKey = Past.ask(logbook, past -> {
+            Map<String, LogbookEvent> found = new LinkedHashMap<>();
+            past.each(Past.Index.of(Set.of(PastImport.KIND, CounterRange.KIND)), entry -> {
+                LogbookEvent event = entry.event();
+                if (event.action() == Edit.Action.PUT && isWanted.test(PastImport.idOf(event))) {
+                    found.merge(event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
+                    if (found.size() > MOST_READ) {
+                        found.remove(found.keySet().iterator().next());
+                    }
                 }
-            }
-            return true;
+            });
+            return found;
         });
         PastImport.eventsInForce(logbook).stream().filter(event -> isWanted.test(PastImport.idOf(event)))
                 .forEach(event -> byKey.put(event.key(), event));

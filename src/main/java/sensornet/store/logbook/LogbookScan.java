@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 import sensornet.internal.file.LiveFiles;
+import sensornet.internal.past.Past;
 import sensornet.logbook.LogbookEvent;
 import sensornet.store.DiskFile;
 import sensornet.store.file.FileView;
@@ -28,6 +29,11 @@ public record LogbookScan(long events, long damagedLines, long firstDamage) {
         } catch (NoSuchFileException e) {
             return new LogbookScan(0, 0, -1);
         }
+    }
+
+    /** No API. Answers questions about the logbook in a peer's directory, and keeps in memory what makes the next ones cheap. */
+    public static Past.Indexed index(Path directory) {
+        return new LogbookIndex(directory, LogbookIndex.MOST_LINES);
     }
 
     public static LogbookScan of(DiskFile file, Predicate<LogbookEvent> reader) throws IOException {

@@ -1,0 +1,44 @@
+package sensornet.internal.past;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+
+/** The past of a logbook without an index, as in the simulation: each call reads all events. A position counts them. */
+record ScannedPast(Logbook logbook) implements Past {
+    @Override
+    public <T> void each(Index<T> index, Consumer<Entry<T>> taker) {
+        scan((event, position) -> {
+            if (index.kinds().contains(event.kind())) {
+                index.outline().apply(event).ifPresent(outline -> taker.accept(new Entry<>(outline, position, () -> event)));
+            }
+        });
+    }
+
+    @Override
+    public List<LogbookEvent> last(long from, long to, Predicate<LogbookEvent> wanted, int most) {
+        Deque<LogbookEvent> found = new ArrayDeque<>();
+        scan((event, position) -> {
+            if (position >= from && position < to && wanted.test(event)) {
+                found.add(event);
+            }
+            if (found.size() > most) {
+                found.remove();
+            }
+        });
+        return List.copyOf(found);
+    }
+
+    private void scan(ObjLongConsumer<LogbookEvent> reader) {
+        long[] position = {0};
+        logbook.history(event -> {
+            reader.accept(event, position[0]++);
+            return true;
+        });
+    }
+}

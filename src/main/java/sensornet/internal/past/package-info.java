@@ -1,0 +1,2 @@
+/** Questions about the logbook's history that read only the events they need. See "Questions about the past" in docs/protocol.md. */
+package sensornet.internal.past;
