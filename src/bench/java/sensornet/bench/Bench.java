@@ -39,6 +39,7 @@ public final class Bench {
         SECTIONS.put("crowd", Crowd::run);
         SECTIONS.put("growth", Growth::run);
         SECTIONS.put("history", HistoryLength::run);
+        SECTIONS.put(LogbookYears.SECTION, LogbookYears::run);
         SECTIONS.put("sensors", SensorCount::run);
         SECTIONS.put("join", LateJoin::run);
         SECTIONS.put("flood", LongFlood::run);

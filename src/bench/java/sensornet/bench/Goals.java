@@ -43,6 +43,7 @@ final class Goals {
         g.smallBoards();
         g.manyPeers();
         g.longHistory();
+        g.longLogbook();
         g.devices();
         return g.goals;
     }
@@ -183,6 +184,15 @@ final class Goals {
         add(new Goal("... without their own time", get("single, no time", "over HTTP"), 2_000, false, "/s", ""));
         atLeast(0.5, get("batches, CSV", "ratio"), "batches over HTTP: ratio to stdin, CSV");
         atLeast(0.5, get("batches, InfluxDB", "ratio"), "... InfluxDB's lines");
+    }
+
+    private void longLogbook() {
+        section = LogbookYears.SECTION;
+        List<String> columns = new ArrayList<>(List.of(LogbookYears.START));
+        List.of(LogbookYears.REPORT, LogbookYears.SUMMARY, LogbookYears.ALARMS)
+                .forEach(question -> columns.addAll(List.of(question, question + LogbookYears.AGAIN)));
+        columns.forEach(column -> atMost(1.5, "", ratio(column, LogbookYears.row("ours", 10), LogbookYears.row("ours", 1)),
+                "ten years of logbook, ratio to one: " + column));
     }
 
     private void longHistory() {

@@ -82,7 +82,7 @@ final class YearOnDisk {
     }
 
     private void prepare() throws Exception {
-        YearRecord.write(directory(0), minutes);
+        YearRecord.write(directory(0), YearRecord.START, minutes);
         Node peer = start(0);
         group.awaitView();
         get(DAILY); // builds the indexes, which a peer that has run for so long has

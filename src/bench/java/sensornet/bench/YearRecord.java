@@ -33,7 +33,7 @@ final class YearRecord {
     private YearRecord() {
     }
 
-    static void write(Path directory, int minutes) throws IOException {
+    static void write(Path directory, Instant start, int minutes) throws IOException {
         AtomicLong nanos = new AtomicLong(); // by the real clock this is a flood, and nothing would be compressed
         Store store = new Store(new RealDisk(Files.createDirectories(directory)), true, false, nanos::get, System::currentTimeMillis);
         store.open();
@@ -41,7 +41,7 @@ final class YearRecord {
         Random random = new Random(1);
         for (int minute = 0; minute < minutes; minute++) {
             long first = 1L + minute * SENSORS.size();
-            Run run = new Run(HOST, first, SENSORS.size(), readings(minute, random));
+            Run run = new Run(HOST, first, SENSORS.size(), readings(start.plusSeconds(60L * minute), random));
             store.execute(new StoreOp.Append(new Entries(first, run)), null);
             if (minute % MINUTES_AT_ONCE == 0 || minute == minutes - 1) {
                 store.execute(new StoreOp.Commit(run.lastN()), null);
@@ -56,8 +56,8 @@ final class YearRecord {
         store.close();
     }
 
-    private static byte[] readings(int minute, Random random) {
-        String time = START.plusSeconds(60L * minute).toString();
+    private static byte[] readings(Instant minute, Random random) {
+        String time = minute.toString();
         StringJoiner run = new StringJoiner(";");
         for (int i = 0; i < SENSORS.size(); i++) {
             run.add("DATA|" + SENSORS.get(i) + "|" + time + "|" + BigDecimal.valueOf(300L * i - 3_000 + random.nextInt(300), 2)
