@@ -39,7 +39,8 @@ final class DiskFindings {
                     "its card or disk may be worn: replace it, unless a power cut explains this"));
         }
         if (isSlow.getAsBoolean()) {
-            found.add(Finding.trouble("disk_slow", host, "host " + host + " needs over a second for a write, which delays readings and alarms",
+            found.add(Finding.trouble("disk_slow", host,
+                    "host " + host + " needs over a second for a write, which delays readings and alarms",
                     "replace its card or disk, or stop what else keeps it busy"));
         }
         return found;

@@ -29,7 +29,7 @@ class RehearsalIT {
                 throw new UncheckedIOException(e);
             }
         });
-        PeerProcess refused = peers.startPlain("a", List.of("--quorum", "2", "--join-timeout", "60s"));
+        PeerProcess refused = peers.start("a", "--quorum", "2");
         assertEquals(1, refused.exitCode());
         assertEquals(1, refused.stderr().size());
     }

@@ -48,8 +48,8 @@ class WornCardIT {
 
     private static List<String> subjects(PeerProcess asked, String kind) {
         try {
-            return new PeerClient(new HttpText(null), asked.httpAddress(), 30_000).get(FindingList.PATH, PeerClient::findings).all().stream()
-                    .filter(each -> each.kind().equals(kind)).map(Finding::subject).sorted().toList();
+            return new PeerClient(new HttpText(null), asked.httpAddress(), 30_000).get(FindingList.PATH, PeerClient::findings).all()
+                    .stream().filter(each -> each.kind().equals(kind)).map(Finding::subject).sorted().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -82,10 +82,11 @@ class WornCardIT {
             Files.write(source, text.readAllBytes());
         }
         Commands.assumeWorks("cc", "-O2", "-shared", "-fPIC", "-o", library.toString(), source.toString());
-        List<String> env = Stream.concat(Stream.of("env", "LD_PRELOAD=" + library, "CARD=" + file(id, "")), Stream.of(environment)).toList();
+        List<String> env = Stream.concat(Stream.of("env", "LD_PRELOAD=" + library, "CARD=" + file(id, "")), Stream.of(environment))
+                .toList();
+        Stream<String> own = Stream.of("--sensor", "stdin", "--keep-data", "--broadcast-port", "" + peers.broadcastPort());
         return peers.startAt(peers.dir().resolve("data"), id, new PeerProcess.Launch(env, PeerProcess.Launch.PLAIN.jvm()),
-                Stream.concat(options.stream(), Stream.of("--sensor", "stdin", "--keep-data", "--broadcast-port", "" + peers.broadcastPort()))
-                        .toList());
+                Stream.concat(options.stream(), own).toList());
     }
 
     @Test

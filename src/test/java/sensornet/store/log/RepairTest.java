@@ -63,7 +63,8 @@ class RepairTest {
             int who = random.nextInt(3);
             Identity origin = List.of(A, B, new Identity("c", 1 + i / 80)).get(who);
             String[] payloads = LongStream.rangeClosed(last + 1, last + 1 + random.nextInt(3))
-                    .mapToObj(n -> payload("s" + who, n) + (who != 1 ? "" : n % 3 == 0 ? "|co2=4|lux=" + n : "|lux=1")).toArray(String[]::new);
+                    .mapToObj(n -> payload("s" + who, n) + (who != 1 ? "" : n % 3 == 0 ? "|co2=4|lux=" + n : "|lux=1"))
+                    .toArray(String[]::new);
             f.append(last + 1, run(origin, counters.getOrDefault(origin, 0L) + 1, payloads));
             counters.merge(origin, (long) payloads.length, Long::sum);
             last += payloads.length;
@@ -206,7 +207,8 @@ class RepairTest {
         SealedFiles.Part part = parts().get(2);
         f.disk.remove(part.name());
         for (String name : rows.keySet()) {
-            f.disk.put(name, f.text(name).replace("," + part.last() + ".50,", "," + part.last() + ".51,").getBytes(StandardCharsets.US_ASCII));
+            f.disk.put(name, f.text(name).replace("," + part.last() + ".50,", "," + part.last() + ".51,")
+                    .getBytes(StandardCharsets.US_ASCII));
         }
         assertNotEquals(rows, f.actualCsv());
         assertEquals(part.first() - 1, f.reopen().log().last());
