@@ -21,6 +21,7 @@ import sensornet.base.TimerThread;
 import sensornet.group.Effects;
 import sensornet.group.Settings;
 import sensornet.internal.calibration.TemperatureOffsets;
+import sensornet.internal.file.DamageReports;
 import sensornet.internal.file.FileHeld;
 import sensornet.internal.host.ExitMarks;
 import sensornet.internal.host.Programs;
@@ -47,6 +48,7 @@ import sensornet.store.DataDirectory;
 import sensornet.store.Store;
 import sensornet.store.StoreThread;
 import sensornet.store.TimedDisk;
+import sensornet.store.log.Journal;
 import sensornet.tls.ExpiryWatch;
 import sensornet.tls.GroupKey;
 import sensornet.wire.Message;
@@ -178,8 +180,8 @@ public final class Peer {
                 config.archive() == null ? null : new Archive(config.archive(), config.peerDir(), config.peerId()));
         DiskFindings card = new DiskFindings(config.peerId(), disk::isSlow, System::nanoTime);
         store.onDamage(card::onDamage);
-        Recovered recovered = store.open(config.settings().options().keepForMs());
-        checked.start();
+        LoneMark lone = new LoneMark(config.peerDir());
+        Recovered recovered = open(store, lone);
         logbookFile = new PeerLogbook(config.peerDir(), card::onDamage);
         Member self = whereabouts.network().self();
         LOG.info("Listening on {}, group {}, {} readings from before in {}", self.address(),
@@ -191,6 +193,7 @@ public final class Peer {
         protocol = new PeerProtocol(settings, self, recovered, new RealEffects(),
                 clock, new Random());
         protocol.group().addListener(() -> firstView.complete(true));
+        lone.follow(protocol.group());
         timer = new TimerThread(this::tick, protocol::restMs);
         storeThread = new StoreThread(store, protocol);
         space = new DiskSpace(config.peerDir(), this::heldForForecast, config.keepFor());
@@ -219,6 +222,20 @@ public final class Peer {
         hasStarted = true;
         measure();
         watchdog.ready(this::stalledPart);
+    }
+
+    private Recovered open(Store store, LoneMark lone) throws IOException {
+        boolean isNew = !disk.exists(Journal.NAME);
+        if (lone.isSet()) {
+            store.wasAlwaysAlone();
+        }
+        Recovered recovered = store.open(config.settings().options().keepForMs());
+        if (config.keepData() && isNew && recovered.log().last() == 0) {
+            lone.set();
+        }
+        checked.start();
+        DamageReports.listen(config.peerDir().resolve(Journal.NAME), store::checkSoon);
+        return recovered;
     }
 
     /** What tells this group from another of the same name; one for each key. Certificates show a fingerprint to anybody, too. */
@@ -375,6 +392,7 @@ public final class Peer {
         }
         if (checked != null) {
             checked.close();
+            DamageReports.stopListening(config.peerDir().resolve(Journal.NAME));
         }
         if (logbookFile != null) {
             logbookFile.close();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import sensornet.group.GroupView;
+import sensornet.internal.file.DamageReports;
 import sensornet.internal.health.Finding;
 import sensornet.internal.past.IndexedLogbook;
 import sensornet.logbook.EventLog;
@@ -50,6 +51,8 @@ final class PeerLogbook implements AutoCloseable {
                 throw new UncheckedIOException(e.getMessage(), e);
             }
         });
+        thread.onRepaired(logbook::onRepaired);
+        DamageReports.listen(directory.resolve(LogbookFile.NAME), thread::checkSoon);
         thread.start(logbook::onStored, logbook::onRead);
         return new IndexedLogbook(logbook, LogbookScan.index(directory));
     }
@@ -81,6 +84,7 @@ final class PeerLogbook implements AutoCloseable {
 
     @Override
     public void close() {
+        DamageReports.stopListening(directory.resolve(LogbookFile.NAME));
         thread.close();
     }
 }

@@ -18,6 +18,8 @@ public final class EventLog {
     private final LogbookState state = new LogbookState();
     private final List<List<IdRange>> fullBlocks = new ArrayList<>();
     private IdSet lastBlock = new IdSet();
+    /** The events that the file has, or is about to get. These are those of the state, unless the file has lost some. */
+    private IdSet held = state.ids();
     /** The events from {@link #stored} on, as text. */
     private final Deque<String> unwritten = new ArrayDeque<>();
     private long unwrittenBytes;
@@ -30,8 +32,12 @@ public final class EventLog {
      * @return false if it was there already; then it takes no position, and must be taken out of the file
      */
     public boolean recover(LogbookEvent event) {
-        if (!state.add(event)) {
+        if (held.contains(event.id())) {
             return false;
+        }
+        state.add(event);
+        if (held != state.ids()) {
+            held.add(event.id());
         }
         digest += mix(mix(event.id().origin()) + event.id().counter());
         lastBlock.add(event.id());
@@ -57,6 +63,18 @@ public final class EventLog {
         unwritten.add(text);
         unwrittenBytes += text.length();
         return true;
+    }
+
+    /** The file has only the events of {@code left} now. The others count as missing, and get another position when they come again. */
+    void keepOnly(EventLog left) {
+        unwritten.forEach(text -> left.recover(EventText.decode(text)));
+        held = new IdSet();
+        left.held.ranges(0, Integer.MAX_VALUE).forEach(held::add);
+        digest = left.digest;
+    }
+
+    IdSet held() {
+        return held;
     }
 
     void onStored(long position) {
@@ -99,12 +117,12 @@ public final class EventLog {
         return batch.events();
     }
 
-    /** A position before which every event of the origins {@code from} to {@code to} (unsigned) is in {@code held}. */
-    long firstMissing(IdSet held, long from, long to) {
+    /** A position before which every event of the origins {@code from} to {@code to} (unsigned) is in {@code theirs}. */
+    long firstMissing(IdSet theirs, long from, long to) {
         for (int block = 0; block <= fullBlocks.size(); block++) {
             for (IdRange range : block < fullBlocks.size() ? fullBlocks.get(block) : lastBlock.ranges(0, BLOCK)) {
                 boolean isAsked = Long.compareUnsigned(from, range.origin()) <= 0 && Long.compareUnsigned(range.origin(), to) <= 0;
-                if (isAsked && !held.containsAll(range)) {
+                if (isAsked && !theirs.containsAll(range)) {
                     return (long) block * BLOCK;
                 }
             }

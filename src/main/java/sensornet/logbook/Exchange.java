@@ -73,6 +73,11 @@ final class Exchange {
         putOffRetry();
     }
 
+    /** An exchange with the same partner that begins by comparing the logs. */
+    Exchange anew() {
+        return new Exchange(group, replication, log, partner);
+    }
+
     /** Whether this peer holds all that the partner and those behind it held when the view began, or waits for that no more. */
     boolean isCaughtUp() {
         return complete || givenUp;
@@ -112,7 +117,7 @@ final class Exchange {
     /** Sends the request that is due now, or sends it again. */
     void request() {
         if (comparing) {
-            List<IdRange> page = log.state().ids().ranges(comparingFrom, PAGE);
+            List<IdRange> page = log.held().ranges(comparingFrom, PAGE);
             long to = page.size() < PAGE ? LAST_ORIGIN : page.get(PAGE - 1).origin();
             group.send(partner, new Message.LogbookHave(view, log.digest(), comparingFrom, to, page));
         } else {
@@ -186,6 +191,7 @@ final class Exchange {
         if (m.fromOrigin() == 0 && m.digest() == log.digest()) {
             group.send(partner, new Message.LogbookStart(view, 0, LAST_ORIGIN, log.end()));
         } else {
+            echoTo = echoFrom; // the partner may have lost what it once sent
             IdSet held = new IdSet();
             m.ranges().forEach(held::add);
             long position = log.firstMissing(held, m.fromOrigin(), m.toOrigin());

@@ -82,6 +82,11 @@ public final class LogbookState {
                 .sorted(LogbookEvent.ORDER).toList();
     }
 
+    /** All puts that nothing has replaced, in the order of the logbook. */
+    List<LogbookEvent> puts() {
+        return values.values().stream().flatMap(keys -> keys.values().stream()).flatMap(List::stream).sorted(LogbookEvent.ORDER).toList();
+    }
+
     IdSet ids() {
         return ids;
     }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -114,19 +115,26 @@ public final class Replication implements ViewListener {
     }
 
     private LogbookEvent make(long timeMs, String author, Edit edit) {
+        LogbookEvent event = next(timeMs, author, edit);
+        add(event, EventText.encode(event));
+        return event;
+    }
+
+    private LogbookEvent next(long timeMs, String author, Edit edit) {
         EventId id = new EventId(origin, ++counter);
         while (log.state().ids().contains(id)) { // only a faulty peer can have sent it
             id = new EventId(origin, ++counter);
         }
         long time = Math.max(0, Math.min(timeMs, EventText.MAX_NUMBER));
-        LogbookEvent event = log.state().next(id, time, group.self().id(), author, edit);
-        add(event, EventText.encode(event));
-        return event;
+        return log.state().next(id, time, group.self().id(), author, edit);
     }
 
     private void add(LogbookEvent event, String text) {
+        boolean isNews = !log.state().ids().contains(event.id());
         if (log.add(event, text)) {
-            listeners.forEach(listener -> effects.announce(() -> listener.onEvent(event)));
+            if (isNews) {
+                listeners.forEach(listener -> effects.announce(() -> listener.onEvent(event)));
+            }
             effects.write(text);
         }
     }
@@ -185,6 +193,36 @@ public final class Replication implements ViewListener {
     public void onStored(long position) {
         log.onStored(position);
         advance();
+    }
+
+    /**
+     * No API. The file has lost events, and has those of {@code left}. What is in force is written again from memory. For the rest, this
+     * peer compares its log with its partners' anew, as at the beginning of a view.
+     */
+    public void onRepaired(EventLog left, long timeMs) {
+        log.keepOnly(left);
+        List<LogbookEvent> inForce = log.state().puts();
+        for (LogbookEvent put : inForce) {
+            if (left.recover(put)) {
+                add(put, EventText.encode(put));
+            }
+        }
+        if (exchanges.isEmpty()) { // nobody may have the event that replaced a put, which would count again after a start
+            Set<LogbookEvent> stay = Set.copyOf(inForce);
+            left.state().puts().stream().filter(put -> !stay.contains(put)).forEach(put -> removeAgain(put, timeMs));
+        }
+        for (Map<Identity, Exchange> some : List.of(exchanges, bypasses)) {
+            some.replaceAll((partner, old) -> old.anew());
+            some.values().forEach(exchange -> exchange.repeat(true));
+        }
+        advance();
+    }
+
+    /** It names only that put, so a later one of the same key stays in force. */
+    private void removeAgain(LogbookEvent put, long timeMs) {
+        LogbookEvent all = next(timeMs, "", Edit.remove(put.kind(), put.key()));
+        LogbookEvent one = new LogbookEvent(all.id(), all.clock(), all.timeMs(), all.host(), "", List.of(put.id()), all.edit());
+        add(one, EventText.encode(one));
     }
 
     public void onLinkRestored(Identity peer) {

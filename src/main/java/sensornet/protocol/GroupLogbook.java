@@ -91,6 +91,11 @@ public final class GroupLogbook implements Logbook {
         protocol.event(false, () -> replication.onStored(position));
     }
 
+    /** No API. See {@link Replication#onRepaired}. */
+    public void onRepaired(EventLog left) {
+        protocol.event(false, () -> replication.onRepaired(left, wallClock.getAsLong()));
+    }
+
     /** Hands over the result of {@link LogbookEffects#read}. */
     public void onRead(Consumer<List<String>> done, List<String> events) {
         protocol.event(false, () -> done.accept(events));

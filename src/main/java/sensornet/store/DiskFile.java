@@ -25,6 +25,16 @@ public interface DiskFile extends AutoCloseable, CsvHeader.Source {
     /** Makes the content survive a power cut. A second thread may call this while the first one writes. */
     void force() throws IOException;
 
+    /** No API. The same file for reading, in which a sector that the disk refuses reads as empty lines. Closing it closes this. */
+    default DiskFile salvaged() {
+        return salvaged(() -> { });
+    }
+
+    /** No API. @param onError run for each such sector */
+    default DiskFile salvaged(Runnable onError) {
+        return new SalvagedFile(this, onError);
+    }
+
     @Override
     void close() throws IOException;
 }

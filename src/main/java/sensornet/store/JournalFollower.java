@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import sensornet.internal.file.DamageReports;
 import sensornet.internal.file.LiveFiles;
 import sensornet.model.Base;
 import sensornet.store.csv.Row;
@@ -51,6 +52,8 @@ public final class JournalFollower implements Closeable {
     private final Payloads payloads = new Payloads();
     private long next;
     private String origin;
+    /** An error of the sink, such as a client that has gone, says nothing about the disk. */
+    private boolean isInSink;
     /** Where a line starts that is at or before the one with {@link #next}; -1 if it has to be looked for. */
     private long offset = -1;
 
@@ -120,6 +123,18 @@ public final class JournalFollower implements Closeable {
 
     /** As {@link #read}, without making text of the fields. */
     public void readParsed(long upTo, int maxRows, PayloadSink sink) throws IOException {
+        try {
+            readOn(upTo, maxRows, sink);
+        } catch (IOException e) {
+            if (!isInSink) {
+                DamageReports.report(directory.resolve(Journal.NAME));
+            }
+            throw e;
+        }
+    }
+
+    private void readOn(long upTo, int maxRows, PayloadSink sink) throws IOException {
+        isInSink = false;
         if (next > upTo) {
             return;
         }
@@ -131,6 +146,10 @@ public final class JournalFollower implements Closeable {
         LineScanner scanner = new LineScanner(file, offset);
         while (left[0] > 0 && next <= upTo && scanner.next()) {
             if (!scanner.complete || !line.parse(scanner.buf, scanner.from, scanner.to)) {
+                if (scanner.complete) { // it is damaged, or a merge has moved the lines
+                    DamageReports.report(directory.resolve(Journal.NAME));
+                    open(); // a repair makes another file
+                }
                 offset = -1; // it was being written: look for it again next time
                 return;
             }
@@ -153,7 +172,9 @@ public final class JournalFollower implements Closeable {
         origin = new String(line.buf, line.identityFrom, line.identityTo - line.identityFrom, StandardCharsets.US_ASCII);
         payloads.forEach(line.first, line.buf, line.payloadFrom, line.payloadTo, next, to, (seq, row) -> {
             if (row.isReading()) {
+                isInSink = true;
                 sink.reading(seq, row);
+                isInSink = false;
             }
             left[0]--;
             next = seq + 1;

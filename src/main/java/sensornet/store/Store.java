@@ -60,6 +60,8 @@ public final class Store {
     private static final long NO_ROOM_NANOS = 600_000_000_000L;
     /** Twice a week, so that a round which has to wait for readings still ends within the week. */
     private static final long CHECK_NANOS = Duration.ofHours(84).toNanos();
+    /** The shortest time between two rounds: a reader reports the same damage at each try. */
+    private static final long SUSPECT_NANOS = Duration.ofSeconds(5).toNanos();
     private final Disk disk;
     private final boolean keepData;
     private final boolean fsync;
@@ -89,6 +91,8 @@ public final class Store {
     private long sealAt;
     /** When the newest round of checks began. */
     private long checkedAt;
+    private volatile boolean isSuspect;
+    private boolean wasAlone;
     /** The journal's last entry at the last call of {@link #tidy}. */
     private long lastSeen;
 
@@ -135,6 +139,17 @@ public final class Store {
     /** No API. @param listener told in a few words of each damage, and what became of it. Call it before {@link #open} */
     public void onDamage(Consumer<String> listener) {
         journal.onDamage(listener);
+        csv.onDamage(listener);
+    }
+
+    /** No API. Says that no other host has ever shared this record, so that rows which only the CSV files have come back. Before {@link #open}. */
+    public void wasAlwaysAlone() {
+        wasAlone = true;
+    }
+
+    /** No API. A reader has met a bad line: the next round of checks comes soon. Any thread. */
+    public void checkSoon() {
+        isSuspect = true;
     }
 
     /**
@@ -169,6 +184,9 @@ public final class Store {
         kept.open();
         boolean isFull = keepData && keepForMs > 0 && disk.free() < TrimGate.RESERVE;
         boolean whole = journal.open(isFull);
+        if (wasAlone && keepData && kept.isEmpty() && disk.free() >= TrimGate.RESERVE + journal.size()) { // kept readings may be these
+            journal.takeFurtherRows();
+        }
         time.open();
         if (isFull && whole && journal.last() > 0) {
             rescue(keepForMs);
@@ -547,7 +565,8 @@ public final class Store {
     }
 
     private boolean isSealing() {
-        if (nanos.getAsLong() - checkedAt >= CHECK_NANOS) {
+        if (nanos.getAsLong() - checkedAt >= (isSuspect ? SUSPECT_NANOS : CHECK_NANOS)) {
+            isSuspect = false;
             checkedAt = nanos.getAsLong();
             journal.checkAgain();
         }

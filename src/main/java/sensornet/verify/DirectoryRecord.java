@@ -286,8 +286,8 @@ public final class DirectoryRecord {
     private void checkJournal() throws IOException {
         JournalCheck journal = JournalCheck.of(path);
         if (journal.isDamaged()) {
-            problem("the journal is damaged after sequence " + journal.last() + "; a start with --keep-data moves aside what follows, and fetches "
-                    + "it from other peers");
+            problem("the journal is damaged after sequence " + journal.last() + "; a start with --keep-data repairs it from the CSV files, or fetches "
+                    + "the rest from other peers");
         } else if (journal.last() == 0 && rows > 0) {
             remark = "there is no journal, so a start with --keep-data moves these rows to a file orphaned-rows-1 and begins anew";
         }

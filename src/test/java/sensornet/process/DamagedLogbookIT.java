@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.json.JsonReader;
 import sensornet.notify.StandIn;
 
-/** A leader that cannot read its logbook's file passes no event to a host that comes. */
+/** A leader that can neither read nor repair its logbook's file passes no event to a host that comes. */
 class DamagedLogbookIT {
     private static final Duration PATIENCE = Duration.ofSeconds(180);
 
@@ -51,10 +52,11 @@ class DamagedLogbookIT {
             PeerProcess leader = Peers.awaitOneGroup(Peers.without(all, sender));
             leader.feed(freezer(-20));
             addRule(leader, "freezer above -15 for 1s");
+            Files.createDirectories(peers.dir().resolve("data/" + leader.id() + "/logbook.tmp/in-the-way-of-a-repair"));
             flipBit(leader);
             sender.resume();
             Peers.awaitOneGroup(all);
-            leader.awaitLogged("Cannot read the logbook for another peer");
+            leader.awaitLogged("Cannot repair the damaged logbook");
 
             leader.feed(freezer(-5));
             Await.until("the thaw is told", PATIENCE, () -> !keys(webhook).isEmpty());

@@ -2,13 +2,17 @@ package sensornet.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -126,7 +130,7 @@ class WornCardIT {
     }
 
     @Test
-    void theOnlyHostRepairsTheBeginningOfItsJournal() throws IOException {
+    void theOnlyHostRepairsItsJournalAndACopyDoesNotTakeItselfForTheOnlyOne() throws IOException {
         PeerProcess host = peers.start("a", "--keep-data");
         for (int rows = 9; rows <= 81; rows += 9) {
             host.feed(Readings.lines("freezer", rows - 8, rows));
@@ -141,8 +145,39 @@ class WornCardIT {
             Peers.awaitSameRows(rows, List.of(host));
             assertEquals(List.of("a"), subjects(host, "disk_damaged"));
         }
-        PeerProcess joiner = peers.start("b");
+        host.kill9();
+        Files.write(file("a", "journal"), new byte[4_096]);
+        host = peers.start("a", "--keep-data");
+        host.awaitLogged("has got " + rows + " further readings back");
+        Path copy = Files.createDirectory(peers.dir().resolve("data").resolve("copy"));
+        for (String name : List.of("alone", "keep-data", "freezer.csv")) {
+            Files.copy(file("a", name), copy.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        PeerProcess joiner = peers.start("copy", "--keep-data");
+        Peers.awaitOneGroup(List.of(host, joiner));
         Peers.awaitSameRows(rows, List.of(host, joiner));
+        assertFalse(joiner.logged("further readings back"));
+        assertFalse(Files.exists(file("a", "alone")));
+    }
+
+    @Test
+    void aRunningLeaderRepairsItsJournalAndItsLogbookForThoseWhoAsk() throws IOException {
+        PeerProcess leader = peers.start("b", "--keep-data");
+        leader.feed(Readings.lines("freezer", 1, 81));
+        Peers.awaitSameRows(81, List.of(leader));
+        assertEquals(0, Jar.run("alarm", "add", "freezer above 1000", "--data-dir", peers.dir().resolve("data").toString(), "--peer",
+                leader.httpAddress()).code());
+        flipBit(file("b", "journal"), 300);
+        flipBit(file("b", "logbook"), Files.readString(file("b", "logbook")).indexOf("above"));
+        try (InputStream stream = URI.create("http://" + leader.httpAddress() + "/readings?from=1&format=csv").toURL().openStream()) {
+            assertEquals(82, new String(stream.readAllBytes(), StandardCharsets.UTF_8).lines().count());
+            leader.awaitLogged("the journal was damaged, and is repaired");
+        }
+        PeerProcess joiner = peers.start("a");
+        Peers.awaitSameRows(81, List.of(leader, joiner));
+        Await.until("the new host has the rule", () -> Jar.run("alarm", "list", "--peer", joiner.httpAddress()).out().contains("above 1000"));
+        assertTrue(leader.logged("the logbook was damaged"));
+        Await.until("the card is named", () -> subjects(joiner, "disk_damaged").equals(List.of("b")));
     }
 
     @Test

@@ -50,6 +50,7 @@ final class Logbooks {
     private final List<BitSet> seen = new ArrayList<>();
     private final Map<Install, BitSet> heldAtInstall = new HashMap<>();
     private long messages;
+    private boolean isDamaged;
 
     Logbooks(Simulation sim, Rng rng) {
         this.sim = sim;
@@ -99,6 +100,11 @@ final class Logbooks {
     void lost(SimHost host) {
         disks.remove(host);
         latest.remove(host);
+    }
+
+    /** From now on, an event may come after those that follow from it. */
+    void onDamage() {
+        isDamaged = true;
     }
 
     /** The logbook of the process that runs there, or null. */
@@ -187,7 +193,8 @@ final class Logbooks {
         }
         int number = numberOf(event);
         check(!book.held.get(number), "logbook-once", book.peer + " writes " + event.id() + " twice");
-        check(contains(book.held, seen.get(number)), "logbook-causal", book.peer + " gets " + event.id() + " before its causes");
+        check(isDamaged || contains(book.held, seen.get(number)), "logbook-causal",
+                book.peer + " gets " + event.id() + " before its causes");
         return number;
     }
 

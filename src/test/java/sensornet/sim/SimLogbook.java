@@ -124,6 +124,20 @@ final class SimLogbook implements LogbookEffects {
         peer.call(() -> logbook.onStored(file.count()));
     }
 
+    /** The thread's check. What it finds lost is no longer held, and may come again, after its effects. */
+    void repair() throws IOException {
+        EventLog left = new EventLog();
+        BitSet sound = new BitSet();
+        if (file.repair(event -> sound.set(all.numberOf(event), left.recover(event)))) {
+            forced.andNot(sound);
+            held.andNot(forced);
+            forced.clear();
+            forced.or(sound);
+            all.onDamage();
+            peer.call(() -> logbook.onRepaired(left));
+        }
+    }
+
     /** The process dies while it writes: the disk stops somewhere in the batch. */
     void dieWriting(MemoryDisk disk) {
         disk.stopAfter(rng.below(3));

@@ -17,14 +17,22 @@ final class StoreOnDisk implements SimDisk {
     /** So few bytes that old entries are sealed within a run. */
     private static final int SEALED = 4_000;
     private final MemoryDisk disk;
+    private Store newest;
 
     StoreOnDisk(MemoryDisk disk) {
         this.disk = disk;
     }
 
+    /** Changes bytes of the journal under the running store, and has a reader report that. */
+    void rot(byte[] journal) {
+        disk.rot("journal", journal);
+        newest.checkSoon();
+    }
+
     @Override
     public OpenStore store(boolean keepData, boolean fsync, boolean longHistory, LongSupplier nanos, LongSupplier clock) {
         Store store = new Store(disk, keepData, fsync, nanos, clock, null, longHistory ? SEALED : 8 << 20);
+        newest = store;
         return new OpenStore() {
             @Override
             public Recovered open() throws IOException {

@@ -209,6 +209,11 @@ public class MemoryDisk implements Disk {
         files.put(name, node);
     }
 
+    /** Changes bytes of a file in place, so that a process which has it open reads them. */
+    public void rot(String name, byte[] sameLength) {
+        System.arraycopy(sameLength, 0, files.get(name).content, 0, files.get(name).size);
+    }
+
     /** All files as they are now, as a backup copies them. */
     public Map<String, byte[]> backup() {
         Map<String, byte[]> copy = new TreeMap<>();

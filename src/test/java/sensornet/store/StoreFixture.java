@@ -43,6 +43,9 @@ public final class StoreFixture {
     public long millis;
     /** For {@link #reopen}. */
     public long keepForMs;
+    public boolean wasAlone;
+    /** What the stores have said of damage. */
+    public final List<String> told = new ArrayList<>();
     public final RecordedEvents events = new RecordedEvents();
     public Store store;
     public Recovered recovered;
@@ -66,6 +69,10 @@ public final class StoreFixture {
     /** Without closing: as if the process had been killed. */
     public Recovered reopen() throws IOException {
         store = new Store(disk, true, fsync, () -> nanos, () -> millis, null, sealed);
+        store.onDamage(told::add);
+        if (wasAlone) {
+            store.wasAlwaysAlone();
+        }
         recovered = store.open(keepForMs);
         return recovered;
     }

@@ -152,7 +152,7 @@ public final class CsvCheck {
 
     /** Whether the first row is of another sensor than the file's name says. */
     private static boolean isOfAnother(Disk disk, String name, String sensor) throws IOException {
-        try (DiskFile file = disk.open(name)) {
+        try (DiskFile file = disk.open(name).salvaged()) {
             CsvHeader header = CsvHeader.read(file);
             byte[] front = new byte[LONGEST_FRONT];
             int length = header == null ? 0 : Math.max(0, file.read(header.length(), front, 0, front.length));
@@ -166,7 +166,7 @@ public final class CsvCheck {
             if (name.endsWith(REBUILT)) {
                 disk.delete(name);
             } else if (CsvName.matches(name)) {
-                try (DiskFile file = disk.open(name)) {
+                try (DiskFile file = disk.open(name).salvaged()) {
                     CsvHeader header = CsvHeader.read(file);
                     BytesKey sensor = BytesKey.of(CsvName.sensor(name));
                     Sensor s = new Sensor(name, file.size(), header == null ? List.of() : header.further(),
@@ -214,9 +214,12 @@ public final class CsvCheck {
         byte[] block = new byte[256 * 1024];
         for (Sensor s : existing) {
             try (DiskFile file = disk.open(s.file)) {
-                s.rebuild = s.actual > 0 && (s.crcAtActual != crc(file, s.known, block) || !isInOrder(s));
+                s.rebuild = s.actual > 0 && (s.crcAtActual != crc(file.salvaged(), s.known, block) || !isInOrder(s));
                 if (s.rebuild) {
                     changed.add(s.file);
+                    if (s.crcAtActual >= 0) { // an editor would hardly leave the length of whole rows
+                        csv.tellDamage();
+                    }
                 } else if (s.seqAtActual > s.lastWanted && s.lastWanted > 0) {
                     // The mark lagged behind the rows. They are written again when the group commits.
                     file.truncate(s.wanted);
@@ -303,7 +306,7 @@ public final class CsvCheck {
         csv.columns().cut(journal.committed());
         for (Sensor s : existing) {
             if (s.rebuild) {
-                try (DiskFile old = disk.open(s.file); DiskFile anew = disk.open(s.file + REBUILT)) {
+                try (DiskFile old = disk.open(s.file).salvaged(); DiskFile anew = disk.open(s.file + REBUILT)) {
                     orphans.takeFrom(s.file, old, anew);
                 }
             }

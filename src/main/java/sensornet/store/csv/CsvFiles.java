@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.csvfile.CsvHeader;
@@ -68,6 +69,7 @@ public final class CsvFiles implements Journal.ReadingSink {
 
     private final Disk disk;
     private final Columns columns;
+    private Consumer<String> damage = what -> { };
     private final Bytes name = new Bytes(80);
     private final BytesKey probe = new BytesKey();
     /** By file name. In the order in which files got their first row, so that a run can be repeated. */
@@ -373,10 +375,20 @@ public final class CsvFiles implements Journal.ReadingSink {
                 LOG.warn("{}: {} is damaged: it does not hold what was written. It is rebuilt from the journal, and the damaged file is "
                         + "kept as {}{}. Unless a program has edited it, replace this disk or card", disk, name, CsvName.sensor(name),
                         FileWatch.REPLACED);
+                tellDamage();
             }
         }
         forget(name);
         trim.leave(name);
+    }
+
+    /** No API. @param listener told in a few words of each damaged file */
+    public void onDamage(Consumer<String> listener) {
+        damage = listener;
+    }
+
+    void tellDamage() {
+        damage.accept("found a damaged CSV file, and rebuilds it from its journal");
     }
 
     /** Whether a reader has found other bytes in the file. If its length has changed too, that was a program and not the disk. */

@@ -182,7 +182,7 @@ public final class CsvNote {
         }
         Bytes found = new Bytes(1024);
         byte[] block = new byte[BLOCK];
-        try (DiskFile file = disk.open(NAME)) {
+        try (DiskFile file = disk.open(NAME).salvaged()) {
             for (int n = 0; n >= 0; n = file.read(found.size, block, 0, block.length)) {
                 found.put(block, 0, n);
             }
@@ -208,7 +208,7 @@ public final class CsvNote {
         if (disk.length(name) < Long.parseLong(line[1])) {
             return false;
         }
-        try (DiskFile file = disk.open(name)) {
+        try (DiskFile file = disk.open(name).salvaged()) {
             CsvHeader header = CsvHeader.read(file);
             List<String> further = header == null ? List.of() : header.further();
             SensorColumns known = new SensorColumns();

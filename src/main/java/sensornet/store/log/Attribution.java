@@ -2,6 +2,7 @@ package sensornet.store.log;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,8 @@ final class Attribution {
         int count = 0;
         for (int i = 0; i < payloads.length; i++) {
             Identity next = behind.get(sensors.get(i));
-            Identity origin = originOf(sensors.get(i), hole, next, toCome.merge(next, -1L, Long::sum), unknown);
+            toCome.merge(next, -1L, Long::sum);
+            Identity origin = originOf(sensors.get(i), hole, next, toCome, unknown);
             if (count > 0 && (!origin.equals(current) || run.size + payloads[i].length > Run.MAX_BYTES)) {
                 runs.add(finish(first + i, current, count, run));
                 count = 0;
@@ -97,21 +99,21 @@ final class Attribution {
                 .filter(origin -> origin.id().equals(host) && lacking(origin, hole) > 0).min(Identity::compareTo).orElse(unknown));
     }
 
-    /** @param left how many more readings follow whose sensors have the same origin behind the hole */
-    private Identity originOf(String sensor, Hole hole, Identity behind, long left, Identity unknown) {
+    /** @param toCome for each origin, how many more readings follow whose sensors it has behind the hole */
+    private Identity originOf(String sensor, Hole hole, Identity behind, Map<Identity, Long> toCome, Identity unknown) {
         Identity before = lastOrigin.get(sensor);
         if (lacking(before, hole) > 0) {
             return before;
         }
         boolean endsHere = before != null && !hole.nextCounter().containsKey(before);
-        if (lacking(behind, hole) > (endsHere ? left : 0)) { // after a restart, the last readings are those of the new origin
+        if (lacking(behind, hole) > (endsHere ? toCome.get(behind) : 0)) { // after a restart, the last readings are those of the new origin
             return behind;
         }
         if (endsHere) {
             return before;
         }
-        Identity other = hole.nextCounter().keySet().stream().filter(origin -> lacking(origin, hole) > 0).min(Identity::compareTo)
-                .orElse(unknown);
+        Identity other = hole.nextCounter().keySet().stream().filter(origin -> lacking(origin, hole) > 0).sorted()
+                .max(Comparator.comparingLong(origin -> lacking(origin, hole) - toCome.getOrDefault(origin, 0L))).orElse(unknown);
         lastOrigin.put(sensor, other);
         return other;
     }

@@ -29,7 +29,7 @@ public final class BaseFile {
         if (!disk.exists(NAME)) {
             return null;
         }
-        try (DiskFile file = disk.open(NAME)) {
+        try (DiskFile file = disk.open(NAME).salvaged()) {
             Base base = read(file);
             if (base == null) {
                 LOG.warn("{}: the file {} is damaged and is made anew", disk, NAME);

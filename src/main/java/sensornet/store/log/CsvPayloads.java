@@ -41,15 +41,21 @@ final class CsvPayloads {
 
     /** The payloads from {@code from} up to {@code to}, but at most {@link #WINDOW}; null unless each has exactly one row. */
     byte[][] window(long from, long to) throws IOException {
+        byte[][] found = found(from, to);
+        return Arrays.asList(found).contains(null) ? null : found;
+    }
+
+    /** The same, with null for each number that has no row, or several. */
+    byte[][] found(long from, long to) throws IOException {
         byte[][] found = new byte[(int) Math.min(WINDOW, to - from + 1)][];
         for (String name : disk.list()) {
             if (CsvName.matches(name) && disk.isUsable(name)) {
-                try (DiskFile file = new SalvagedFile(disk.open(name))) {
+                try (DiskFile file = disk.open(name).salvaged()) {
                     collect(file, CsvName.sensor(name).getBytes(StandardCharsets.US_ASCII), from, found);
                 }
             }
         }
-        return Arrays.stream(found).anyMatch(payload -> payload == null || payload == DISPUTED) ? null : found;
+        return Arrays.stream(found).map(payload -> payload == DISPUTED ? null : payload).toArray(byte[][]::new);
     }
 
     private void collect(DiskFile file, byte[] sensor, long from, byte[][] found) throws IOException {

@@ -2,12 +2,14 @@ package sensornet.store.log;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import sensornet.model.Base;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
 import sensornet.store.Disk;
+import sensornet.store.DiskFile;
 import sensornet.store.file.Bytes;
 import sensornet.store.file.LineScanner;
 import sensornet.store.file.SideFile;
@@ -44,7 +46,8 @@ final class GrowingRepair extends Refill {
 
     /** @param numbers of the lines before the first damage */
     static Result run(Disk disk, JournalNumbers numbers) throws IOException {
-        try (SalvagedFile text = new SalvagedFile(disk.open(Journal.NAME))) {
+        AtomicBoolean hadErrors = new AtomicBoolean();
+        try (DiskFile text = disk.open(Journal.NAME).salvaged(() -> hadErrors.set(true))) {
             boolean lacksHead = numbers.last() == 0;
             Head head = lacksHead ? Heads.ofGrowing(disk, text) : new Head(numbers.startBase(), numbers, numbers.begin());
             if (head == null) {
@@ -52,7 +55,7 @@ final class GrowingRepair extends Refill {
             }
             Holes found = Holes.in(text, head.begin(), head.base() == null ? 0 : head.base().seq(), null);
             List<Hole> holes = fillable(disk, found.all());
-            if (holes.isEmpty() && (lacksHead ? head.begin() == 0 : !text.hadErrors())) {
+            if (holes.isEmpty() && (lacksHead ? head.begin() == 0 : !hadErrors.get())) {
                 return Result.NOT_REPAIRED;
             }
             try (SideFile file = new SideFile(disk, Journal.NAME)) {
@@ -62,7 +65,7 @@ final class GrowingRepair extends Refill {
                 repair.run(text, head.begin(), end, holes);
                 file.copy(text, end);
                 file.finish();
-                return repair.isExact && !text.hadErrors() ? Result.EXACT : Result.INEXACT;
+                return repair.isExact && !hadErrors.get() ? Result.EXACT : Result.INEXACT;
             }
         }
     }

@@ -54,7 +54,10 @@ public final class Journal {
     private boolean hasRecords;
     private boolean dropsTorn;
     private boolean triedRepair;
+    private boolean toldPastRepair;
     private Consumer<String> damage = what -> { };
+    /** Where this round of checks goes on in the growing file; -1 if it is through. */
+    private long checked = -1;
     /** The growing file was written since the last {@link #takeGrown}. At first, a killed process may have left it unforced. */
     private boolean grown = true;
 
@@ -102,6 +105,64 @@ public final class Journal {
         committed = Math.max(Math.min(committed, last()), Math.max(numbers.start(), before()));
         marked = committed;
         return whole;
+    }
+
+    /** No API. See {@link TailRepair}; call it directly after {@link #open}. */
+    public void takeFurtherRows() throws IOException {
+        long before = last();
+        if (TailRepair.run(disk, file, numbers)) {
+            readAgain();
+            LOG.warn("{}: the journal ended at sequence {}, and has got {} further readings back from the CSV files", disk, before,
+                    last() - before);
+            damage.accept("repaired the end of its journal");
+        }
+    }
+
+    /** The growing file is another one, with the right commit mark. */
+    private void readAgain() throws IOException {
+        file.close();
+        if (!readLines()) {
+            throw new IOException("the repaired journal is damaged again");
+        }
+        past.begin();
+        trimViews();
+        marked = committed;
+        checked = Math.min(checked, 0);
+    }
+
+    /** Work that reads the journal's files, and may be begun again. */
+    private interface Reading<T> {
+        T run() throws IOException;
+    }
+
+    /** Does the work, and once more if it has failed on damage that could be repaired. */
+    private <T> T repairing(Reading<T> work) throws IOException {
+        flush();
+        try {
+            return work.run();
+        } catch (IOException e) {
+            boolean mayBeLine = e instanceof JournalLines.BadLine || ReadErrors.isDamage(e); // the latter may be a write, too
+            if (e instanceof SealedFile.Damage ? past.doubtSound() : mayBeLine && repairFrom(0)) {
+                past.stop();
+                return work.run();
+            }
+            throw e;
+        }
+    }
+
+    /** Repairs the growing file if it is damaged from there on. False if it is not, or is past repair. */
+    private boolean repairFrom(long offset) throws IOException {
+        if (RunningRepair.check(file, offset, Long.MAX_VALUE) != RunningRepair.DAMAGED || !isInPlace()) {
+            return false;
+        }
+        past.begin(); // sealing may have a copy under way, which has the same temporary name
+        if (!RunningRepair.run(disk, file, numbers, past.base(), committed)) {
+            return false;
+        }
+        readAgain();
+        LOG.warn("{}: the journal was damaged, and is repaired from the CSV files; no reading is lost", disk);
+        damage.accept("repaired a damaged part of its journal");
+        return true;
     }
 
     private void tellCut() {
@@ -315,6 +376,7 @@ public final class Journal {
         file.close();
         file = disk.open(NAME);
         numbers.moved(copy);
+        checked = -1; // the copy has read every line
         unforced = false;
     }
 
@@ -323,30 +385,37 @@ public final class Journal {
         return last() - numbers.start();
     }
 
-    /** No API. Has {@link #seal} check all sealed files once more. */
+    /** No API. Has {@link #seal} check all files once more. */
     public void checkAgain() {
+        checked = 0;
         past.checkAgain();
     }
 
     /** Whether {@link #seal} has work. */
     public boolean isSealing(long delivered) {
-        return past.isChecking() || past.hasWork(delivered);
+        return isChecking() || past.hasWork(delivered);
+    }
+
+    private boolean isChecking() {
+        return checked >= 0 || past.isChecking();
     }
 
     /**
-     * Checks a little of what was sealed before the start, or compresses a little of what is old: the rows up to
-     * {@code delivered} are in the CSV files.
+     * Checks a little, or compresses a little of what is old: the rows up to {@code delivered} are in the CSV files.
      *
      * @param bytes about how many bytes to copy at most
      * @param goesOn as in {@link Sealer#run}
      */
     public void seal(long delivered, long bytes, BooleanSupplier goesOn) throws IOException {
+        if (checked >= 0) {
+            checkGrowing(bytes);
+            return;
+        }
         if (past.isChecking()) {
             past.check();
             return;
         }
-        flush();
-        JournalCopy shorter = past.seal(file, delivered, bytes, goesOn);
+        JournalCopy shorter = repairing(() -> past.hasWork(delivered) ? past.seal(file, delivered, bytes, goesOn) : null);
         if (shorter != null) {
             replaceBy(shorter);
             past.replaced(shorter);
@@ -354,9 +423,22 @@ public final class Journal {
         }
     }
 
+    /** Damage that is past repair stops nobody until those lines are needed. */
+    private void checkGrowing(long bytes) throws IOException {
+        flush();
+        long from = checked;
+        checked = RunningRepair.check(file, from, bytes);
+        if (checked == RunningRepair.DAMAGED && (disk.free() <= 2 * file.size() || !repairFrom(from)) && !toldPastRepair) {
+            toldPastRepair = true;
+            LOG.warn("{}: the journal is damaged and could not be repaired: make sure that the disk has room, and restart this peer", disk);
+            damage.accept("could not repair its damaged journal: make sure that its disk has room, and restart it");
+        }
+        checked = checked < file.size() ? checked : -1;
+    }
+
     /** How many bytes {@link #seal} may still need on the disk until it makes room there. */
     public long roomToSeal() throws IOException {
-        return past.isChecking() ? 0 : past.roomToSeal(file);
+        return isChecking() ? 0 : past.roomToSeal(file);
     }
 
     /** Gives up what {@link #seal} is in the middle of, with the room that it takes. */
@@ -371,8 +453,7 @@ public final class Journal {
      * {@code upTo} is committed, and no row up to there is still to be made from the journal.
      */
     public boolean trim(long upTo, long bytes) throws IOException {
-        flush();
-        if (upTo > before() && past.prepareTrim(upTo, file, bytes)) {
+        if (repairing(() -> upTo > before() && past.prepareTrim(upTo, file, bytes))) {
             if (before() == 0) {
                 JournalLine.format(pending, JournalLine.WITH_BASE); // earlier versions do not know what a base is
             }
@@ -468,20 +549,21 @@ public final class Journal {
 
     /** The running hash over 1..seq; {@code before() <= seq <= last}. */
     public long hashAt(long seq) throws IOException {
-        flush();
-        return reader().hashAt(seq);
+        return repairing(() -> reader().hashAt(seq));
     }
 
     /** See {@link StoreOp.Read}. */
     public ReadResult read(StoreOp.Read op) throws IOException {
-        flush();
-        return op.from() <= before() ? new ReadResult(op.tag(), op.from(), List.of(), op.from(), false) : reader().read(op);
+        return repairing(() -> op.from() <= before() ? new ReadResult(op.tag(), op.from(), List.of(), op.from(), false) : reader().read(op));
     }
 
     /** Hands over those of the readings {@code from..to} that are held, one by one; {@code to <= last}. */
     public void forEachReading(long from, long to, ReadingSink sink) throws IOException {
-        flush();
-        reader().forEachReading(Math.max(from, before() + 1), to, sink);
+        long[] next = {Math.max(from, before() + 1)};
+        repairing(() -> {
+            reader().forEachReading(next, to, sink);
+            return null;
+        });
     }
 
     private JournalReader reader() {
@@ -503,6 +585,7 @@ public final class Journal {
      */
     public JournalCut planCut(long to, Map<Identity, Long> counted, KeptFiles.Writer kept) throws IOException {
         force();
+        repairFrom(to > numbers.start() ? numbers.index().offset(numbers.index().floor(to)) : 0); // the plan cannot be begun again
         JournalCut plan = JournalCut.plan(to, past, file, numbers, new JournalCut.Kept(kept, before(), counted));
         plan.finish(Math.min(committed, plan.to()));
         return plan;
@@ -512,6 +595,7 @@ public final class Journal {
     public void cut(JournalCut plan) throws IOException {
         JournalCut.redo(file, plan.offset(), plan.lines());
         numbers.cut(plan);
+        checked = Math.min(checked, 0);
         committed = Math.min(committed, last());
         marked = committed;
         recent.clear();

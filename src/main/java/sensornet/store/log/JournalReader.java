@@ -132,8 +132,13 @@ final class JournalReader {
         }
     }
 
-    /** Hands over the readings {@code from..to} one by one; {@code to <= last}. */
-    void forEachReading(long from, long to, Journal.ReadingSink sink) throws IOException {
+    /**
+     * Hands over the readings from {@code next[0]} up to {@code to} one by one; {@code to <= last}.
+     *
+     * @param next after a line that cannot be read, it says where to go on
+     */
+    void forEachReading(long[] next, long to, Journal.ReadingSink sink) throws IOException {
+        long from = next[0];
         if (from > to) {
             return;
         }
@@ -151,6 +156,7 @@ final class JournalReader {
             for (long done = 0; done < to; done = line.last()) {
                 lines.next();
                 payloads.forEach(line.first, line.buf, line.payloadFrom, line.payloadTo, from, Math.min(to, line.last()), sink);
+                next[0] = Math.max(from, line.last() + 1);
             }
         }
     }

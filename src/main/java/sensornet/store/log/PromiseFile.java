@@ -31,7 +31,7 @@ public final class PromiseFile {
             return;
         }
         JournalLine line = new JournalLine();
-        try (DiskFile file = disk.open(NAME)) {
+        try (DiskFile file = disk.open(NAME).salvaged()) {
             LineScanner scanner = new LineScanner(file, 0);
             if (scanner.nextRecord(line) && line.kind == JournalLine.PROMISE) {
                 promised = new ViewId(line.first, line.toIdentity());

@@ -160,6 +160,7 @@ public final class SealedFiles {
             old.close();
         }
         if (!repair.run(part)) {
+            sound = null;
             disk.rename(part.name(), SideFile.nextName(disk, "damaged-"));
             throw damage;
         }
@@ -205,6 +206,13 @@ public final class SealedFiles {
             sound = part;
         }
         return openUnchecked(part);
+    }
+
+    /** A reader has met damage in a file that was sound a while ago. False if it cannot have been that file. */
+    boolean doubtSound() {
+        boolean was = sound != null;
+        sound = null;
+        return was;
     }
 
     SealedFile openUnchecked(Part part) throws IOException {

@@ -144,6 +144,11 @@ public final class SealedPart {
         files.checkAgain();
     }
 
+    /** See {@link SealedFiles#doubtSound}. */
+    boolean doubtSound() {
+        return files.doubtSound();
+    }
+
     /** Checks the next piece of them. */
     void check() throws IOException {
         files.check();

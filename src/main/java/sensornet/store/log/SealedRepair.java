@@ -2,33 +2,27 @@ package sensornet.store.log;
 
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.List;
 import sensornet.journal.ViewList;
 import sensornet.model.Base;
 import sensornet.model.Entries;
-import sensornet.model.ViewMark;
 import sensornet.store.Disk;
 import sensornet.store.file.Bytes;
 import sensornet.store.file.ReadOnlyFile;
 import sensornet.store.file.SideFile;
-import sensornet.store.log.Holes.Hole;
 import sensornet.store.log.SealedFiles.Part;
 
 /**
- * Writes a damaged or missing sealed file anew. The next file begins with the running hash of all before it, which proves that each
- * reading is the one that was lost. The views come from the growing file, which has them all.
+ * Writes a damaged or missing sealed file anew. The next file begins with the running hash of all before it, and the growing file has
+ * all views.
  */
-final class SealedRepair extends Refill {
+final class SealedRepair extends ProvenRefill {
     /** The sealer may be in the middle of a file of its own. */
     private static final String NAME = "repaired";
-    private final ViewList views;
     private final SealedWriter writer;
-    private final Bytes line = new Bytes(1_024);
     private int inBlock;
 
     private SealedRepair(Disk disk, Base before, ViewList views, SealedWriter writer) throws IOException {
-        super(disk, before);
-        this.views = views;
+        super(disk, before, views);
         this.writer = writer;
     }
 
@@ -45,13 +39,7 @@ final class SealedRepair extends Refill {
             return false;
         }
         try (SoundBlocks text = new SoundBlocks(openOrNull(disk, part)); SealedWriter writer = new SealedWriter(disk, NAME, before)) {
-            SealedRepair repair = new SealedRepair(disk, before, numbers.views(), writer);
-            List<Hole> holes = Holes.in(text, text.begin(), repair.last(), after).all();
-            if (fillable(disk, holes).size() < holes.size()) {
-                return false;
-            }
-            repair.run(text, text.begin(), text.size(), holes);
-            if (repair.last() != after.seq() || repair.hash() != after.hash()) {
+            if (!new SealedRepair(disk, before, numbers.views(), writer).runUpTo(text, text.begin(), after)) {
                 return false;
             }
             writer.endBlock(after.seq() + 1, after.hash());
@@ -68,24 +56,13 @@ final class SealedRepair extends Refill {
             writer.endBlock(last() + 1, hash());
             inBlock = 0;
         }
-        Entries rest = entries;
-        for (ViewMark mark : views.between(entries.first(), entries.last())) {
-            if (mark.first() > rest.first()) {
-                JournalLine.entries(line, rest.upTo(mark.first() - 1));
-                addLine();
-                rest = rest.from(mark.first());
-            }
-            JournalLine.mark(line, mark);
-            addLine();
-        }
-        JournalLine.entries(line, rest);
-        addLine();
+        super.write(entries);
     }
 
-    private void addLine() {
+    @Override
+    void add(Bytes line) {
         writer.add(line.buf, 0, line.size - 1);
         inBlock += line.size;
-        line.clear();
     }
 
     private static SealedFile openOrNull(Disk disk, Part part) throws IOException {

@@ -4,9 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.logbook.EventBatch;
@@ -17,7 +19,7 @@ import sensornet.store.DiskFile;
 /** The append-only file of a peer's logbook. It is made with the first event. Used by one thread at a time. */
 public final class LogbookFile implements AutoCloseable {
     public static final String NAME = "logbook";
-    /** Takes the damaged lines that a start finds. */
+    /** Takes the damaged lines. */
     public static final String DAMAGED = "logbook.damaged";
     private static final Logger LOG = LoggerFactory.getLogger(LogbookFile.class);
     private static final String COPY = "logbook.tmp";
@@ -27,6 +29,10 @@ public final class LogbookFile implements AutoCloseable {
     private final Disk disk;
     /** Where every {@link #INDEX_EVERY}th event begins. */
     private final List<Long> offsets = new ArrayList<>();
+    /** The positions whose lines were damaged while this process ran. Partners count positions, so these get {@link #standIn}. */
+    private final BitSet gaps = new BitSet();
+    /** The first event, which a partner has by then, and ignores. */
+    private String standIn;
     /** Null while there is no file. */
     private DiskFile file;
     private boolean nameIsForced;
@@ -56,13 +62,13 @@ public final class LogbookFile implements AutoCloseable {
         file = disk.open(NAME);
         size = file.size();
         BitSet damaged = new BitSet();
-        LogbookLines lines = new LogbookLines(file, 0, size);
+        LogbookLines lines = new LogbookLines(file.salvaged(), 0, size);
         for (int number = 0; lines.next(); number++) {
             if (lines.type() == LogbookLines.Type.TORN) {
                 LOG.info("{}: cut {} bytes of an unfinished write from the logbook", disk, size - lines.offset());
                 size = lines.offset();
             } else if (lines.type() == LogbookLines.Type.EVENT && taker.test(lines.event())) {
-                index(lines.offset());
+                index(lines.offset(), lines.text());
             } else if (lines.type() != LogbookLines.Type.HEADER) {
                 damaged.set(number);
             }
@@ -77,7 +83,8 @@ public final class LogbookFile implements AutoCloseable {
         force(); // the last process may have died between writing and forcing, and these events count as stored from now on
     }
 
-    private void index(long offset) {
+    private void index(long offset, String event) {
+        standIn = count == 0 ? event : standIn;
         if (count++ % INDEX_EVERY == 0) {
             offsets.add(offset);
         }
@@ -86,38 +93,92 @@ public final class LogbookFile implements AutoCloseable {
     private void rewrite(BitSet damaged) throws IOException {
         offsets.clear();
         count = 0;
-        disk.delete(COPY);
-        try (DiskFile copy = disk.open(COPY); DiskFile aside = disk.open(DAMAGED)) {
-            ByteArrayOutputStream block = new ByteArrayOutputStream();
-            block.writeBytes(LogbookLines.line(LogbookLines.HEADER));
-            LogbookLines lines = new LogbookLines(file, 0, size);
+        try (LogbookCopy copy = new LogbookCopy(disk)) {
+            LogbookLines lines = new LogbookLines(file.salvaged(), 0, size);
             for (int number = 0; lines.next(); number++) {
-                byte[] line = lines.bytes();
                 if (damaged.get(number)) {
-                    aside.append(line, 0, line.length);
+                    copy.setAside(lines.bytes());
                 } else if (lines.type() == LogbookLines.Type.EVENT) {
-                    index(copy.size() + block.size());
-                    block.writeBytes(line);
-                }
-                if (block.size() >= COPY_BYTES) {
-                    copy.append(block.toByteArray(), 0, block.size());
-                    block.reset();
+                    index(copy.size(), lines.text());
+                    copy.keep(lines.bytes());
                 }
             }
-            copy.append(block.toByteArray(), 0, block.size());
-            copy.force();
-            aside.force();
             size = copy.size();
+            copy.finish();
         }
-        replaceByCopy();
+        openAgain();
     }
 
-    private void replaceByCopy() throws IOException {
-        disk.rename(COPY, NAME);
+    private void openAgain() throws IOException {
         nameIsForced = false;
         DiskFile before = file;
         file = disk.open(NAME);
         before.close();
+    }
+
+    /**
+     * No API. Reads the whole file, and takes damaged lines out of it. Every event keeps its position, or gets a later one.
+     *
+     * @param left gets each event that is left, if there was damage
+     * @return whether there was
+     */
+    public boolean repair(Consumer<LogbookEvent> left) throws IOException {
+        if (file == null || count == 0 || isSound()) {
+            return false;
+        }
+        List<Long> moved = new ArrayList<>();
+        BitSet lost = new BitSet();
+        long end;
+        try (LogbookCopy copy = new LogbookCopy(disk)) {
+            DiskFile text = file.salvaged();
+            for (int block = 0; block < offsets.size(); block++) {
+                moved.add(copy.size());
+                copyBlock(block, text, copy, left, lost);
+            }
+            end = copy.size();
+            copy.finish();
+        }
+        openAgain();
+        Collections.copy(offsets, moved);
+        gaps.or(lost);
+        size = end;
+        LOG.warn("{}: the logbook was damaged, and has lost {} events; they come back from memory or from other hosts", disk,
+                lost.cardinality());
+        damage.accept("repaired a damaged part of its logbook");
+        return true;
+    }
+
+    private boolean isSound() throws IOException {
+        LogbookLines lines = new LogbookLines(file.salvaged(), 0, size);
+        long events = 0;
+        while (lines.next()) {
+            if (lines.type() == LogbookLines.Type.DAMAGED || lines.type() == LogbookLines.Type.TORN) {
+                return false;
+            }
+            events += lines.type() == LogbookLines.Type.EVENT ? 1 : 0;
+        }
+        return events == count - gaps.cardinality();
+    }
+
+    /** The lost events are taken to have stood at the first damage. So no sound one moves before a position that a partner has reached. */
+    private void copyBlock(int block, DiskFile text, LogbookCopy copy, Consumer<LogbookEvent> left, BitSet lost) throws IOException {
+        List<Integer> positions = IntStream.range(block * INDEX_EVERY, (int) Math.min(count, (block + 1L) * INDEX_EVERY))
+                .filter(position -> !gaps.get(position)).boxed().toList();
+        LogbookLines lines = new LogbookLines(text, offsets.get(block), block + 1 < offsets.size() ? offsets.get(block + 1) : size);
+        int sound = 0;
+        int beforeDamage = Integer.MAX_VALUE;
+        while (lines.next()) {
+            if (lines.type() == LogbookLines.Type.EVENT && sound < positions.size()) {
+                left.accept(lines.event());
+                copy.keep(lines.bytes());
+                sound++;
+            } else {
+                copy.setAside(lines.bytes());
+                beforeDamage = Math.min(beforeDamage, sound);
+            }
+        }
+        int first = Math.min(beforeDamage, sound);
+        positions.subList(first, first + positions.size() - sound).forEach(lost::set);
     }
 
     /** How many events are on disk. */
@@ -140,7 +201,9 @@ public final class LogbookFile implements AutoCloseable {
         file.append(block.toByteArray(), 0, block.size());
         force();
         size += block.size();
-        starts.forEach(this::index);
+        for (int i = 0; i < events.size(); i++) {
+            index(starts.get(i), events.get(i));
+        }
     }
 
     /** Writes the file again if another program has removed it since the last append. */
@@ -178,7 +241,8 @@ public final class LogbookFile implements AutoCloseable {
             }
             copy.force();
         }
-        replaceByCopy();
+        disk.rename(COPY, NAME);
+        openAgain();
         LOG.warn("{}: the logbook was removed or changed by another program, and is written again", disk);
     }
 
@@ -194,13 +258,12 @@ public final class LogbookFile implements AutoCloseable {
     public List<String> read(long position) throws IOException {
         EventBatch batch = new EventBatch();
         LogbookLines lines = new LogbookLines(file, offsets.get((int) (position / INDEX_EVERY)), size);
-        long skip = position % INDEX_EVERY;
-        while (lines.next()) {
-            if (lines.type() == LogbookLines.Type.DAMAGED || lines.type() == LogbookLines.Type.TORN) {
-                damage.accept("cannot pass on its damaged logbook until it is restarted");
-                throw new IOException("it is damaged at byte " + lines.offset() + "; restart this peer to repair it");
+        for (long at = position - position % INDEX_EVERY; at < count; at++) {
+            boolean isGap = gaps.get((int) at);
+            if (!isGap && !(lines.next() && lines.type() == LogbookLines.Type.EVENT)) {
+                throw new IOException("it is damaged at byte " + lines.offset());
             }
-            if (lines.type() == LogbookLines.Type.EVENT && skip-- <= 0 && !batch.offer(lines.text())) {
+            if (at >= position && !batch.offer(isGap ? standIn : lines.text())) {
                 break;
             }
         }

@@ -12,9 +12,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import sensornet.base.BoundedMap;
+import sensornet.internal.file.DamageReports;
 import sensornet.internal.file.LiveFiles;
 import sensornet.internal.past.Past;
 import sensornet.logbook.LogbookEvent;
+import sensornet.store.DiskFile;
 import sensornet.store.file.FileView;
 
 /**
@@ -49,6 +51,7 @@ final class LogbookIndex implements Past.Indexed {
         try {
             return askOnce(question);
         } catch (LineMark.Gone e) {
+            DamageReports.report(path);
             synchronized (shelves) {
                 shelves.clear();
             }
@@ -88,7 +91,7 @@ final class LogbookIndex implements Past.Indexed {
 
         /** Stops before a damaged line, since a repair may put an event in its place. */
         synchronized Covered<T> extend(FileChannel channel) throws IOException {
-            FileView file = new FileView(channel); // only now, or it could end before what another question has added
+            DiskFile file = new FileView(channel).salvaged(); // only now, or it could end before what another question has added
             if (last != null && !last.isIn(file)) {
                 known.clear();
                 last = null;
@@ -126,11 +129,13 @@ final class LogbookIndex implements Past.Indexed {
         public <T> void each(Index<T> index, Consumer<Entry<T>> taker) {
             try {
                 Covered<T> covered = shelf(index).extend(channel);
-                FileView file = new FileView(channel);
+                DiskFile file = new FileView(channel).salvaged();
                 covered.lines().forEach(line -> taker.accept(new Entry<>(line.outline, line.mark.offset(), () -> line.mark.event(file))));
                 LogbookLines rest = new LogbookLines(file, covered.end(), file.size());
                 while (rest.next()) {
-                    if (isOf(index, rest)) {
+                    if (rest.type() == LogbookLines.Type.DAMAGED) {
+                        DamageReports.report(path);
+                    } else if (isOf(index, rest)) {
                         LineMark mark = LineMark.of(rest);
                         index.outline().apply(rest.event())
                                 .ifPresent(outline -> taker.accept(new Entry<>(outline, mark.offset(), () -> mark.event(file))));
@@ -144,7 +149,7 @@ final class LogbookIndex implements Past.Indexed {
         @Override
         public List<LogbookEvent> last(long from, long to, Predicate<LogbookEvent> wanted, int most) {
             try {
-                return LastEvents.of(new FileView(channel), from, to, wanted, most);
+                return LastEvents.of(new FileView(channel).salvaged(), from, to, wanted, most);
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
             }

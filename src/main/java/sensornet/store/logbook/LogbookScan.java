@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
+import sensornet.internal.file.DamageReports;
 import sensornet.internal.file.LiveFiles;
 import sensornet.internal.past.Past;
 import sensornet.logbook.LogbookEvent;
@@ -25,7 +26,11 @@ public record LogbookScan(long events, long damagedLines, long firstDamage) {
      */
     public static LogbookScan of(Path directory, Predicate<LogbookEvent> reader) throws IOException {
         try (FileChannel channel = LiveFiles.open(directory.resolve(LogbookFile.NAME))) {
-            return of(new FileView(channel), reader);
+            LogbookScan scan = of(new FileView(channel).salvaged(), reader);
+            if (scan.damagedLines > 0) {
+                DamageReports.report(directory.resolve(LogbookFile.NAME));
+            }
+            return scan;
         } catch (NoSuchFileException e) {
             return new LogbookScan(0, 0, -1);
         }

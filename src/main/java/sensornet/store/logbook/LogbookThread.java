@@ -1,18 +1,22 @@
 package sensornet.store.logbook;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
+import sensornet.logbook.EventLog;
 import sensornet.logbook.LogbookEffects;
 
 /**
@@ -23,6 +27,9 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogbookThread.class);
     private static final long RETRY_MS = 1_000;
     private static final long CLOSE_MS = 1_000;
+    private static final long CHECK_NANOS = Duration.ofDays(6).toNanos();
+    /** The shortest time between two checks: a reader reports the same damage at each try. */
+    private static final long SUSPECT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final LogbookFile file;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
@@ -32,13 +39,23 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
     private volatile BiConsumer<Consumer<List<String>>, List<String>> onRead;
     /** Why the file cannot be written; null while it can. */
     private volatile String trouble;
+    private volatile Consumer<EventLog> onRepaired = left -> { };
+    private final AtomicBoolean isSuspect = new AtomicBoolean();
+    private final LongSupplier nanos;
     // Only the thread uses these.
+    private long checkedAt;
     private final List<String> unwritten = new ArrayList<>();
     private boolean closing;
 
     /** @param file is open, and is closed with this */
     public LogbookThread(LogbookFile file) {
+        this(file, System::nanoTime);
+    }
+
+    LogbookThread(LogbookFile file, LongSupplier nanos) {
         this.file = file;
+        this.nanos = nanos;
+        checkedAt = nanos.getAsLong() - SUSPECT_NANOS;
         thread.setDaemon(true);
     }
 
@@ -50,6 +67,18 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
         onStored = stored;
         onRead = read;
         thread.start();
+    }
+
+    /** No API. @param listener gets the events that the file has left after a repair. Call it before {@link #start} */
+    public void onRepaired(Consumer<EventLog> listener) {
+        onRepaired = listener;
+    }
+
+    /** No API. A reader has met a bad line: the next check comes soon. Any thread. */
+    public void checkSoon() {
+        if (isSuspect.compareAndSet(false, true)) {
+            tasks.add(() -> { });
+        }
     }
 
     @Override
@@ -64,7 +93,8 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
             try {
                 events = file.read(position);
             } catch (IOException e) {
-                failures.warn("read", "Cannot read the logbook for another peer: " + e.getMessage());
+                LOG.debug("the logbook cannot be read for another peer", e);
+                checkSoon();
             }
             onRead.accept(done, events);
         });
@@ -83,17 +113,38 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
     private void run() {
         try (file) {
             while (!closing) {
-                Runnable first = unwritten.isEmpty() ? tasks.take() : tasks.poll(RETRY_MS, TimeUnit.MILLISECONDS);
+                Runnable first = unwritten.isEmpty() ? tasks.poll(nanosToCheck(), TimeUnit.NANOSECONDS)
+                        : tasks.poll(RETRY_MS, TimeUnit.MILLISECONDS);
                 List<Runnable> batch = new ArrayList<>(first == null ? List.of() : List.of(first));
                 tasks.drainTo(batch);
                 batch.forEach(this::runGuarded);
                 flush();
+                if (!closing && nanosToCheck() <= 0) {
+                    runGuarded(this::check);
+                }
             }
             file.keepInPlace();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
             LOG.warn("The logbook may be incomplete on this host: {}", e.getMessage());
+        }
+    }
+
+    private long nanosToCheck() {
+        return checkedAt + (isSuspect.get() ? SUSPECT_NANOS : CHECK_NANOS) - nanos.getAsLong();
+    }
+
+    private void check() {
+        isSuspect.set(false);
+        checkedAt = nanos.getAsLong();
+        EventLog left = new EventLog();
+        try {
+            if (file.repair(left::recover)) {
+                onRepaired.accept(left);
+            }
+        } catch (IOException e) {
+            failures.warn("repair", "Cannot repair the damaged logbook (" + e.getMessage() + "): until then, other peers may not get all of it");
         }
     }
 

@@ -35,7 +35,7 @@ record ClockFile(long trusted, long candidate, long doubtedMs, List<Arrival> arr
         if (!disk.exists(NAME)) {
             return Optional.empty();
         }
-        try (DiskFile file = disk.open(NAME)) {
+        try (DiskFile file = disk.open(NAME).salvaged()) {
             LineScanner line = new LineScanner(file, 0);
             if (!line.next() || line.to - line.from <= JournalLine.CHECKSUM) {
                 return Optional.empty();

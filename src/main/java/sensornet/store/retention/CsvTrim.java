@@ -129,7 +129,7 @@ public final class CsvTrim {
     private void remake(String name) throws IOException {
         if (!csv.isWatching()) {
             Orphans orphans = new Orphans(disk, last);
-            try (DiskFile file = disk.open(name)) {
+            try (DiskFile file = disk.open(name).salvaged()) {
                 orphans.takeFrom(name, file, null);
             }
             orphans.finish();

@@ -6,127 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.store.StoreFixture.A;
-import static sensornet.store.StoreFixture.B;
-import static sensornet.store.StoreFixture.mark;
-import static sensornet.store.StoreFixture.payload;
-import static sensornet.store.StoreFixture.run;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import sensornet.journal.JournalSnapshot;
 import sensornet.journal.JournalState;
 import sensornet.journal.StoreOp;
-import sensornet.model.Entries;
 import sensornet.model.History;
-import sensornet.model.Identity;
 import sensornet.model.ViewId;
 import sensornet.store.MemoryDisk;
-import sensornet.store.StoreFixture;
 
-/** A damaged journal is repaired from the CSV files of the same host. */
-class RepairTest {
-    private static final int SEEDS = 25;
-    private static final int UNSEALED = 1 << 20;
-
-    private StoreFixture f;
-    private List<String> all;
-    private List<String> origins;
-    private JournalSnapshot sound;
-    private Map<String, String> rows;
-
-    private enum Harm {
-        BIT, ZEROS, GARBAGE, BAD_SECTOR
-    }
-
-    /** Runs of three origins with a sensor each, one with further quantities. The third starts anew now and then, with a new view. */
-    private void record(long seed, int sealed) throws IOException {
-        Random random = new Random(seed);
-        f = new StoreFixture(new MemoryDisk(), false, sealed);
-        f.execute(new StoreOp.Promised(new ViewId(99, A), History.FULL, 1));
-        Map<Identity, Long> counters = new HashMap<>();
-        long last = 0;
-        for (int i = 0; i < 240; i++) {
-            if (i % 80 == 0) {
-                f.execute(new StoreOp.Mark(mark(1 + i / 80, last + 1)));
-            }
-            int who = random.nextInt(3);
-            Identity origin = List.of(A, B, new Identity("c", 1 + i / 80)).get(who);
-            String[] payloads = LongStream.rangeClosed(last + 1, last + 1 + random.nextInt(3))
-                    .mapToObj(n -> payload("s" + who, n) + (who != 1 ? "" : n % 3 == 0 ? "|co2=4|lux=" + n : "|lux=1"))
-                    .toArray(String[]::new);
-            f.append(last + 1, run(origin, counters.getOrDefault(origin, 0L) + 1, payloads));
-            counters.merge(origin, (long) payloads.length, Long::sum);
-            last += payloads.length;
-            f.commit(last);
-        }
-        remember();
-    }
-
-    private void remember() throws IOException {
-        sound = f.reopen().log();
-        f.finish();
-        all = f.payloads(1 << 20);
-        origins = origins();
-        rows = f.actualCsv();
-    }
-
-    /** Of each reading. Reading it this way also shows that the counters ascend and every entry has a view. */
-    private List<String> origins() throws IOException {
-        f.execute(new StoreOp.Read(sound.trimmed() + 1, 0, 1 << 20, null));
-        List<String> each = new ArrayList<>();
-        f.events.lastRead().records().stream().filter(Entries.class::isInstance).map(record -> ((Entries) record).run())
-                .forEach(run -> LongStream.rangeClosed(run.firstN(), run.lastN()).forEach(n -> each.add(run.origin() + ":" + n)));
-        return each;
-    }
-
-    private void harm(Harm harm, String name, int at, Random random) {
-        byte[] bytes = f.disk.content(name);
-        int end = Math.min(bytes.length, at + 1 + random.nextInt(600));
-        switch (harm) {
-            case BIT -> bytes[at] ^= (byte) (1 << random.nextInt(8));
-            case ZEROS -> Arrays.fill(bytes, at, end, (byte) 0);
-            case GARBAGE -> {
-                for (int i = at; i < end; i++) {
-                    bytes[i] ^= (byte) (1 + random.nextInt(255));
-                }
-            }
-            default -> { }
-        }
-        f.disk.put(name, bytes);
-        if (harm == Harm.BAD_SECTOR) {
-            f.disk.failSector(name, at);
-        }
-    }
-
-    private List<SealedFiles.Part> parts() {
-        return SealedFiles.among(f.disk.list());
-    }
-
-    private void assertNothingIsLost(String what) throws IOException {
-        for (int start = 0; start < 2; start++) {
-            JournalSnapshot now = f.reopen().log();
-            f.finish();
-            assertEquals(all.size(), now.last() - now.trimmed(), what);
-            assertEquals(all, f.payloads(1 << 20), what);
-            assertEquals(sound.hash(), now.hash(), what);
-            assertEquals(sound.lastOf(), now.lastOf(), what);
-            assertEquals(rows, f.actualCsv(), what);
-            assertEquals(origins.stream().sorted().toList(), origins().stream().sorted().toList(), what);
-        }
-        assertEquals(List.of(), f.disk.list().stream().filter(name -> name.matches("(orphaned|damaged).*|.*tmp")).toList(), what);
-    }
-
+/** A start repairs a damaged journal from the CSV files of the same host. */
+class RepairTest extends DamagedRecord {
     @ParameterizedTest
     @EnumSource(Harm.class)
     void aSealedFileComesBackWithItsViewsAndCounters(Harm harm) throws IOException {
@@ -244,27 +141,50 @@ class RepairTest {
     }
 
     @Test
-    void aRunningStoreFindsDamageWithinAWeekAndTellsOnce() throws IOException {
-        record(8, 3_000);
-        List<String> told = new ArrayList<>();
-        f.store.onDamage(told::add);
-        f.disk.failSector(parts().get(1).name(), 0);
+    void aBadSectorInAnyOtherFileStopsNoStart() throws IOException {
+        record(14, 3_000);
+        f.execute(new StoreOp.Trim(50));
         f.finish();
-        assertEquals(List.of(), told);
-        for (int week = 0; week < 2; week++) {
-            f.nanos += Duration.ofDays(7).toNanos();
-            assertTrue(f.store.isLookDue(true));
+        remember();
+        for (String name : f.disk.list().stream().filter(each -> !each.startsWith("sealed") && !each.equals(Journal.NAME)).toList()) {
+            f.disk.failSector(name, name.equals("s0.csv") ? 0 : f.disk.content(name).length / 2);
+            assertEquals(sound.last(), f.reopen().log().last(), name);
+            f.execute(new StoreOp.Trim(50));
             f.finish();
-            assertEquals(List.of("repaired a damaged part of its journal"), told);
+            assertEquals(rows, f.actualCsv(), name);
         }
-        assertFalse(f.store.hasBacklog());
-        assertEquals(all, f.payloads(1 << 20));
     }
 
     @Test
-    void aReadRepairsWhatTheCheckHasNotComeTo() throws IOException {
-        record(9, 3_000);
-        f.disk.failSector(parts().get(1).name(), 0);
+    void onlyAHostThatWasAlwaysAloneTakesTheEndOfItsJournalFromTheRows() throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            record(seed, seed % 2 == 0 ? UNSEALED : 5_000);
+            byte[] journal = f.disk.content(Journal.NAME);
+            int left = seed < 2 ? 0 : new Random(seed).nextInt(journal.length - 300);
+            f.disk.put(Journal.NAME, Arrays.copyOf(Arrays.copyOf(journal, left), seed % 3 == 0 ? journal.length : left));
+            Map<String, byte[]> damaged = f.disk.backup();
+            assertTrue(f.reopen().log().last() < sound.last());
+            f.disk.restore(damaged);
+            f.wasAlone = true;
+            for (int start = 0; start < 2; start++) {
+                assertEquals(sound.hash(), f.reopen().log().hash(), "seed " + seed);
+                f.finish();
+                assertEquals(all, f.payloads(1 << 20));
+                assertEquals(rows, f.actualCsv());
+                assertTrue(f.recovered.further());
+            }
+            assertFalse(f.disk.list().contains("orphaned-rows-1"));
+        }
+    }
+
+    @Test
+    void behindARowThatIsLostTwiceTheOthersMoveUp() throws IOException {
+        record(15, UNSEALED);
+        f.disk.put(Journal.NAME, new byte[0]);
+        rows.forEach((name, text) -> f.disk.put(name, text.replaceFirst("\n7,[^\n]*", "").getBytes(StandardCharsets.US_ASCII)));
+        f.wasAlone = true;
+        f.reopen();
+        all.remove(6);
         assertEquals(all, f.payloads(1 << 20));
     }
 

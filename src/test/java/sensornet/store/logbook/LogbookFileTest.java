@@ -3,6 +3,7 @@ package sensornet.store.logbook;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.logbook.Events.churnTexts;
@@ -12,7 +13,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import sensornet.logbook.EventLog;
 import sensornet.logbook.EventText;
@@ -119,6 +122,58 @@ class LogbookFileTest {
         assertEquals(churnTexts(1, 151, 200), file.read(149));
         assertTrue(new String(disk.content(LogbookFile.DAMAGED), US_ASCII).contains("|freezer-7||"));
         assertEquals(new LogbookScan(199, 0, -1), LogbookScan.of(disk.open(NAME), event -> true));
+    }
+
+    @Test
+    void aRepairKeepsTheNumberOfPositionsAndMovesNoEventToAnEarlierOne() throws IOException {
+        for (int seed = 0; seed < 200; seed++) {
+            Random random = new Random(seed);
+            disk.restore(Map.of());
+            List<String> texts = churnTexts(1, 1, 100 + random.nextInt(200));
+            LogbookFile file = open();
+            file.append(texts);
+            List<String> left = new ArrayList<>();
+            assertFalse(file.repair(event -> left.add("none")));
+            for (int round = 0; round < 2; round++) {
+                spoil(random);
+                left.clear();
+                assertTrue(file.repair(event -> left.add(EventText.encode(event))), "seed " + seed);
+            }
+            List<String> served = new ArrayList<>();
+            while (served.size() < texts.size()) {
+                served.addAll(file.read(served.size()));
+            }
+            assertEquals(texts.size(), served.size());
+            assertTrue(texts.containsAll(served));
+            left.forEach(text -> assertTrue(served.lastIndexOf(text) >= texts.indexOf(text)));
+            assertTrue(left.size() >= texts.size() - 100, "seed " + seed);
+            left.addAll(churnTexts(2, 1, 1));
+            file.append(churnTexts(2, 1, 1));
+            assertEquals(churnTexts(2, 1, 1), file.read(texts.size()));
+            assertFalse(file.repair(event -> { }));
+            open();
+            assertEquals(left, found);
+        }
+    }
+
+    private void spoil(Random random) {
+        byte[] bytes = disk.content(NAME);
+        int at = random.nextInt(bytes.length);
+        switch (random.nextInt(3)) {
+            case 0 -> disk.failSector(NAME, at);
+            case 1 -> Arrays.fill(bytes, at, Math.min(bytes.length, at + 1 + random.nextInt(1_000)), (byte) 0);
+            default -> IntStream.of(at, Math.min(bytes.length - 1, at + 700)).distinct().forEach(each -> bytes[each] ^= 1);
+        }
+        disk.rot(NAME, bytes);
+    }
+
+    @Test
+    void aBadSectorStopsNoStart() throws IOException {
+        withEvents(200);
+        disk.failSector(NAME, 5_000);
+        open();
+        assertTrue(found.size() >= 150 && found.size() < 200 && found.containsAll(churnTexts(1, 150, 200)));
+        assertEquals(0, LogbookScan.of(disk.open(NAME), event -> true).damagedLines());
     }
 
     @Test

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import sensornet.logbook.Events;
@@ -19,6 +21,36 @@ class LogbookThreadTest {
 
     private String next() throws InterruptedException {
         return heard.poll(30, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void damageIsRepairedWithinAWeekAndSoonerIfAReaderMeetsIt() throws IOException, InterruptedException {
+        LogbookFile file = new LogbookFile(disk);
+        file.append(Events.churnTexts(1, 1, 9));
+        AtomicLong nanos = new AtomicLong();
+        try (LogbookThread thread = new LogbookThread(file, nanos::get)) {
+            thread.onRepaired(left -> heard.add("left " + left.end()));
+            thread.start(count -> { }, Consumer::accept);
+            thread.announce(() -> {
+                spoil(100);
+                nanos.addAndGet(TimeUnit.DAYS.toNanos(7));
+            });
+            assertEquals("left 8", next());
+            thread.announce(() -> {
+                spoil(400);
+                nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+            });
+            thread.read(0, events -> heard.add("read " + events.size()));
+            assertEquals(List.of("read 0", "left 7"), List.of(next(), next()));
+            thread.read(0, events -> heard.add("read " + events.size()));
+            assertEquals("read 9", next());
+        }
+    }
+
+    private void spoil(int at) {
+        byte[] bytes = disk.content(LogbookFile.NAME);
+        bytes[at] ^= 1;
+        disk.rot(LogbookFile.NAME, bytes);
     }
 
     @Test

@@ -1,9 +1,8 @@
-package sensornet.store.log;
+package sensornet.store;
 
 import java.io.IOException;
 import java.util.Arrays;
 import sensornet.internal.file.ReadErrors;
-import sensornet.store.DiskFile;
 import sensornet.store.file.ReadOnlyFile;
 
 /** What can still be read of a file of lines. A sector that the disk refuses reads as empty lines, so the lines around it stay whole. */
@@ -12,11 +11,12 @@ final class SalvagedFile extends ReadOnlyFile {
     /** Each can take seconds. With more of them it is the disk that has failed, and the caller gets the error. */
     private static final int MOST_ERRORS = 1_024;
     private final DiskFile file;
+    private final Runnable onError;
     private int errors;
 
-    /** @param file is closed with this */
-    SalvagedFile(DiskFile file) {
+    SalvagedFile(DiskFile file, Runnable onError) {
         this.file = file;
+        this.onError = onError;
     }
 
     @Override
@@ -40,14 +40,10 @@ final class SalvagedFile extends ReadOnlyFile {
             if (!ReadErrors.isDamage(e) || len <= 0 || ++errors > MOST_ERRORS) {
                 throw e;
             }
+            onError.run();
             Arrays.fill(buf, off, off + len, (byte) '\n');
             return len;
         }
-    }
-
-    /** Whether a sector could not be read so far. */
-    boolean hadErrors() {
-        return errors > 0;
     }
 
     @Override

@@ -1,0 +1,59 @@
+package sensornet.store.log;
+
+import java.io.IOException;
+import java.util.List;
+import sensornet.journal.ViewList;
+import sensornet.model.Base;
+import sensornet.model.Entries;
+import sensornet.model.ViewMark;
+import sensornet.store.Disk;
+import sensornet.store.DiskFile;
+import sensornet.store.file.Bytes;
+import sensornet.store.log.Holes.Hole;
+
+/** A refill of a file whose views and whose end are known. The running hash at that end proves that each reading is the one that was lost. */
+abstract class ProvenRefill extends Refill {
+    private final Disk disk;
+    private final ViewList views;
+    private final Bytes line = new Bytes(1_024);
+
+    ProvenRefill(Disk disk, Base before, ViewList views) throws IOException {
+        super(disk, before);
+        this.disk = disk;
+        this.views = views;
+    }
+
+    /** Writes a line, which has its line feed. */
+    abstract void add(Bytes next) throws IOException;
+
+    /** Writes all entries up to {@code after}. False if one is in neither the text nor the CSV files. */
+    final boolean runUpTo(DiskFile text, long begin, Base after) throws IOException {
+        List<Hole> holes = Holes.in(text, begin, last(), after).all();
+        if (fillable(disk, holes).size() < holes.size()) {
+            return false;
+        }
+        run(text, begin, text.size(), holes);
+        return last() == after.seq() && hash() == after.hash();
+    }
+
+    @Override
+    void write(Entries entries) throws IOException {
+        Entries rest = entries;
+        for (ViewMark mark : views.between(entries.first(), entries.last())) {
+            if (mark.first() > rest.first()) {
+                JournalLine.entries(line, rest.upTo(mark.first() - 1));
+                addLine();
+                rest = rest.from(mark.first());
+            }
+            JournalLine.mark(line, mark);
+            addLine();
+        }
+        JournalLine.entries(line, rest);
+        addLine();
+    }
+
+    private void addLine() throws IOException {
+        add(line);
+        line.clear();
+    }
+}

@@ -1,0 +1,73 @@
+package sensornet.store.log;
+
+import java.io.IOException;
+import sensornet.internal.file.ReadErrors;
+import sensornet.model.Base;
+import sensornet.model.ViewMark;
+import sensornet.store.Disk;
+import sensornet.store.DiskFile;
+import sensornet.store.file.Bytes;
+import sensornet.store.file.LineScanner;
+import sensornet.store.file.SideFile;
+
+/** Finds and repairs damage in the growing file while the peer runs. Memory has all that the file said, apart from the readings. */
+final class RunningRepair extends ProvenRefill {
+    /** See {@link #check}. */
+    static final long DAMAGED = -1;
+    private final SideFile file;
+
+    private RunningRepair(Disk disk, Base before, JournalNumbers numbers, SideFile file) throws IOException {
+        super(disk, before, numbers.views());
+        this.file = file;
+    }
+
+    /** Reads the lines in about so many bytes from {@code at} on. Returns where the next line begins, or {@link #DAMAGED}. */
+    static long check(DiskFile growing, long at, long bytes) throws IOException {
+        JournalLine line = new JournalLine();
+        LineScanner lines = new LineScanner(growing, at);
+        long end = at + Math.min(bytes, growing.size() - at);
+        try {
+            while (lines.nextOffset() < end) {
+                JournalLines.read(lines, line);
+            }
+            return lines.nextOffset();
+        } catch (IOException e) {
+            if (e instanceof JournalLines.BadLine || ReadErrors.isDamage(e)) {
+                return DAMAGED;
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Gives the journal's name to a sound file. False if a reading is in neither the old one nor the CSV files; nothing has changed then.
+     *
+     * @param expired the journal's base, or null. Its entries have no rows, so the new file leaves them out
+     */
+    static boolean run(Disk disk, DiskFile growing, JournalNumbers numbers, Base expired, long committed) throws IOException {
+        Base before = expired != null && expired.seq() > numbers.start() ? expired : numbers.startBase();
+        Base after = new Base(numbers.last(), numbers.hash(), numbers.views().under(numbers.last()), numbers.origins().toMap());
+        try (SideFile file = new SideFile(disk, Journal.NAME)) {
+            if (before != null) {
+                JournalHead.write(file.buffer(), before, numbers.views().between(1, before.seq()));
+            }
+            JournalLine.format(file.buffer(), numbers.further() ? JournalLine.ANY_QUANTITY : JournalLine.THREE_QUANTITIES);
+            if (!new RunningRepair(disk, before, numbers, file).runUpTo(growing.salvaged(), numbers.begin(), after)) {
+                return false;
+            }
+            for (ViewMark mark : numbers.views().between(after.seq() + 1, after.seq() + 1)) {
+                JournalLine.mark(file.buffer(), mark);
+            }
+            JournalLine.commit(file.buffer(), committed);
+            file.finish();
+            return true;
+        } finally {
+            disk.delete(Journal.NAME + SideFile.TEMP);
+        }
+    }
+
+    @Override
+    void add(Bytes line) throws IOException {
+        file.buffer().put(line.buf, 0, line.size);
+    }
+}

@@ -1,0 +1,84 @@
+package sensornet.sim;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook.Outcome;
+import sensornet.store.MemoryDisk;
+import sensornet.store.logbook.LogbookFile;
+
+/** Lines of a logbook rot while its peer runs, and come back without a restart or a new view. */
+class ScenarioLogbookDamageTest {
+    private ScenarioGroup group;
+
+    private void edit(String host, Edit edit) {
+        List<Outcome> outcome = group.sim.logbooks.append(group.host(host), edit);
+        group.await("an outcome", () -> !outcome.isEmpty());
+        group.same(List.of(Outcome.CONFIRMED), outcome, "outcome");
+    }
+
+    private void spoil(String host, String... texts) throws IOException {
+        MemoryDisk disk = group.sim.logbooks.disk(group.host(host));
+        byte[] bytes = disk.content(LogbookFile.NAME);
+        String file = new String(bytes, StandardCharsets.US_ASCII);
+        for (String text : texts) {
+            bytes[file.indexOf(text)] ^= 1;
+        }
+        disk.rot(LogbookFile.NAME, bytes);
+        group.sim.logbooks.of(group.host(host)).repair();
+    }
+
+    @ParameterizedTest
+    @MethodSource("sensornet.sim.ScenarioDamageTest#seeds")
+    void everyEventComesBackAndReachesANewHost(int seed) throws IOException {
+        Random random = new Random(seed);
+        List<String> two = List.of("A", "B");
+        group = ScenarioGroup.withLogbook(1, "A", "B", "C").withNineRows("A", "B");
+        for (int n = 0; n < 80; n++) {
+            edit(two.get(random.nextInt(2)), Edit.put("rule", "k" + random.nextInt(5), Map.of("text", "n" + n + ".")));
+        }
+        int lost = random.nextInt(70);
+        boolean joinsFirst = random.nextBoolean();
+        if (joinsFirst) {
+            group.start("C");
+            group.run(random.nextInt(1_500));
+        }
+        spoil(two.get(seed % 2), "=n" + lost + ".", "=n79.");
+        if (seed % 4 < 2) {
+            spoil(two.get(1 - seed % 2), "=n" + (lost + 1) + ".", "=n79.");
+        }
+        edit("B", Edit.put("rule", "last", Map.of()));
+        if (joinsFirst) {
+            group.awaitView("A", "B", "C");
+        }
+        for (String host : two) {
+            group.await(host + " has all events", () -> group.sim.logbooks.of(group.host(host)).forced.cardinality() == 81);
+        }
+        group.converge();
+        group.sim.logbooks.finish();
+    }
+
+    @Test
+    void theOnlyHostHasTheSameValuesAfterARestart() throws IOException {
+        group = ScenarioGroup.withLogbook(1, "A").withNineRows("A");
+        edit("A", Edit.put("rule", "removed", Map.of("text", "gone")));
+        edit("A", Edit.remove("rule", "removed"));
+        for (String text : List.of("first", "second", "third")) {
+            edit("A", Edit.put("rule", "changed", Map.of("text", text)));
+        }
+        edit("A", Edit.put("rule", "kept", Map.of("text", "stays")));
+        spoil("A", "|remove|", "=second", "=stays");
+        group.same("third", group.sim.logbooks.of(group.host("A")).logbook.get("rule", "changed").orElseThrow().field("text"), "value");
+        edit("A", Edit.remove("rule", "changed"));
+        group.crash("A");
+        group.start("A");
+        group.same(List.of("stays"), group.sim.logbooks.of(group.host("A")).logbook.all("rule").stream().map(put -> put.field("text"))
+                .toList(), "rules");
+    }
+}

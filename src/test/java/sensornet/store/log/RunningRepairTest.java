@@ -1,0 +1,121 @@
+package sensornet.store.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.store.StoreFixture.A;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import sensornet.journal.StoreOp;
+import sensornet.model.History;
+
+/** A running store finds damage and repairs it. */
+class RunningRepairTest extends DamagedRecord {
+    @Test
+    void aRunningStoreFindsDamageWithinAWeekAndTellsOnce() throws IOException {
+        record(8, 3_000);
+        f.disk.failSector(parts().get(1).name(), 0);
+        f.finish();
+        assertEquals(List.of(), f.told);
+        for (int week = 0; week < 2; week++) {
+            f.nanos += Duration.ofDays(7).toNanos();
+            assertTrue(f.store.isLookDue(true));
+            f.finish();
+            assertEquals(List.of("repaired a damaged part of its journal"), f.told);
+        }
+        assertFalse(f.store.hasBacklog());
+        assertEquals(all, f.payloads(1 << 20));
+    }
+
+    @Test
+    void aReadRepairsWhatTheCheckHasNotComeTo() throws IOException {
+        record(9, 3_000);
+        f.disk.failSector(parts().get(1).name(), 0);
+        assertEquals(all, f.payloads(1 << 20));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Harm.class)
+    void aRunningStoreRepairsItsGrowingFileExactly(Harm harm) throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            record(seed, seed % 2 == 0 ? UNSEALED : 5_000);
+            if (seed % 3 == 0) {
+                f.execute(new StoreOp.Trim(seed % 2 == 0 ? 100 : sound.last() - 20));
+                f.finish();
+                remember();
+            }
+            Random random = new Random(seed);
+            int size = f.disk.content(Journal.NAME).length;
+            harmInPlace(harm, seed < 2 ? 0 : seed < 4 ? size - 1 : random.nextInt(size), random);
+            if (seed % 4 < 2) {
+                assertEquals(all, f.payloads(1 << 20), "seed " + seed);
+            }
+            f.nanos += Duration.ofDays(7).toNanos();
+            f.finish();
+            assertEquals(List.of("repaired a damaged part of its journal"), f.told, "seed " + seed);
+            assertNothingIsLost("seed " + seed);
+            assertEquals(sound, f.recovered.log());
+            assertEquals(History.FULL, f.recovered.history());
+            assertEquals(1, f.told.size());
+        }
+    }
+
+    private void harmInPlace(Harm harm, int at, Random random) {
+        byte[] bytes = f.disk.content(Journal.NAME);
+        if (harm == Harm.BAD_SECTOR) {
+            f.disk.failSector(Journal.NAME, at);
+        } else {
+            spoil(harm, bytes, at, random);
+            f.disk.rot(Journal.NAME, bytes);
+        }
+    }
+
+    @Test
+    void aCutAndARebuiltFileGetPastDamage() throws IOException {
+        record(11, UNSEALED);
+        int size = f.disk.content(Journal.NAME).length;
+        harmInPlace(Harm.BIT, size / 2, new Random(1));
+        List<Long> handed = new ArrayList<>();
+        Journal journal = new Journal(f.disk, false, UNSEALED);
+        assertTrue(journal.open());
+        harmInPlace(Harm.BIT, size / 3, new Random(1));
+        journal.forEachReading(5, sound.last(), (seq, row) -> handed.add(seq));
+        assertEquals(LongStream.rangeClosed(5, sound.last()).boxed().toList(), handed);
+        f.reopen();
+        harmInPlace(Harm.BIT, f.disk.content(Journal.NAME).length - 500, new Random(1));
+        f.execute(new StoreOp.Cut(100));
+        assertEquals(all.subList(0, 100), f.payloads(1 << 20));
+    }
+
+    @Test
+    void aReaderBringsTheNextCheckForwardAndDamagePastRepairIsToldOnce() throws IOException {
+        record(12, UNSEALED);
+        harmInPlace(Harm.ZEROS, 9_000, new Random(1));
+        rows.keySet().forEach(name -> f.disk.rot(name, f.text(name).replace(".50,", ".51,").getBytes(StandardCharsets.US_ASCII)));
+        for (int round = 0; round < 2; round++) {
+            f.nanos += Duration.ofMinutes(1).toNanos();
+            assertFalse(f.store.hasBacklog());
+            f.store.checkSoon();
+            f.finish();
+            assertEquals(List.of("could not repair its damaged journal: make sure that its disk has room, and restart it"), f.told);
+        }
+        assertFalse(f.disk.list().contains("journal.tmp"));
+    }
+
+    @Test
+    void aSealedFileThatRotsBetweenTwoReadsIsRepaired() throws IOException {
+        record(13, 3_000);
+        f.execute(new StoreOp.Read(1, 0, 100, null));
+        f.disk.failSector(parts().get(0).name(), 0);
+        assertEquals(all, f.payloads(1 << 20));
+    }
+}
