@@ -175,7 +175,8 @@ class WornCardIT {
         }
         PeerProcess joiner = peers.start("a");
         Peers.awaitSameRows(81, List.of(leader, joiner));
-        Await.until("the new host has the rule", () -> Jar.run("alarm", "list", "--peer", joiner.httpAddress()).out().contains("above 1000"));
+        Await.until("the new host has the rule",
+                () -> Jar.run("alarm", "list", "--peer", joiner.httpAddress()).out().contains("above 1000"));
         assertTrue(leader.logged("the logbook was damaged"));
         Await.until("the card is named", () -> subjects(joiner, "disk_damaged").equals(List.of("b")));
     }

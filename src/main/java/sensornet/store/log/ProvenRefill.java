@@ -11,7 +11,7 @@ import sensornet.store.DiskFile;
 import sensornet.store.file.Bytes;
 import sensornet.store.log.Holes.Hole;
 
-/** A refill of a file whose views and whose end are known. The running hash at that end proves that each reading is the one that was lost. */
+/** A refill of a file whose views and end are known. The running hash there proves that each reading is the one that was lost. */
 abstract class ProvenRefill extends Refill {
     private final Disk disk;
     private final ViewList views;

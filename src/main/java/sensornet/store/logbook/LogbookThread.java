@@ -144,7 +144,8 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
                 onRepaired.accept(left);
             }
         } catch (IOException e) {
-            failures.warn("repair", "Cannot repair the damaged logbook (" + e.getMessage() + "): until then, other peers may not get all of it");
+            failures.warn("repair",
+                    "Cannot repair the damaged logbook (" + e.getMessage() + "): until then, other peers may not get all of it");
         }
     }
 

@@ -3,7 +3,6 @@ package sensornet.store.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static sensornet.store.StoreFixture.A;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
