@@ -2,7 +2,9 @@ package sensornet;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import sensornet.internal.health.Finding;
@@ -12,13 +14,11 @@ final class DiskFindings {
     /** Long enough for a daily summary to name it. A repaired disk is no lasting trouble. */
     static final Duration TOLD_FOR = Duration.ofHours(25);
 
-    private record Damage(String what, long at) {
-    }
-
     private final String host;
     private final BooleanSupplier isSlow;
     private final LongSupplier nanos;
-    private volatile Damage newest;
+    /** When each was last told. There are only a few texts, and a mild one must not hide a loss. Guarded by this. */
+    private final Map<String, Long> damages = new LinkedHashMap<>();
 
     DiskFindings(String host, BooleanSupplier isSlow, LongSupplier nanos) {
         this.host = host;
@@ -27,15 +27,15 @@ final class DiskFindings {
     }
 
     /** @param what goes on after the host's name, as in "repaired a damaged part of its journal" */
-    void onDamage(String what) {
-        newest = new Damage(what, nanos.getAsLong());
+    synchronized void onDamage(String what) {
+        damages.put(what, nanos.getAsLong());
     }
 
-    List<Finding> list() {
+    synchronized List<Finding> list() {
         List<Finding> found = new ArrayList<>();
-        Damage damage = newest;
-        if (damage != null && nanos.getAsLong() - damage.at < TOLD_FOR.toNanos()) {
-            found.add(Finding.trouble("disk_damaged", host, "host " + host + " " + damage.what,
+        damages.values().removeIf(at -> nanos.getAsLong() - at >= TOLD_FOR.toNanos());
+        if (!damages.isEmpty()) {
+            found.add(Finding.trouble("disk_damaged", host, "host " + host + " " + String.join("; it ", damages.keySet()),
                     "its card or disk may be worn: replace it, unless a power cut explains this"));
         }
         if (isSlow.getAsBoolean()) {

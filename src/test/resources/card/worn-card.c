@@ -30,7 +30,7 @@ ssize_t pread64(int fd, void *bytes, size_t count, off64_t at) {
     struct stat file;
     if (getenv("BAD_INODE") && !fstat(fd, &file) && file.st_ino == strtoull(getenv("BAD_INODE"), 0, 10) && is_on_card(fd)) {
         off64_t bad = atoll(getenv("BAD_AT"));
-        if (at < bad + 4096 && at + (off64_t) count > bad) {
+        if (at < file.st_size && at < bad + 4096 && at + (off64_t) count > bad) {
             errno = EIO;
             return -1;
         }

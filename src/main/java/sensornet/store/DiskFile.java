@@ -27,12 +27,7 @@ public interface DiskFile extends AutoCloseable, CsvHeader.Source {
 
     /** No API. The same file for reading, in which a sector that the disk refuses reads as empty lines. Closing it closes this. */
     default DiskFile salvaged() {
-        return salvaged(() -> { });
-    }
-
-    /** No API. @param onError run for each such sector */
-    default DiskFile salvaged(Runnable onError) {
-        return new SalvagedFile(this, onError);
+        return new SalvagedFile(this);
     }
 
     @Override

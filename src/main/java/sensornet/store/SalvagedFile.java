@@ -11,12 +11,10 @@ final class SalvagedFile extends ReadOnlyFile {
     /** Each can take seconds. With more of them it is the disk that has failed, and the caller gets the error. */
     private static final int MOST_ERRORS = 1_024;
     private final DiskFile file;
-    private final Runnable onError;
     private int errors;
 
-    SalvagedFile(DiskFile file, Runnable onError) {
+    SalvagedFile(DiskFile file) {
         this.file = file;
-        this.onError = onError;
     }
 
     @Override
@@ -29,7 +27,7 @@ final class SalvagedFile extends ReadOnlyFile {
         try {
             return file.read(pos, buf, off, len);
         } catch (IOException e) {
-            return readSector(pos, buf, off, (int) Math.min(Math.min(len, SECTOR - pos % SECTOR), size() - pos));
+            return pos >= size() ? -1 : readSector(pos, buf, off, (int) Math.min(Math.min(len, SECTOR - pos % SECTOR), size() - pos));
         }
     }
 
@@ -37,10 +35,9 @@ final class SalvagedFile extends ReadOnlyFile {
         try {
             return file.read(pos, buf, off, len);
         } catch (IOException e) {
-            if (!ReadErrors.isDamage(e) || len <= 0 || ++errors > MOST_ERRORS) {
+            if (!ReadErrors.isDamage(e) || ++errors > MOST_ERRORS) {
                 throw e;
             }
-            onError.run();
             Arrays.fill(buf, off, off + len, (byte) '\n');
             return len;
         }

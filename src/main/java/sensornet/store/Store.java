@@ -93,6 +93,7 @@ public final class Store {
     private long checkedAt;
     private volatile boolean isSuspect;
     private boolean wasAlone;
+    private Consumer<String> damage = what -> { };
     /** The journal's last entry at the last call of {@link #tidy}. */
     private long lastSeen;
 
@@ -138,6 +139,7 @@ public final class Store {
 
     /** No API. @param listener told in a few words of each damage, and what became of it. Call it before {@link #open} */
     public void onDamage(Consumer<String> listener) {
+        damage = listener;
         journal.onDamage(listener);
         csv.onDamage(listener);
     }
@@ -202,6 +204,9 @@ public final class Store {
         // Attack F4: a peer that lost something which it may have acknowledged must not count towards a quorum. A journal
         // that was cut to nothing still has a record; one without any record was lost.
         boolean lost = !whole || promise.history() == History.FULL && !journal.hasRecords();
+        if (lost && !journal.hasRecords()) {
+            damage.accept("has lost its journal; rows that no other host has are in its orphaned-rows files");
+        }
         History history = lost ? History.NONE : promise.history();
         ViewId promised = promise.promised();
         if (journal.tag().isAbove(promised)) {

@@ -2,6 +2,7 @@ package sensornet.sim;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -9,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
 import sensornet.logbook.Logbook.Outcome;
+import sensornet.logbook.LogbookEvent;
 import sensornet.store.MemoryDisk;
 import sensornet.store.logbook.LogbookFile;
 
@@ -73,7 +76,15 @@ class ScenarioLogbookDamageTest {
             edit("A", Edit.put("rule", "changed", Map.of("text", text)));
         }
         edit("A", Edit.put("rule", "kept", Map.of("text", "stays")));
+        List<Edit.Action> news = new ArrayList<>();
+        group.sim.logbooks.of(group.host("A")).logbook.addListener(new Logbook.Listener() {
+            @Override
+            public void onEvent(LogbookEvent event) {
+                news.add(event.action());
+            }
+        });
         spoil("A", "|remove|", "=second", "=stays");
+        group.same(List.of(Edit.Action.REMOVE, Edit.Action.REMOVE), news, "what listeners hear");
         group.same("third", group.sim.logbooks.of(group.host("A")).logbook.get("rule", "changed").orElseThrow().field("text"), "value");
         edit("A", Edit.remove("rule", "changed"));
         group.crash("A");

@@ -23,6 +23,8 @@ final class Attribution {
     private final Map<Identity, Long> lastOf;
     /** Which origin took the newest reading of each sensor. */
     private final Map<String, Identity> lastOrigin = new HashMap<>();
+    /** Which other one had it before. Two hosts may read one sensor in turn. */
+    private final Map<String, Identity> formerOrigin = new HashMap<>();
 
     /** @param lastOf the counters before the first run */
     Attribution(Map<Identity, Long> lastOf) {
@@ -47,7 +49,12 @@ final class Attribution {
 
     /** Takes a run that the counters count already. */
     void learn(Run run) {
-        sensors(run, sensor -> lastOrigin.put(sensor, run.origin()));
+        sensors(run, sensor -> {
+            Identity former = lastOrigin.put(sensor, run.origin());
+            if (former != null && !former.equals(run.origin())) {
+                formerOrigin.put(sensor, former);
+            }
+        });
     }
 
     /**
@@ -112,8 +119,10 @@ final class Attribution {
         if (endsHere) {
             return before;
         }
+        Identity former = formerOrigin.getOrDefault(sensor, unknown);
         Identity other = hole.nextCounter().keySet().stream().filter(origin -> lacking(origin, hole) > 0).sorted()
-                .max(Comparator.comparingLong(origin -> lacking(origin, hole) - toCome.getOrDefault(origin, 0L))).orElse(unknown);
+                .max(Comparator.comparingLong(origin -> lacking(origin, hole) - toCome.getOrDefault(origin, 0L)))
+                .orElse(hole.nextCounter().containsKey(former) ? unknown : former);
         lastOrigin.put(sensor, other);
         return other;
     }

@@ -24,6 +24,7 @@ final class CsvPayloads {
     private final Disk disk;
     private final CsvRow row = new CsvRow();
     private final Payload grammar = new Payload();
+    private long following;
 
     CsvPayloads(Disk disk) {
         this.disk = disk;
@@ -48,6 +49,7 @@ final class CsvPayloads {
     /** The same, with null for each number that has no row, or several. */
     byte[][] found(long from, long to) throws IOException {
         byte[][] found = new byte[(int) Math.min(WINDOW, to - from + 1)][];
+        following = Long.MAX_VALUE;
         for (String name : disk.list()) {
             if (CsvName.matches(name) && disk.isUsable(name)) {
                 try (DiskFile file = disk.open(name).salvaged()) {
@@ -58,6 +60,11 @@ final class CsvPayloads {
         return Arrays.stream(found).map(payload -> payload == DISPUTED ? null : payload).toArray(byte[][]::new);
     }
 
+    /** The lowest number of a row behind those of the last call of {@link #found}; {@code Long.MAX_VALUE} if there is none. */
+    long following() {
+        return following;
+    }
+
     private void collect(DiskFile file, byte[] sensor, long from, byte[][] found) throws IOException {
         CsvHeader header = CsvHeader.read(file);
         int fields = header == null ? FIRST_FURTHER : header.columns().size();
@@ -66,6 +73,7 @@ final class CsvPayloads {
         while (beyond < 2 && lines.next()) {
             long seq = lines.complete ? CsvLine.checked(lines.buf, lines.from, lines.to, sensor, fields) : -1;
             beyond = seq >= from + found.length ? beyond + 1 : 0;
+            following = beyond > 0 ? Math.min(following, seq) : following;
             if (seq >= from && beyond == 0) {
                 int at = (int) (seq - from);
                 found[at] = found[at] == null ? payload(lines, header) : DISPUTED;

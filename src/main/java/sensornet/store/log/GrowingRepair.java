@@ -1,8 +1,8 @@
 package sensornet.store.log;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import sensornet.model.Base;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
@@ -27,7 +27,7 @@ final class GrowingRepair extends Refill {
     }
 
     private final SideFile file;
-    private final long oldSize;
+    private final DiskFile old;
     /** The last entry before this file. */
     private final long start;
     private ViewId view;
@@ -35,19 +35,19 @@ final class GrowingRepair extends Refill {
     /** The end of the newest hole. It has its row, so it was committed. */
     private long shown;
     private boolean isExact = true;
+    private boolean isRefuted;
 
-    private GrowingRepair(Disk disk, Base before, SideFile file, long oldSize) throws IOException {
+    private GrowingRepair(Disk disk, Base before, SideFile file, DiskFile old) throws IOException {
         super(disk, before);
         this.file = file;
-        this.oldSize = oldSize;
+        this.old = old;
         start = last();
         view = before == null ? ViewId.NONE : before.view().id();
     }
 
     /** @param numbers of the lines before the first damage */
     static Result run(Disk disk, JournalNumbers numbers) throws IOException {
-        AtomicBoolean hadErrors = new AtomicBoolean();
-        try (DiskFile text = disk.open(Journal.NAME).salvaged(() -> hadErrors.set(true))) {
+        try (DiskFile text = disk.open(Journal.NAME)) {
             boolean lacksHead = numbers.last() == 0;
             Head head = lacksHead ? Heads.ofGrowing(disk, text) : new Head(numbers.startBase(), numbers, numbers.begin());
             if (head == null) {
@@ -55,17 +55,20 @@ final class GrowingRepair extends Refill {
             }
             Holes found = Holes.in(text, head.begin(), head.base() == null ? 0 : head.base().seq(), null);
             List<Hole> holes = fillable(disk, found.all());
-            if (holes.isEmpty() && (lacksHead ? head.begin() == 0 : !hadErrors.get())) {
+            if (holes.isEmpty() && (!lacksHead || head.begin() == 0)) {
                 return Result.NOT_REPAIRED;
             }
             try (SideFile file = new SideFile(disk, Journal.NAME)) {
-                GrowingRepair repair = new GrowingRepair(disk, head.base(), file, text.size());
+                GrowingRepair repair = new GrowingRepair(disk, head.base(), file, text);
                 long end = found.endWith(holes.size());
                 repair.writeHead(head);
                 repair.run(text, head.begin(), end, holes);
+                if (repair.isRefuted) {
+                    return Result.NOT_REPAIRED;
+                }
                 file.copy(text, end);
                 file.finish();
-                return repair.isExact && !hadErrors.get() ? Result.EXACT : Result.INEXACT;
+                return repair.isExact ? Result.EXACT : Result.INEXACT;
             }
         }
     }
@@ -106,9 +109,31 @@ final class GrowingRepair extends Refill {
         if (!fits(hole, first)) {
             isExact = false;
             Identity leader = view.isNone() ? new Identity(STAND_IN, 0) : view.leader();
-            view = new ViewId(Math.max(1, view.epoch()), new Identity(leader.id(), leader.incarnation() + oldSize + hole.from()));
+            view = new ViewId(Math.max(1, view.epoch()), new Identity(leader.id(), leader.incarnation() + old.size() + hole.from()));
             JournalLine.mark(file.buffer(), new ViewMark(view, hole.from()));
+        } else if (!first.isEmpty()) {
+            isRefuted |= refutes(hole, first.get(0));
         }
+    }
+
+    /**
+     * Whether the damaged line shows that a row is damaged too: it begins as the new line does, but has other readings and another
+     * checksum. Such a row must not take the place of a sound one on another host.
+     */
+    private boolean refutes(Hole hole, Entries run) throws IOException {
+        Bytes line = new Bytes(1_024);
+        JournalLine.entries(line, run);
+        LineScanner was = new LineScanner(old, hole.start());
+        if (!was.next() || was.to - was.from != line.size - 1) {
+            return false;
+        }
+        int readings = line.size - 1 - run.run().size();
+        return !differ(was, line, JournalLine.CHECKSUM - 1, readings) && differ(was, line, 0, JournalLine.CHECKSUM)
+                && differ(was, line, readings, line.size - 1);
+    }
+
+    private static boolean differ(LineScanner one, Bytes other, int from, int to) {
+        return !Arrays.equals(one.buf, one.from + from, one.from + to, other.buf, from, to);
     }
 
     /** Whether the hole has no room for anything else. */

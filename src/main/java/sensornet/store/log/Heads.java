@@ -1,8 +1,10 @@
 package sensornet.store.log;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import sensornet.model.Base;
+import sensornet.model.ViewMark;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.LineScanner;
@@ -28,29 +30,32 @@ final class Heads {
         JournalLine line = new JournalLine();
         long begin = 0;
         long first = 0;
+        List<ViewMark> named = new ArrayList<>();
         for (LineScanner lines = new LineScanner(text, 0); first == 0 && lines.next(); ) {
             if (line.parse(lines.buf, lines.from, lines.to)) {
                 begin = line.kind == JournalLine.BASE ? lines.nextOffset() : begin;
                 first = line.kind == JournalLine.ENTRIES ? line.first : 0;
+                if (line.kind == JournalLine.VIEW) {
+                    named.add(line.toMark(line.toIdentity()));
+                }
             }
         }
         Base base = new BaseFile(disk).read();
         base = base != null && base.seq() < first ? base : null;
         JournalNumbers known = new JournalNumbers(1);
         long last = base == null ? 0 : base.seq();
-        try {
-            for (Part part : SealedFiles.among(disk.list())) {
-                if (part.last() < first && part.last() > last) {
-                    try (SealedFile file = open(disk, part)) {
-                        base = add(file, known);
-                    }
-                    last = part.last();
+        for (Part part : SealedFiles.among(disk.list())) {
+            if (part.last() < first && part.last() > last) {
+                last = part.last();
+                try (SealedFile file = open(disk, part)) {
+                    base = add(file, known);
+                } catch (SealedFile.Damage e) {
+                    base = at(disk, last + 1); // the file is repaired later; its views are those that the old head still names
                 }
             }
-        } catch (SealedFile.Damage e) {
-            return null;
         }
-        return first == 0 || base == null && begin > 0 ? null : new Head(base, known, begin);
+        named.forEach(known.views()::add);
+        return first == 0 || base == null && (begin > 0 || last > 0) ? null : new Head(base, known, begin);
     }
 
     /** What comes before the sealed file that begins there: its head says that, or else the file before it. Null if neither can be read. */

@@ -18,6 +18,7 @@ import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
+import sensornet.store.KeepMark;
 import sensornet.store.csv.Row;
 import sensornet.store.file.Bytes;
 import sensornet.store.file.ChangedByOthers;
@@ -55,6 +56,7 @@ public final class Journal {
     private boolean dropsTorn;
     private boolean triedRepair;
     private boolean toldPastRepair;
+    private boolean hadTornEnd;
     private Consumer<String> damage = what -> { };
     /** Where this round of checks goes on in the growing file; -1 if it is through. */
     private long checked = -1;
@@ -109,8 +111,11 @@ public final class Journal {
 
     /** No API. See {@link TailRepair}; call it directly after {@link #open}. */
     public void takeFurtherRows() throws IOException {
+        if (last() == 0 && past.dropped() != null) {
+            adopt(past.dropped()); // the rows keep their numbers
+        }
         long before = last();
-        if (TailRepair.run(disk, file, numbers)) {
+        if (TailRepair.run(disk, file, numbers, hadTornEnd)) {
             readAgain();
             LOG.warn("{}: the journal ended at sequence {}, and has got {} further readings back from the CSV files", disk, before,
                     last() - before);
@@ -174,11 +179,42 @@ public final class Journal {
         try {
             return readLines();
         } catch (IOException e) {
-            GrowingRepair.Result result = ReadErrors.isDamage(e) && file != null ? repair() : GrowingRepair.Result.NOT_REPAIRED;
-            if (result == GrowingRepair.Result.NOT_REPAIRED) {
+            if (!ReadErrors.isDamage(e) || file == null || !salvage()) {
                 throw e;
             }
-            return readRepaired(result);
+            readLines();
+            return false;
+        }
+    }
+
+    /** Makes empty lines of the sectors that cannot be read. False if there are none, or if it is the whole disk that reads nothing. */
+    private boolean salvage() throws IOException {
+        if (isReadable(file)) {
+            return false;
+        }
+        try (DiskFile other = disk.exists(KeepMark.NAME) ? disk.open(KeepMark.NAME) : null) {
+            if (other == null || !isReadable(other)) {
+                return false;
+            }
+        }
+        try (SideFile copy = new SideFile(disk, NAME)) {
+            copy.copy(file.salvaged(), 0);
+            copy.finish();
+        }
+        file.close();
+        damage.accept("could not read a part of its journal");
+        return true;
+    }
+
+    private static boolean isReadable(DiskFile some) {
+        byte[] block = new byte[64 * 1024];
+        try {
+            for (long at = 0; at < some.size(); ) {
+                at += Math.max(1, some.read(at, block, 0, block.length));
+            }
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 
@@ -237,6 +273,7 @@ public final class Journal {
         if (result != GrowingRepair.Result.NOT_REPAIRED) {
             return readRepaired(result);
         }
+        hadTornEnd = true;
         String aside = SideFile.nextName(disk, "damaged-");
         try (SideFile to = new SideFile(disk, aside)) {
             to.copy(file, at);
@@ -250,6 +287,7 @@ public final class Journal {
         LOG.warn("{}: the journal was {} at byte {}: {} bytes from there on were moved to {}; it now ends at sequence {}",
                 disk, tailOnly ? "torn" : "damaged", at, bytes, aside, last());
         if (!tailOnly) {
+            disk.delete(NAME + SideFile.TEMP);
             tellCut();
         }
         return tailOnly;

@@ -26,14 +26,26 @@ abstract class ProvenRefill extends Refill {
     /** Writes a line, which has its line feed. */
     abstract void add(Bytes next) throws IOException;
 
-    /** Writes all entries up to {@code after}. False if one is in neither the text nor the CSV files. */
-    final boolean runUpTo(DiskFile text, long begin, Base after) throws IOException {
-        List<Hole> holes = Holes.in(text, begin, last(), after).all();
+    /**
+     * Writes all entries up to {@code to}. False if one is in neither the text nor the CSV files.
+     *
+     * @param proof what is known of the entries up to there, or up to a later one if the next files are damaged too
+     */
+    final boolean runUpTo(DiskFile text, long begin, long to, Base proof) throws IOException {
+        List<Hole> holes = Holes.in(text, begin, last(), new Base(to, 0, null, proof.lastOf())).all();
         if (fillable(disk, holes).size() < holes.size()) {
             return false;
         }
         run(text, begin, text.size(), holes);
-        return last() == after.seq() && hash() == after.hash();
+        CsvPayloads rows = new CsvPayloads(disk);
+        long hash = hash();
+        for (long next = to + 1; next <= proof.seq(); next += CsvPayloads.WINDOW) {
+            byte[][] payloads = rows.window(next, proof.seq());
+            for (int i = 0; payloads != null && i < payloads.length; i++) {
+                hash = RunningHash.add(hash, payloads[i], 0, payloads[i].length);
+            }
+        }
+        return last() == to && hash == proof.hash();
     }
 
     @Override

@@ -52,7 +52,7 @@ final class RunningRepair extends ProvenRefill {
                 JournalHead.write(file.buffer(), before, numbers.views().between(1, before.seq()));
             }
             JournalLine.format(file.buffer(), numbers.further() ? JournalLine.ANY_QUANTITY : JournalLine.THREE_QUANTITIES);
-            if (!new RunningRepair(disk, before, numbers, file).runUpTo(growing.salvaged(), numbers.begin(), after)) {
+            if (!new RunningRepair(disk, before, numbers, file).runUpTo(growing.salvaged(), numbers.begin(), after.seq(), after)) {
                 return false;
             }
             for (ViewMark mark : numbers.views().between(after.seq() + 1, after.seq() + 1)) {

@@ -36,6 +36,8 @@ public final class SealedPart {
     private final Consumer<String> onDamage;
     /** Null if the journal holds everything from entry 1 on. */
     private Base base;
+    /** A base that lay beyond the end of the journal at the start, or null. */
+    private Base dropped;
     private Sealer sealer;
     /** The growing file without what is sealed, or null. */
     private JournalCopy shorter;
@@ -69,13 +71,15 @@ public final class SealedPart {
         base = baseFile.read();
         if (base == null && baseFile.exists()) {
             replaceBase();
+            onDamage.accept("repaired a damaged part of its journal");
         }
         if (isLost && !SealedFiles.among(disk.list()).isEmpty()) {
             files.open(before() + 1, Long.MAX_VALUE);
             return false;
         }
         if (base != null && base.seq() > numbers.last()) {
-            baseFile.delete(); // left from a cut
+            baseFile.delete(); // left from a cut, unless the journal was lost
+            dropped = base;
             base = null;
         }
         return files.open(before() + 1, numbers.start());
@@ -124,6 +128,10 @@ public final class SealedPart {
     /** The last entry that is not held any more, 0 if all are. */
     long before() {
         return base == null ? 0 : base.seq();
+    }
+
+    Base dropped() {
+        return dropped;
     }
 
     Base base() {

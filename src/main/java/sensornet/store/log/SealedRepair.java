@@ -12,7 +12,7 @@ import sensornet.store.file.SideFile;
 import sensornet.store.log.SealedFiles.Part;
 
 /**
- * Writes a damaged or missing sealed file anew. The next file begins with the running hash of all before it, and the growing file has
+ * Writes a damaged or missing sealed file anew. Each later file begins with the running hash of all before it, and the growing file has
  * all views.
  */
 final class SealedRepair extends ProvenRefill {
@@ -32,22 +32,38 @@ final class SealedRepair extends ProvenRefill {
      * @param expired the journal's base, or null. Its entries have no rows, so the new file leaves them out
      */
     static boolean run(Disk disk, Part part, Base expired, JournalNumbers numbers) throws IOException {
-        Base after = part.last() == numbers.start() ? numbers.startBase() : Heads.at(disk, part.last() + 1);
-        Base before = expired != null && expired.seq() >= part.first() - 1 ? expired : Heads.before(disk, part.first());
-        if (after == null || after.seq() != part.last() || before == null && part.first() > 1
-                || numbers.views().under(before == null ? 1 : before.seq() + 1) == null) {
+        Base proof = proof(disk, part, numbers);
+        boolean isFirst = expired != null && expired.seq() >= part.first() - 1;
+        Base before = isFirst ? expired : Heads.before(disk, part.first());
+        Part previous = SealedFiles.among(disk.list()).stream().filter(each -> each.last() == part.first() - 1).findAny().orElse(null);
+        if (before == null && previous != null && run(disk, previous, expired, numbers)) {
+            before = Heads.before(disk, part.first());
+        }
+        if (proof == null || before == null && part.first() > 1 || numbers.views().under(before == null ? 1 : before.seq() + 1) == null) {
             return false;
         }
         try (SoundBlocks text = new SoundBlocks(openOrNull(disk, part)); SealedWriter writer = new SealedWriter(disk, NAME, before)) {
-            if (!new SealedRepair(disk, before, numbers.views(), writer).runUpTo(text, text.begin(), after)) {
+            SealedRepair repair = new SealedRepair(disk, before, numbers.views(), writer);
+            if (!repair.runUpTo(text, text.begin(), part.last(), proof)) {
                 return false;
             }
-            writer.endBlock(after.seq() + 1, after.hash());
+            writer.endBlock(repair.last() + 1, repair.hash());
             writer.finish(part.name());
             return true;
         } finally {
             disk.delete(NAME + SideFile.TEMP);
         }
+    }
+
+    /** The first head behind that part that can be read. */
+    private static Base proof(Disk disk, Part part, JournalNumbers numbers) throws IOException {
+        for (Part later : SealedFiles.among(disk.list())) {
+            Base head = later.first() > part.last() && later.last() <= numbers.start() ? Heads.at(disk, later.first()) : null;
+            if (head != null) {
+                return head;
+            }
+        }
+        return numbers.startBase();
     }
 
     @Override

@@ -1,11 +1,10 @@
 package sensornet.store.log;
 
 import java.io.IOException;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.ViewId;
@@ -20,14 +19,27 @@ import sensornet.store.log.Holes.Hole;
  * readings would not recognise them: this is only for a host that has always been alone. Behind a row that is lost, the numbers move up.
  */
 final class TailRepair {
-    private TailRepair() {
+    private final CsvPayloads rows;
+    /** The number that the next window begins with. */
+    private long next;
+    /** Whether the number before that has a row. */
+    private boolean followsRow;
+
+    private TailRepair(Disk disk, long next, boolean followsRow) {
+        rows = new CsvPayloads(disk);
+        this.next = next;
+        this.followsRow = followsRow;
     }
 
-    /** Gives the journal's name to a longer file. False if there are no such rows. */
-    static boolean run(Disk disk, DiskFile growing, JournalNumbers numbers) throws IOException {
-        CsvPayloads rows = new CsvPayloads(disk);
+    /**
+     * Gives the journal's name to a longer file. False if there are no such rows.
+     *
+     * @param wasTorn the journal has lost its last lines, so even a single row can be believed
+     */
+    static boolean run(Disk disk, DiskFile growing, JournalNumbers numbers, boolean wasTorn) throws IOException {
         long last = numbers.last();
-        byte[][] found = sound(rows, last + 1);
+        TailRepair tail = new TailRepair(disk, last + 1, wasTorn || last == 0);
+        byte[][] found = tail.nextRows();
         if (found.length == 0) {
             return false;
         }
@@ -40,7 +52,7 @@ final class TailRepair {
             // A view of their own tells followers that these numbers may stand for other rows than before.
             JournalLine.mark(file.buffer(), new ViewMark(new ViewId(numbers.views().tag().epoch() + 1, origin), last + 1));
             boolean saysFurther = numbers.further();
-            for (long next = last + 1; found.length > 0; found = sound(rows, next)) {
+            for (; found.length > 0; found = tail.nextRows()) {
                 List<Entries> runs = attribution.runs(open, last + 1, found, origin);
                 for (Entries entries : runs) {
                     if (entries.run().hasFurther() && !saysFurther) {
@@ -50,7 +62,6 @@ final class TailRepair {
                     JournalLine.entries(file.buffer(), entries);
                 }
                 last += found.length;
-                next += CsvPayloads.WINDOW;
             }
             JournalLine.commit(file.buffer(), last);
             file.finish();
@@ -58,7 +69,22 @@ final class TailRepair {
         return true;
     }
 
-    private static byte[][] sound(CsvPayloads rows, long from) throws IOException {
-        return Arrays.stream(rows.found(from, Long.MAX_VALUE)).filter(Objects::nonNull).toArray(byte[][]::new);
+    /** None at the end. A row counts only beside a neighbour: a lone one is an earlier row whose number is damaged. */
+    private byte[][] nextRows() throws IOException {
+        List<byte[]> believed = new ArrayList<>();
+        while (believed.isEmpty() && next < Long.MAX_VALUE) {
+            byte[][] found = rows.found(next, Long.MAX_VALUE);
+            long behind = next + found.length;
+            for (int i = 0; i < found.length; i++) {
+                boolean precedesRow = i + 1 < found.length ? found[i + 1] != null : rows.following() == behind;
+                if (found[i] != null && (followsRow || precedesRow)) {
+                    believed.add(found[i]);
+                }
+                followsRow = found[i] != null;
+            }
+            next = rows.following();
+            followsRow &= next == behind;
+        }
+        return believed.toArray(byte[][]::new);
     }
 }

@@ -148,6 +148,15 @@ public final class LogbookFile implements AutoCloseable {
         return true;
     }
 
+    /** Whether the file is shorter than what was written. No reader can notice that. */
+    boolean isCut() {
+        try {
+            return file != null && disk.exists(NAME) && disk.length(NAME) < size;
+        } catch (IOException e) {
+            return false; // the next write reports it
+        }
+    }
+
     private boolean isSound() throws IOException {
         LogbookLines lines = new LogbookLines(file.salvaged(), 0, size);
         long events = 0;

@@ -119,6 +119,9 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
                 tasks.drainTo(batch);
                 batch.forEach(this::runGuarded);
                 flush();
+                if (file.isCut()) {
+                    isSuspect.set(true);
+                }
                 if (!closing && nanosToCheck() <= 0) {
                     runGuarded(this::check);
                 }

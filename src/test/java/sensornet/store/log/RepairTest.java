@@ -20,6 +20,7 @@ import sensornet.journal.StoreOp;
 import sensornet.model.History;
 import sensornet.model.ViewId;
 import sensornet.store.MemoryDisk;
+import sensornet.store.StoreFixture;
 
 /** A start repairs a damaged journal from the CSV files of the same host. */
 class RepairTest extends DamagedRecord {
@@ -74,6 +75,68 @@ class RepairTest extends DamagedRecord {
         harm(Harm.BIT, name, f.disk.content(name).length / 2, new Random(1));
         assertNothingIsLost("one block");
         assertEquals(origins, origins());
+    }
+
+    @Test
+    void severalDamagedFilesComeBackAtOneStart() throws IOException {
+        for (int seed = 0; seed < 4 * SEEDS; seed++) {
+            record(seed, 3_000);
+            Random random = new Random(seed);
+            List<SealedFiles.Part> parts = parts();
+            int first = random.nextInt(3);
+            for (SealedFiles.Part part : parts.subList(first, first + 3)) {
+                int size = f.disk.content(part.name()).length;
+                switch (random.nextInt(4)) {
+                    case 0 -> harm(Harm.BIT, part.name(), size - 10, random);
+                    case 1 -> harm(Harm.BIT, part.name(), size / 2, random);
+                    case 2 -> f.disk.remove(part.name());
+                    default -> harm(Harm.BIT, Journal.NAME, 20 + parts.indexOf(part), random);
+                }
+            }
+            assertNothingIsLost("seed " + seed);
+        }
+    }
+
+    @Test
+    void aRowThatTheDamagedLineContradictsIsNotBelieved() throws IOException {
+        record(16, UNSEALED);
+        harm(Harm.BIT, Journal.NAME, f.text(Journal.NAME).indexOf("|200.50|") + 8, new Random(1));
+        rows.forEach((name, text) -> f.disk.put(name, text.replace(",200.50,", ",000.50,").getBytes(StandardCharsets.US_ASCII)));
+        assertTrue(f.reopen().log().last() < 200);
+    }
+
+    @Test
+    void ofTwoRowsWithOneNumberNeitherIsBelieved() throws IOException {
+        record(17, UNSEALED);
+        harm(Harm.ZEROS, Journal.NAME, f.text(Journal.NAME).lastIndexOf(" E ", f.text(Journal.NAME).indexOf("|200.50|")), new Random(1));
+        f.disk.put("twin.csv", (StoreFixture.HEADER + "200,2026-01-01T00:00:10Z,twin,1,,\n").getBytes(StandardCharsets.US_ASCII));
+        assertTrue(f.reopen().log().last() < 200);
+    }
+
+    @Test
+    void aBadLastSectorStopsNoStart() throws IOException {
+        for (int at : new int[] {0, 1}) {
+            record(18, UNSEALED);
+            f.disk.failSector(Journal.NAME, at * (f.disk.content(Journal.NAME).length - 1));
+            f.wasAlone = true;
+            assertEquals(History.NONE, f.reopen().history());
+            assertEquals(all, f.payloads(1 << 20));
+        }
+    }
+
+    @Test
+    void aHostThatSharesASensorKeepsItsLastReadings() throws IOException {
+        f = new StoreFixture(new MemoryDisk(), false, UNSEALED);
+        f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
+        for (int run = 0; run < 9; run++) {
+            f.append(1 + 9 * run, StoreFixture.run(run % 2 == 0 ? StoreFixture.A : StoreFixture.B, 1 + run / 2 * 9, 9 + run / 2 * 9));
+            f.commit(9 + 9 * run);
+        }
+        remember();
+        byte[] journal = f.disk.content(Journal.NAME);
+        Arrays.fill(journal, f.text(Journal.NAME).indexOf(" E 46 "), f.text(Journal.NAME).indexOf(" E 64 ") + 50, (byte) 0);
+        f.disk.put(Journal.NAME, journal);
+        assertNothingIsLost("shared");
     }
 
     @Test
@@ -152,39 +215,6 @@ class RepairTest extends DamagedRecord {
             f.finish();
             assertEquals(rows, f.actualCsv(), name);
         }
-    }
-
-    @Test
-    void onlyAHostThatWasAlwaysAloneTakesTheEndOfItsJournalFromTheRows() throws IOException {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            record(seed, seed % 2 == 0 ? UNSEALED : 5_000);
-            byte[] journal = f.disk.content(Journal.NAME);
-            int left = seed < 2 ? 0 : new Random(seed).nextInt(journal.length - 300);
-            f.disk.put(Journal.NAME, Arrays.copyOf(Arrays.copyOf(journal, left), seed % 3 == 0 ? journal.length : left));
-            Map<String, byte[]> damaged = f.disk.backup();
-            assertTrue(f.reopen().log().last() < sound.last());
-            f.disk.restore(damaged);
-            f.wasAlone = true;
-            for (int start = 0; start < 2; start++) {
-                assertEquals(sound.hash(), f.reopen().log().hash(), "seed " + seed);
-                f.finish();
-                assertEquals(all, f.payloads(1 << 20));
-                assertEquals(rows, f.actualCsv());
-                assertTrue(f.recovered.further());
-            }
-            assertFalse(f.disk.list().contains("orphaned-rows-1"));
-        }
-    }
-
-    @Test
-    void behindARowThatIsLostTwiceTheOthersMoveUp() throws IOException {
-        record(15, UNSEALED);
-        f.disk.put(Journal.NAME, new byte[0]);
-        rows.forEach((name, text) -> f.disk.put(name, text.replaceFirst("\n7,[^\n]*", "").getBytes(StandardCharsets.US_ASCII)));
-        f.wasAlone = true;
-        f.reopen();
-        all.remove(6);
-        assertEquals(all, f.payloads(1 << 20));
     }
 
     @Test

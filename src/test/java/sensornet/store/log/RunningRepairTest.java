@@ -16,6 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import sensornet.journal.StoreOp;
 import sensornet.model.History;
+import sensornet.store.MemoryDisk;
+import sensornet.store.StoreFixture;
 
 /** A running store finds damage and repairs it. */
 class RunningRepairTest extends DamagedRecord {
@@ -108,6 +110,39 @@ class RunningRepairTest extends DamagedRecord {
             assertEquals(List.of("could not repair its damaged journal: make sure that its disk has room, and restart it"), f.told);
         }
         assertFalse(f.disk.list().contains("journal.tmp"));
+    }
+
+    @Test
+    void aCheckOnAFullDiskTellsAndStopsNobody() throws IOException {
+        record(14, UNSEALED);
+        MemoryDisk full = new MemoryDisk() {
+            @Override
+            public long free() {
+                return 1_000;
+            }
+        };
+        full.restore(f.disk.backup());
+        f = new StoreFixture(full, false, UNSEALED);
+        harmInPlace(Harm.BIT, 9_000, new Random(1));
+        full.fillUp(1_000);
+        f.nanos += Duration.ofDays(7).toNanos();
+        f.finish();
+        assertEquals(List.of("could not repair its damaged journal: make sure that its disk has room, and restart it"), f.told);
+    }
+
+    @Test
+    void aRepairInTheMiddleOfSealingLosesNothing() throws IOException {
+        for (int steps = 0; steps < 60; steps++) {
+            record(15, UNSEALED);
+            f = new StoreFixture(f.disk, false, 3_000);
+            for (int step = 0; step < steps; step++) {
+                f.store.deliver(3);
+            }
+            harmInPlace(Harm.BIT, f.disk.content(Journal.NAME).length - 500, new Random(1));
+            assertEquals(all, f.payloads(1 << 20));
+            f.finish();
+            assertNothingIsLost("after " + steps + " steps");
+        }
     }
 
     @Test

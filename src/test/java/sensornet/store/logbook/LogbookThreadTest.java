@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import sensornet.logbook.Events;
+import sensornet.store.DiskFile;
 import sensornet.store.MemoryDisk;
 
 class LogbookThreadTest {
@@ -44,6 +45,15 @@ class LogbookThreadTest {
             assertEquals(List.of("read 0", "left 7"), List.of(next(), next()));
             thread.read(0, events -> heard.add("read " + events.size()));
             assertEquals("read 9", next());
+            thread.announce(() -> {
+                try (DiskFile other = disk.open(LogbookFile.NAME)) {
+                    other.truncate(other.size() - 1);
+                } catch (IOException e) {
+                    heard.add(e.toString());
+                }
+                nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+            });
+            assertEquals("left 6", next());
         }
     }
 

@@ -1,0 +1,25 @@
+package sensornet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import sensornet.internal.health.Finding;
+
+class DiskFindingsTest {
+    @Test
+    void aLaterDamageHidesNoEarlierOneAndEachEndsAfterADay() {
+        AtomicLong nanos = new AtomicLong();
+        DiskFindings card = new DiskFindings("attic", () -> false, nanos::get);
+        card.onDamage("lost rows");
+        nanos.addAndGet(Duration.ofHours(24).toNanos());
+        card.onDamage("repaired a file");
+        assertEquals(List.of("host attic lost rows; it repaired a file"), card.list().stream().map(Finding::text).toList());
+        nanos.addAndGet(Duration.ofHours(24).toNanos());
+        assertEquals(List.of("host attic repaired a file"), card.list().stream().map(Finding::text).toList());
+        nanos.addAndGet(Duration.ofHours(24).toNanos());
+        assertEquals(List.of(), card.list());
+    }
+}

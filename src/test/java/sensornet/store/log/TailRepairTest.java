@@ -1,0 +1,111 @@
+package sensornet.store.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import sensornet.journal.StoreOp;
+import sensornet.store.MemoryDisk;
+import sensornet.store.StoreFixture;
+
+/** A host that was always alone takes the end of its journal from its rows. */
+class TailRepairTest extends DamagedRecord {
+    @Test
+    void onlyAHostThatWasAlwaysAloneTakesTheEndOfItsJournalFromTheRows() throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            record(seed, seed % 2 == 0 ? UNSEALED : 5_000);
+            byte[] journal = f.disk.content(Journal.NAME);
+            int left = seed < 2 ? 0 : new Random(seed).nextInt(journal.length - 300);
+            f.disk.put(Journal.NAME, Arrays.copyOf(Arrays.copyOf(journal, left), seed % 3 == 0 ? journal.length : left));
+            Map<String, byte[]> damaged = f.disk.backup();
+            assertTrue(f.reopen().log().last() < sound.last());
+            f.disk.restore(damaged);
+            f.wasAlone = true;
+            for (int start = 0; start < 2; start++) {
+                assertEquals(sound.hash(), f.reopen().log().hash(), "seed " + seed);
+                f.finish();
+                assertEquals(all, f.payloads(1 << 20));
+                assertEquals(rows, f.actualCsv());
+                assertTrue(f.recovered.further());
+            }
+            assertFalse(f.disk.list().contains("orphaned-rows-1"));
+        }
+    }
+
+    @Test
+    void behindARowThatIsLostTwiceTheOthersMoveUp() throws IOException {
+        record(15, UNSEALED);
+        f.disk.put(Journal.NAME, new byte[0]);
+        rows.forEach((name, text) -> f.disk.put(name, text.replaceFirst("\n7,[^\n]*", "").getBytes(StandardCharsets.US_ASCII)));
+        f.wasAlone = true;
+        f.reopen();
+        all.remove(6);
+        assertEquals(all, f.payloads(1 << 20));
+    }
+
+    @Test
+    void aRowWhoseNumberIsDamagedIsNotRecordedAgain() throws IOException {
+        record(16, UNSEALED);
+        String moved = "\n" + (sound.last() + 1) + ",";
+        rows.forEach((name, text) -> f.disk.put(name, text.replace("\n120,", moved).replace("\n130,", "\n930,")
+                .getBytes(StandardCharsets.US_ASCII)));
+        f.wasAlone = true;
+        assertNothingButRowsIsChanged();
+    }
+
+    private void assertNothingButRowsIsChanged() throws IOException {
+        assertEquals(sound, f.reopen().log());
+        assertEquals(rows, f.actualCsv());
+    }
+
+    @Test
+    void afterExpiryTheRowsKeepTheirNumbers() throws IOException {
+        longRecord();
+        f.execute(new StoreOp.Trim(10_000));
+        f.finish();
+        sound = f.reopen().log();
+        rows = f.actualCsv();
+        f.disk.put(Journal.NAME, new byte[4_096]);
+        f.wasAlone = true;
+        for (int start = 0; start < 2; start++) {
+            assertEquals(sound.hash(), f.reopen().log().hash());
+            assertEquals(rows, f.actualCsv());
+        }
+    }
+
+    @Test
+    void withoutTheBaseTheyAreNumberedAnew() throws IOException {
+        longRecord();
+        f.execute(new StoreOp.Trim(10_000));
+        f.finish();
+        List.of(Journal.NAME, BaseFile.NAME).forEach(f.disk::remove);
+        f.wasAlone = true;
+        assertEquals(20_000, f.reopen().log().last());
+    }
+
+    @Test
+    void readingsThatAreKeptMayBeThoseRowsAndTheLossIsTold() throws IOException {
+        record(17, UNSEALED);
+        f.execute(new StoreOp.Park(List.of(StoreFixture.run(StoreFixture.A, 1_000, 1_001))));
+        f.disk.remove(Journal.NAME);
+        f.wasAlone = true;
+        assertEquals(0, f.reopen().log().last());
+        assertEquals(List.of("has lost its journal; rows that no other host has are in its orphaned-rows files"), f.told);
+    }
+
+    private void longRecord() throws IOException {
+        f = new StoreFixture(new MemoryDisk(), false, 8 << 20);
+        f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
+        for (long first = 1; first < 30_000; first += 100) {
+            f.append(first, StoreFixture.run(StoreFixture.A, first, first + 99));
+        }
+        f.commit(30_000);
+    }
+}
