@@ -13,8 +13,14 @@ import sensornet.imports.plan.OpenQuestions;
 import sensornet.imports.send.RowSpool;
 import sensornet.submit.ReadingBatch;
 
-/** Fuzz target: a file to import. It is refused, raises a question, or gives rows that a peer takes. */
+/** Fuzz target: a file to import. It gives rows that a peer takes, or else one line and the plan so far. */
 public final class ImportFuzz {
+    /** Each leaves other questions open, and so leads to other refusals. */
+    private static final List<List<String>> OPTIONS = List.of(List.of(), List.of("--start=2025-01-01"),
+            List.of("--start=2025-01-01T00:00Z", "--every=PT1M", "--channels"), List.of("--time-zone=UTC", "--header=2"),
+            List.of("--force-time-zone=+01:00", "--header=none", "--map=2:temperature_f", "--factor=*:0.1"),
+            List.of("--time-zone=UTC", "--map=1:time", "--map=2:sensor", "--year-first"), List.of("--map=2:time", "--decimal=comma"));
+
     private ImportFuzz() {
     }
 
@@ -23,20 +29,28 @@ public final class ImportFuzz {
         try {
             Path file = Files.write(Files.createTempFile("fuzz", ".csv"), content);
             try {
-                for (RowSpool.Entry row : Imported.of(file, List.of("--time-zone=Europe/Berlin", "--day-first")).rows()) {
-                    if (ReadingBatch.parse(row.payload().getBytes(StandardCharsets.UTF_8)).millis(0) != row.millis()) {
-                        throw new AssertionError(row.payload());
-                    }
-                }
-            } catch (UnreadableFile | OpenQuestions e) {
-                if (e.getMessage().lines().count() != 1) {
-                    throw new AssertionError(e);
-                }
+                check(file, List.of("--time-zone=Europe/Berlin", "--day-first"));
+                check(file, OPTIONS.get(content.length % OPTIONS.size()));
             } finally {
                 Files.delete(file);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void check(Path file, List<String> options) throws IOException {
+        try {
+            for (RowSpool.Entry row : Imported.of(file, options).rows()) {
+                if (ReadingBatch.parse(row.payload().getBytes(StandardCharsets.UTF_8)).millis(0) != row.millis()) {
+                    throw new AssertionError(row.payload());
+                }
+            }
+        } catch (UnreadableFile | OpenQuestions e) {
+            if (e.getMessage().lines().count() != 1 || e.getMessage().contains("Exception")
+                    && !Files.readString(file, StandardCharsets.ISO_8859_1).contains("Exception")) {
+                throw new AssertionError(e);
+            }
         }
     }
 

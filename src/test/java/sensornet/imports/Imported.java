@@ -24,8 +24,13 @@ record Imported(List<RowSpool.Entry> rows, List<TablePlan> plans) {
             given = equals < 0 ? given.with(option, "") : given.with(option.substring(0, equals), option.substring(equals + 1));
         }
         try (InputFile file = new InputFile(path); RowSpool spool = new RowSpool()) {
-            List<TablePlan> plans = new FilePlanner(given, spool, NOW).convert(String.valueOf(path.getFileName()),
-                    file.sheets(given.separator()));
+            FilePlanner planner = new FilePlanner(given, spool, NOW);
+            List<TablePlan> plans;
+            try {
+                plans = planner.convert(String.valueOf(path.getFileName()), file.sheets(given.separator()));
+            } finally {
+                planner.planSoFar(); // the command prints it with each refusal
+            }
             List<RowSpool.Entry> rows = new ArrayList<>();
             spool.read(rows::add);
             return new Imported(rows, plans);

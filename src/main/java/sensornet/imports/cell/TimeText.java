@@ -246,7 +246,7 @@ public final class TimeText {
         char mark = text.charAt(ends[one]);
         boolean isJoined = Character.isLetter(mark) || mark == text.charAt(ends[two]) && mark != ',' && (mark != ' ' || nanos >= 0);
         Stamp.Form form = digits(one) == 4 ? last <= 2 ? Stamp.Form.CERTAIN : null
-                : last == 4 ? Stamp.Form.YEAR_LAST : last == 2 ? Stamp.Form.SHORT : null;
+                : last == 4 ? Stamp.Form.YEAR_LAST : last == 2 || last == 1 && digits(one) == 2 && nanos >= 0 ? Stamp.Form.SHORT : null;
         return form == null || !isJoined || digits(two) > 2 ? null
                 : new Stamp(form, first, second, (int) numbers[two + 1], mark, nanos, zone);
     }

@@ -44,6 +44,11 @@ final class CellKinds {
         return (int) record.cells().stream().filter(CellKinds::isValue).count();
     }
 
+    /** The same for a line that may be a header, in which "10 cm" is the title of a probe at that depth. */
+    static int valuesAmongTitles(TextRecord line) {
+        return (int) line.cells().stream().filter(cell -> isValue(cell) && !cell.matches("-?[\\d.,]+ ?(?:[cm]?m|in|ft)")).count();
+    }
+
     static int filled(TextRecord record) {
         return (int) record.cells().stream().filter(cell -> !cell.isEmpty()).count();
     }

@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sensornet.imports.cell.Title;
 import sensornet.imports.cell.UnitText;
+import sensornet.internal.quantity.TitleMeaning;
 import sensornet.internal.time.ZoneNames;
 
 /** Lines just above a table that have words and its width, and are no header: settings, and rows that lack their time. */
@@ -13,6 +14,9 @@ final class FalseHeaders {
     /** Such a cell says how times are kept or shown, and is no title of them. */
     private static final Pattern TIME_SETTING = Pattern.compile(
             "(?:date|time|timestamp|datetime|zeit|datums)(?:axis|achse|format|scale|mode|source|sync|server|display|style|settings?)");
+    /** No column of times has such a title. */
+    private static final Pattern SETTING = Pattern.compile(".*(?:alarm|alert|limit|threshold|grenzwert|setting|config|mode|display"
+            + "|channel|kanal|offset|calibration|depth|height|abled)s?\\d*|on|off");
 
     private FalseHeaders() {
     }
@@ -42,7 +46,7 @@ final class FalseHeaders {
     /** @param namesTime whether it has a title of time above a value, which is believed unless it has values itself */
     static boolean isSetting(List<TextRecord> lines, int index, TextRecord row, boolean namesTime) {
         TextRecord line = lines.get(index);
-        boolean hasValues = CellKinds.values(line) > 0;
+        boolean hasValues = CellKinds.valuesAmongTitles(line) > 0;
         if (line.cells().stream().filter(cell -> cell.contains("=")).count() * 2 > line.width()
                 || Title.of(line.cell(0)).is(TIME_SETTING) && CellKinds.isValue(row.cell(0))) {
             return true;
@@ -52,8 +56,10 @@ final class FalseHeaders {
         }
         boolean isOneOfSeveral = neighbours(lines, index)
                 .anyMatch(other -> !key(line).isEmpty() && key(other).equals(key(line)) && !other.cells().equals(line.cells()));
-        return isOneOfSeveral || !namesTime && (hasValues || IntStream.range(0, row.width())
-                .anyMatch(i -> CellKinds.isDate(row.cell(i)) && line.width() >= row.width() && isNoTitleOfTime(line.cell(i))));
+        long quantities = line.cells().stream().filter(cell -> TitleMeaning.of(cell, "").isNamed()).count();
+        return isOneOfSeveral || !namesTime && (hasValues && quantities <= CellKinds.valuesAmongTitles(line)
+                || IntStream.range(0, row.width()).anyMatch(i -> CellKinds.isTime(row.cell(i))
+                        && (Title.of(line.cell(i)).is(SETTING) || line.width() >= row.width() && isNoTitleOfTime(line.cell(i)))));
     }
 
     private static String key(TextRecord line) {

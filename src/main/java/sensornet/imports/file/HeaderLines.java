@@ -1,6 +1,7 @@
 package sensornet.imports.file;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -76,6 +77,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         boolean hasUpper = chosen > 0 && lines.get(chosen - 1).line() == header.line() - 1
                 && addUpper(titles, spread.apply(lines.get(chosen - 1)));
         align(titles, spread.apply(row));
+        titles.addAll(Collections.nCopies(header.written() - header.width(), ""));
         return new HeaderLines(titles, hasUpper ? chosen - 1 : chosen, header.line(), lines.size(), places);
     }
 
@@ -85,7 +87,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
 
     private static boolean fits(TextRecord line, TextRecord row) {
         int filled = CellKinds.filled(line);
-        int values = CellKinds.values(line);
+        int values = CellKinds.valuesAmongTitles(line);
         if (values == filled || isRule(line)
                 || line.width() < Math.min(2, row.width())
                 || line.cell(0).endsWith(":") || line.cells().stream().anyMatch(CellKinds::isDate)) {

@@ -1,5 +1,6 @@
 package sensornet.imports.file;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +12,27 @@ import java.util.List;
  * @param cells without blanks around them, and without the empty ones at the end
  */
 public record TextRecord(long line, List<String> cells) {
+    /** Cells that had empty ones behind them. */
+    private static final class Trimmed extends AbstractList<String> {
+        private final List<String> cells;
+        private final int written;
+
+        Trimmed(List<String> cells, int written) {
+            this.cells = cells;
+            this.written = written;
+        }
+
+        @Override
+        public String get(int index) {
+            return cells.get(index);
+        }
+
+        @Override
+        public int size() {
+            return cells.size();
+        }
+    }
+
     /** Cleans the cells in place. */
     static TextRecord of(long line, List<String> cells) throws UnreadableFile {
         cells.replaceAll(TextRecord::clean);
@@ -19,7 +41,8 @@ public record TextRecord(long line, List<String> cells) {
             size--;
         }
         FileLimits.checkColumns(size, line);
-        return new TextRecord(line, size == cells.size() ? cells : List.copyOf(cells.subList(0, size)));
+        return new TextRecord(line, size == cells.size() ? cells
+                : new Trimmed(List.copyOf(cells.subList(0, size)), Math.min(cells.size(), FileLimits.COLUMNS)));
     }
 
     /** Also without what keeps a spreadsheet from converting a cell: {@code ="007"} and {@code '007}. */
@@ -54,6 +77,11 @@ public record TextRecord(long line, List<String> cells) {
     /** Whether any blank ended a cell, also one inside a title. */
     public boolean isSplitAtBlanks() {
         return cells instanceof PlacedCells;
+    }
+
+    /** With the empty cells at the end: in a header, they are columns without a title. */
+    int written() {
+        return cells instanceof Trimmed trimmed ? trimmed.written : cells.size();
     }
 
     public int width() {

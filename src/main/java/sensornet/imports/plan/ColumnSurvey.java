@@ -188,6 +188,10 @@ final class ColumnSurvey {
         return numbers == filled && numbers > 0 && !hasFractions;
     }
 
+    boolean hasFractions() {
+        return hasFractions;
+    }
+
     boolean isText() {
         return texts > numbers + dates + clocks;
     }

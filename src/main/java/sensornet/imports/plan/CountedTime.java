@@ -111,6 +111,7 @@ final class CountedTime implements RowTime {
 
     @Override
     public String describe() {
-        return "counted from " + start.toOffsetDateTime() + (every.isPresent() ? " by --every" : " by column " + column.shown());
+        return column == null && every.isEmpty() ? "none found"
+                : "counted from " + start.toOffsetDateTime() + (every.isPresent() ? " by --every" : " by column " + column.shown());
     }
 }

@@ -73,7 +73,7 @@ record DateOrderChoice(DateOrder order, String reason) {
                 return List.of(DateOrder.YEAR_FIRST);
             }
             if (!latest.isAfter(today) && dates.path(DateOrder.YEAR_FIRST) <= ROUGHER * dates.path(best)
-                    && (dates.mark() == '-' || dates.mark() != '.' && latest.isAfter(dates.latest(best)))) {
+                    && (dates.mark() == '-' || latest.isAfter(dates.latest(best)))) {
                 orders.add(DateOrder.YEAR_FIRST);
             }
         }

@@ -23,25 +23,26 @@ record FactorText(BigDecimal factor, boolean isCertain) {
             pattern("tenth|\\b10ths|zehntel|dixi[e\u00e8]me|d[e\u00e9]cim(?:as|os|i)\\b|tienden|deci[ _-]?(?:deg|cel|kel|\u00b0|C\\b)"),
             pattern("hundredth|\\b100ths|hundertstel|centi[e\u00e8]me|cent[e\u00e9]sim|honderdste|centi[ _-]?(?:deg|cel|kel|\u00b0|C\\b)"),
             pattern("thousandth|tausendstel|milli[ _-]?(?:deg|cel|kel|grad|\u00b0|C\\b)|\\bm\u00b0C"));
-    private static final Pattern AS_UNIT = pattern("(?:\\b(?:in|en|units?(?: of)?|einheit)[:= ]+|[(\\[])" + FRACTION
+    private static final Pattern AS_UNIT = pattern("(?:\\b(?:in|en|units?(?: of)?|einheit)[:= ]+|(?<bracket>[(\\[]))" + FRACTION
             + "(?! ?c?m\\b(?!/))|" + FRACTION + MAIN_UNIT);
     private static final Pattern OTHER = pattern("(?:\\b(?:scal(?:ed?|ing)|fa[ck]tor|facteur|multipl|divid|divisor|geteilt|skalier|units of"
             + "|lsb|gain(?=\\W+0[.,])|1 count|1 unit)[\\p{L}_ ]{0,30}[:= ]*"
             + "|(?<!\\d ?)(?:(?<![a-z])x|[*\u00d7]|(?<=[CF%] ?)[/x]| times) ?(?=10{1,3}(?![\\d.,:/])|0[.,]))" + NUMBER);
     /** How exact a value is, and the settings of an alarm, are written just like a unit. */
     private static final Pattern NO_FACTOR = pattern("(?:\u00b1|\\+/?-|[<>]|resol|r\u00e9sol|aufl|accura|genau|precis|uncertain|toleran"
-            + "|round|nearest|hyster|offset|calibrat|correction|drift|deviation|alarm|limit|threshold|full scale)\\D{0,30}[\\d.,/]*"
-            + "|[\\d.,]+ ?\\S{0,8} (?:resolution|accuracy|precision)|(?:and|to) tenths");
-    /** In "Minimum: 0.1 °C" the number is a value. */
-    private static final Pattern VALUE = pattern(
-            "^\\W*(?:min|max|av|mean|mittel|low|high|first|last|mkt)[\\p{L}. ]*(?<! in| of)[:= ] *0.*");
+            + "|round|nearest|hyster|offset|calibrat|correction|drift|deviation|alarm|limit|threshold|full scale|power factor)"
+            + "\\D{0,30}[\\d.,/]*|[\\d.,]+ ?\\S{0,8} (?:resolution|accuracy|precision)|(?:and|to) tenths");
+    /** Behind any other words, "0.1 °C" is a value, as in "Std Dev: 0.1 °C" and "Lowest temperature: 0.1 °C". */
+    private static final Pattern BEFORE_UNIT = pattern("\\W*(?:(?:air |all )?(?:temp|humid|press|values|data|readings|werte)\\p{L}*"
+            + "|.*\\b(?:are|as|multiples of))?\\W*");
 
     private static Pattern pattern(String regex) {
         return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
     }
 
-    static Optional<FactorText> in(String line) {
-        String text = VALUE.matcher(line).matches() ? "" : NO_FACTOR.matcher(line).replaceAll(" ");
+    /** @param isOfColumn whether it is a title or a legend, and so known to describe the numbers */
+    static Optional<FactorText> in(String line, boolean isOfColumn) {
+        String text = NO_FACTOR.matcher(line).replaceAll(" ");
         text = POWER.matcher(text).replaceAll(power -> BigDecimal.ONE.movePointLeft(Integer.parseInt(power.group(1))).toPlainString());
         for (int i = 0; i < PARTS.size(); i++) {
             if (PARTS.get(i).matcher(text).find()) {
@@ -49,9 +50,10 @@ record FactorText(BigDecimal factor, boolean isCertain) {
             }
         }
         Matcher unit = AS_UNIT.matcher(text);
-        if (unit.find()) {
-            String fraction = unit.group(1) != null ? unit.group(1) : unit.group(2);
-            return of(fraction.substring(fraction.indexOf('/') + 1).strip(), unit.group(1) != null || fraction.contains("/"));
+        if (unit.find() && (isOfColumn || unit.group(2) != null && unit.group("bracket") == null
+                || BEFORE_UNIT.matcher(text.substring(0, unit.start())).matches())) {
+            String fraction = unit.group(2) != null ? unit.group(2) : unit.group(3);
+            return of(fraction.substring(fraction.indexOf('/') + 1).strip(), unit.group(2) != null || fraction.contains("/"));
         }
         Matcher other = OTHER.matcher(text);
         return other.find() ? of(other.group(1), false) : Optional.empty();

@@ -14,7 +14,7 @@ final class Factors {
 
     static void settle(List<ValueColumn> columns, TableSurvey table, ImportOptions options, Findings findings) {
         List<Legend> legends = table.head().remarks().stream().flatMap(line -> Legend.of(line).stream())
-                .filter(legend -> FactorText.in(legend.text()).isPresent()).toList();
+                .filter(legend -> FactorText.in(legend.text(), true).isPresent()).toList();
         List<Quantity> titled = columns.stream().map(column -> column.measure().quantity()).toList();
         List<FactorRule> rules = options.factors();
         for (ValueColumn column : columns) {
@@ -33,10 +33,11 @@ final class Factors {
             // Weather services explain all their codes, also those that a file does not have.
             boolean isLegend = Legend.of(line).filter(legend -> table.head().titles().stream().anyMatch(legend.title()::equalsIgnoreCase)
                     || legend.title().matches("[A-Z\\d]{1,3}") && legends.size() > 1).isPresent();
-            FactorText.in(line).filter(factor -> !isLegend && rules.isEmpty()).ifPresent(factor -> doubt(line, factor, columns, findings));
+            FactorText.in(line, false).filter(factor -> !isLegend && rules.isEmpty())
+                    .ifPresent(factor -> doubt(line, factor, columns, findings));
         }
         for (String line : table.footer()) {
-            FactorText.in(line).filter(factor -> factor.isCertain() && rules.isEmpty())
+            FactorText.in(line, false).filter(factor -> factor.isCertain() && rules.isEmpty())
                     .ifPresent(factor -> doubt(line, factor, columns, findings));
         }
     }
@@ -52,7 +53,7 @@ final class Factors {
     }
 
     private static void follow(ValueColumn column, String text, String why, Findings findings) {
-        FactorText.in(text).ifPresent(said -> {
+        FactorText.in(text, true).ifPresent(said -> {
             if (said.isCertain() && column.values().isWhole()) {
                 column.scale(said.factor(), why);
             } else {

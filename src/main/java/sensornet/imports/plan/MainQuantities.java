@@ -99,10 +99,19 @@ final class MainQuantities {
         boolean isOne = best.stream().map(column -> column.measure().qualifiers()).distinct().count() <= 1
                 && (best.stream().map(column -> column.measure().unit()).distinct().count() == best.size()
                         || best.stream().map(column -> column.handle()).distinct().count() == 1);
-        if (!isOne && quantity == Quantity.TEMPERATURE) {
-            askWhich(best);
+        List<ValueColumn> open = candidates.stream().filter(column -> best.contains(column) || isRival(column, best.get(0))).toList();
+        if (quantity == Quantity.TEMPERATURE && (!isOne || open.size() > best.size())) {
+            askWhich(open);
         }
         return isOne ? best : List.of();
+    }
+
+    /** A plainer title does not beat what the logger is there for: beside a freezer, "Temperature" may well be that of the room. */
+    private boolean isRival(ValueColumn column, ValueColumn plainest) {
+        Measure measure = column.measure();
+        return !isWeather && !placeOf(column).equals(placeOf(plainest)) && (measure.says(Vocabulary.WATCHED)
+                || Title.of(plainest.title()).words().contains("ambient") && !measure.says(Vocabulary.OF_LOGGER)
+                && !measure.says(Vocabulary.ASIDE));
     }
 
     private void askWhich(List<ValueColumn> temperatures) {
@@ -140,8 +149,7 @@ final class MainQuantities {
         int rank = measure.says(Vocabulary.MEASURED) || isBesideSetPoint ? 6 : measure.qualifiers().isEmpty() ? 5
                 : measure.saysOnly(Vocabulary.AVERAGE) ? 4 : isWeather && measure.saysOnly(Vocabulary.OUTDOOR) ? 3
                 : measure.quantity() == Quantity.PRESSURE && measure.says(Vocabulary.AT_STATION) ? 2 : 1;
-        boolean isAside = measure.says(Vocabulary.OF_LOGGER) || isWeather && measure.says(Vocabulary.ASIDE)
-                || !measure.isNamed() && all.stream().anyMatch(other -> other.measure().isNamed());
+        boolean isAside = measure.says(Vocabulary.OF_LOGGER) || isWeather && (measure.says(Vocabulary.ASIDE) || !measure.isNamed());
         return rank == 1 && isAside ? 0 : rank;
     }
 

@@ -93,7 +93,7 @@ final class SensorNaming {
     }
 
     private List<ColumnSurvey> byShape(List<ColumnSurvey> free, Findings findings) {
-        List<ColumnSurvey> few = free.stream().filter(column -> column.distinct() > 1 && column.filled() == table.rows()
+        List<ColumnSurvey> few = free.stream().filter(column -> column.distinct() > 1 && 4 * column.filled() > 3 * table.rows()
                 && repeats(column, ColumnSurvey.FEW) && !Measure.isKnown(column.title().text())).toList();
         List<ColumnSurvey> words = few.stream().filter(ColumnSurvey::isText).toList();
         for (ColumnSurvey column : words) {
@@ -112,14 +112,12 @@ final class SensorNaming {
                     && separatesValues(column, free)) {
                 return List.of(column);
             }
-            if (column.changes() == column.distinct() - 1 || 3 * column.changes() > table.rows()) {
-                String number = String.valueOf(column.index() + 1);
-                findings.ask(OpenQuestion.choice("column " + column.shown() + " may name " + column.distinct() + " sensors",
-                        "give --map " + number + ":sensor, or --map " + number + ":- if all rows are of one",
-                        List.of(new OpenQuestion.Choice("it names sensors", ImportOptions.MAP, number + ":sensor"),
-                                new OpenQuestion.Choice("all rows are of one sensor", ImportOptions.MAP, number + ":-"))));
-                return List.of();
-            }
+            String number = String.valueOf(column.index() + 1);
+            findings.ask(OpenQuestion.choice("column " + column.shown() + " may name " + column.distinct() + " sensors",
+                    "give --map " + number + ":sensor, or --map " + number + ":- if all rows are of one",
+                    List.of(new OpenQuestion.Choice("it names sensors", ImportOptions.MAP, number + ":sensor"),
+                            new OpenQuestion.Choice("all rows are of one sensor", ImportOptions.MAP, number + ":-"))));
+            return List.of();
         }
         boolean isExplained = !table.naming().label(table.sample().get(0)).isEmpty();
         return few.stream().filter(column -> !isExplained && column.isWholeNumbers() && column.greatest() >= 1 && standsStill(column)

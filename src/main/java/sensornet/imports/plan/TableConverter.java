@@ -66,7 +66,7 @@ final class TableConverter {
     TableConverter(TableSurvey table, String sensor, ImportOptions options, Instant now) throws UnreadableFile {
         this.table = table;
         this.now = now.getEpochSecond() * Stamp.SECOND;
-        table.requireRightWidth();
+        table.requireRightWidth(options, findings);
         roles = new ColumnRoles(table, options.rules());
         time = TimeColumns.choose(table, roles, now).<RowTime>map(found -> new StampedTime(found, table, options, now, findings))
                 .orElseGet(() -> new CountedTime(roles, options, findings));
@@ -79,7 +79,7 @@ final class TableConverter {
         }
         if (options.rules().isEmpty() && options.headerLine().isEmpty() && time instanceof StampedTime && isHeaderInDoubt()) {
             String line = Long.toString(table.head().line());
-            findings.ask(OpenQuestion.choice("line " + line + " names no quantity or unit, and may be no header",
+            findings.ask(OpenQuestion.choice("line " + line + " names too few quantities or units, and may be no header",
                     "give --header " + line + " if it is one, or --header none and names such as --map 2:temperature_c",
                     List.of(new OpenQuestion.Choice("it is the header", ImportOptions.HEADER, line),
                             new OpenQuestion.Choice("there is none", ImportOptions.HEADER, "none"))));
@@ -93,14 +93,14 @@ final class TableConverter {
                 .forEach((own, group) -> values.put(own, new RowValues(group, table.naming())));
     }
 
-    /** A title of time may also be empty or short, as "ts" is. */
+    /** A title of time may also be empty or short, as "ts" is. One known word does not outweigh "enabled" and the like. */
     private boolean isHeaderInDoubt() {
-        boolean hasChoice = table.timeTitle().words().size() > 1
-                && table.columns().stream().anyMatch(column -> column.title().is(Vocabulary.CHOICE));
-        return table.head().line() > 0 && table.timeTitle().text().length() > 3 && table.columns().stream()
-                .noneMatch(column -> column.title().namesTime() && !hasChoice || column.title().is(Vocabulary.ANY_VALUE))
-                && columns.stream().noneMatch(column -> Measure.isKnown(column.title())
-                        || ColumnMeaning.of(column.name()).unit() != UnitOfMeasure.NONE);
+        long choices = table.columns().stream().filter(column -> column.title().is(Vocabulary.CHOICE)).count();
+        long known = columns.stream().filter(column -> Measure.isKnown(column.title())
+                || ColumnMeaning.of(column.name()).unit() != UnitOfMeasure.NONE).count();
+        boolean mayBeSetting = choices > 0 && table.timeTitle().words().size() > 1;
+        return table.head().line() > 0 && table.timeTitle().text().length() > 3 && known <= choices && table.columns().stream()
+                .noneMatch(column -> column.title().namesTime() && !mayBeSetting || column.title().is(Vocabulary.ANY_VALUE));
     }
 
     /** Call it before the first row. */

@@ -83,7 +83,14 @@ final class TableSurvey {
     }
 
     /** If that happens often, the rows that seem right are so only by chance. */
-    void requireRightWidth() throws UnreadableFile {
+    void requireRightWidth(ImportOptions options, Findings findings) throws UnreadableFile {
+        int titled = IntStream.range(0, columns.size()).filter(i -> !head.title(i).isEmpty()).max().orElse(columns.size()) + 1;
+        if (titled < columns.size() && columns.get(titled).isNumbers() && options.decimalComma().isEmpty()
+                && columns.stream().noneMatch(ColumnSurvey::hasFractions)) {
+            findings.ask(OpenQuestion.choice("column " + (titled + 1) + " has no title, and may come from decimal commas between commas",
+                    "give " + ImportOptions.DECIMAL + " point if it does not, or export with semicolons",
+                    List.of(new OpenQuestion.Choice("the numbers are whole", ImportOptions.DECIMAL, "point"))));
+        }
         if (tooWide > 1 && 4 * tooWide > rows || rows == 0 && tooWide > 0) {
             throw new UnreadableFile("line " + firstTooWide.line() + " has " + firstTooWide.width() + " cells under " + head.titles().size()
                     + " titles: give each column a title, or export with semicolons if the numbers have decimal commas");

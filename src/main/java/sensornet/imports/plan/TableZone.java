@@ -19,7 +19,7 @@ final class TableZone {
     private static final Pattern STANDARD_TIME = Pattern.compile("(?i)(?<![a-z])(?:LST|local standard time)(?![a-z])");
     private static final Pattern NO_SUMMER_TIME = Pattern.compile("(?i)local standard time|(?:winter|standard) time all year"
             + "|(?:not|never) (?:adjusted|corrected) for (?:daylight|summer|dst)");
-    /** Where the station stands yields to a line about the times. */
+    /** Where the station stands yields to a line that has the times in UTC, as weather services keep them. */
     private static final Pattern OF_PLACE = Pattern.compile("(?i)(?:station|site|local)[ _]time[ _]?zone");
     private static final String ABOVE = "a line above the table";
 
@@ -57,7 +57,7 @@ final class TableZone {
                         .map(each -> each.atMost(Weight.MENTIONED)))
                 .map(each -> isLocal ? each.atMost(Weight.ASIDE) : each).toList();
         if (remarks.stream().anyMatch(each -> each.weight() == Weight.STATED)) {
-            return stated(remarks.stream().filter(each -> each.weight() != Weight.ASIDE).toList());
+            return stated(remarks.stream().filter(each -> each.weight() != Weight.ASIDE && lines.contains(each.line())).toList());
         }
         if (options.zone().isPresent()) {
             Chosen given = given(options.zone().get(), titles, lines);
@@ -70,21 +70,27 @@ final class TableZone {
         return ask("the times have no zone" + (remarks.isEmpty() ? "" : ", though the file says " + quoted(remarks)));
     }
 
-    private Chosen stated(List<ZoneRemark> remarks) {
-        List<ZoneRemark> all = remarks.stream().filter(each -> each.weight() == Weight.STATED).toList();
+    private Chosen stated(List<ZoneRemark> all) {
         List<ZoneRemark> ofTimes = all.stream().filter(each -> !OF_PLACE.matcher(each.line()).find()).toList();
-        List<ZoneRemark> stated = ofTimes.isEmpty() ? all : ofTimes;
-        ZoneRemark first = stated.get(0);
-        boolean isOne = first.meanings().stream().anyMatch(zone -> stated.stream().allMatch(each -> agrees(each, zone)));
+        List<ZoneRemark> remarks = ofTimes.stream().anyMatch(each -> each.weight() == Weight.STATED
+                && each.meanings().contains(ZoneOffset.UTC)) ? ofTimes : all;
+        ZoneRemark first = remarks.stream().filter(each -> each.weight() == Weight.STATED).findFirst().orElseThrow();
         Optional<ZoneId> given = options.zone();
         boolean picksAnother = given.isPresent() && !agrees(first, given.get()) && remarks.stream()
                 .anyMatch(each -> each.weight() == Weight.STANDARD && each.meanings().contains(given.get().normalized()));
-        if (isOne && !picksAnother) {
+        if (!picksAnother && first.meanings().stream().anyMatch(zone -> remarks.stream().allMatch(each -> agrees(each, zone)))) {
             return said(first.meanings(), ABOVE);
         }
         String two = "the file names two zones (" + quoted(remarks) + ")";
-        given.ifPresent(zone -> findings.note(two + ", so --time-zone decides"));
-        return given.map(zone -> new Chosen(zone, "by " + ImportOptions.ZONE)).orElseGet(() -> ask(two));
+        if (given.isEmpty()) {
+            return ask(two);
+        }
+        // An option that is given out of habit must not beat the one zone that is stated.
+        if (!picksAnother && !agrees(first, given.get()) && remarks.stream().filter(each -> each.weight() == Weight.STATED).count() == 1) {
+            doubt(first, given.get());
+        }
+        findings.note(two + ", so --time-zone decides");
+        return new Chosen(given.get(), "by " + ImportOptions.ZONE);
     }
 
     private Chosen said(List<ZoneId> meanings, String where) {

@@ -17,6 +17,8 @@ final class Vocabulary {
     static final Pattern OUTDOOR = Pattern.compile("out|outdoor|outside|aussen|au\u00dfen|ext|exterieure?");
     /** A weather station has these beside the temperature that it is there for. */
     static final Pattern ASIDE = Pattern.compile("in|indoor|inside|innen|interieure?|soil|boden|water|extra|leaf");
+    static final Pattern WATCHED = Pattern.compile("freezer|fridge|refrigerator|cooler|chiller|cold|kuhl.*|gefrier.*|incubator|oven"
+            + "|probe|product|sample");
     static final Pattern AT_STATION = Pattern.compile("abs(?:olute?)?|station|stn");
     static final Pattern WEATHER = Pattern.compile("wind.*|gust|rain.*|regen.*");
     /** The column of values in a table that says in another column what they are. */
@@ -39,7 +41,7 @@ final class Vocabulary {
     static final Pattern STATUS = Pattern.compile(".*(?:status|state|mode|action|alarm|alert|event|flag|comment|remark|note|quality"
             + "|type|dir"
             + "|direction|conditions?|weather|summary|icon|description|message|door|batt(?:ery)?|trend|version|firmware|user|operator"
-            + "|initials|signature|staff|(?:checked|recorded|logged|read)by|shift|wetter"
+            + "|initials|signature|staff|(?:checked|recorded|logged|read)by|shift|wetter|sky|phase|stage|step|cycle|activity|season"
             + "|day|result|bemerkung|kommentar|zustand|level|mark)s?");
     static final Pattern STATUS_VALUE = Pattern.compile("(?i)ok|on|off|yes|no|true|false|open(?:ed)?|closed|high|low|normal|alarm|idle|good"
             + "|bad|error|logged|[NESW]{1,3}|[AP]M|-+|.");

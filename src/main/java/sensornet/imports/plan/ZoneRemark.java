@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import sensornet.imports.cell.Title;
 import sensornet.internal.time.ZoneNames;
 
@@ -45,9 +45,11 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
     private static final Pattern AMERICAN = Pattern.compile("\\b(Eastern|Central|Mountain|Pacific)(?: [Tt]ime|$(?<=^\\w{7,8}))");
     /** Abbreviations that are words too. */
     private static final Pattern ORDINARY = Pattern.compile("\\b(?:WEST|WET|EAT|IST|AST|WAT|ADT)\\b|_[a-z]{3,4}$|(?<!\\S)\\(?[-+]\\d");
+    private static final Pattern NAME = Pattern.compile("(?:UTC|GMT|(?<![^\\s(])) ?[-+\u2212] ?\\d\\d?:\\d\\d"
+            + "|(?:UTC|GMT) ?[-+\u2212] ?[\\d.]+|\\b[A-Z][a-zA-Z]+(?:/[A-Z][\\w+-]+){1,2}|(?<!from |to )\\b[A-Z]{3,4}\\b(?!.?(?i:offset))");
     private static final int MOST_HOURS = 14;
 
-    /** Two for a line with a region and an offset. */
+    /** Several for a line that states several, such as a region and an offset. */
     static List<ZoneRemark> in(String line) {
         Matcher setting = SETTING.matcher(line);
         Matcher sentence = SENTENCE.matcher(line);
@@ -63,13 +65,9 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
         Weight weight = !isStated && zones(MOMENT.matcher(text).replaceAll("")).isEmpty() ? Weight.ASIDE
                 : WINDOWS.matcher(text).find() || AMERICAN.matcher(text).find() ? Weight.STANDARD
                 : isStated && !isHedged(line) ? Weight.STATED : Weight.MENTIONED;
-        List<ZoneRemark> found = new ArrayList<>(List.of(new ZoneRemark(line, zones, weight)));
-        String region = zones.get(0).getId();
-        List<ZoneId> beside = region.contains("/") && text.contains(region) ? zones(text.replace(region, "").strip()) : List.of();
-        if (!beside.isEmpty()) {
-            found.add(new ZoneRemark(line, beside, Weight.STANDARD));
-        }
-        return found;
+        Stream<ZoneRemark> beside = NAME.matcher(weight == Weight.STATED ? text : "").results().map(name -> zones(name.group().strip()))
+                .filter(other -> !other.isEmpty() && !other.equals(zones)).map(other -> new ZoneRemark(line, other, Weight.STANDARD));
+        return Stream.concat(Stream.of(new ZoneRemark(line, zones, weight)), beside).toList();
     }
 
     /** "UTC, not local time" is plain, and "local time, not UTC" is not. */
