@@ -54,7 +54,7 @@ class NotifySettingsTest {
             tgram://123:abc                         | names no chat
             tgram://abc/1                           | BOT_TOKEN
             pover://token                           | USER_KEY@APP_TOKEN
-            pover://u@t?priority=2&retry=5          | from 30 to 10800
+            pover://u@t?priority=2&retry=20         | from 30 to 10800
             mailto://h.example                      | names no receiver
             mailto://u:pa/ss@h.example              | write / as %2F
             mailto://u:p@h.example?to=anna          | a mail address is not like

@@ -28,7 +28,7 @@ final class ChannelUrl {
     /** Parameters of Apprise that change only the look or the timing: a URL that is copied from there keeps working. */
     private static final Set<String> IGNORED = Set.of("format", "overflow", "image", "emojis", "rto", "cto", "store", "avatar_url",
             "preview", "detect", "mdv", "content", "tz", "footer", "footer_logo", "timestamp", "blocks", "avatar", "fields", "wrap", "tts",
-            "href", "flags", "retry", "wait", "optional", "redirect");
+            "href", "flags", "retry", "wait", "optional", "redirect", "batch");
     /** Features of Apprise that a peer lacks. Apprise prints them also when they are off. */
     private static final Set<String> ONLY_OFF = Set.of("pgp", "wkd", "e2ee", "inline");
 

@@ -54,7 +54,8 @@ final class PushoverSender extends BulletinSender {
         sound = url.parameter("sound");
         ownLink = url.parameter("url");
         linkTitle = url.parameter("url_title");
-        retry = seconds(url.parameter("interval", "retry"), 900, "retry", 30);
+        String repeat = url.parameter("interval", "retry"); // up to 10, retry= is Apprise's number of attempts to send
+        retry = seconds(url.parameter("interval").isEmpty() && repeat.matches("\\d|10") ? "" : repeat, 900, "retry", 30);
         expire = seconds(url.parameter("expire"), 3_600, "expire", 0);
     }
 

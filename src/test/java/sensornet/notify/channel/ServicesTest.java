@@ -222,6 +222,9 @@ class ServicesTest {
             slack     | slack://xoxb-12-ab/%23lab%3A1.2/%2BC12/?mode=bot
             discord   | discord://bot@123/abc/?tts=no&avatar=yes&footer=no&footer_logo=yes&image=no&fields=yes&thread=5
             workflows | workflow://h.example/abc/x/?image=yes&wrap=yes&pa=yes&ver=1&format=markdown&overflow=upstream
+            discord   | discord://123/abc/?tts=no&avatar=yes&batch=yes&format=text&retry=0&wait=0.0&optional=no
+            pushover  | pover://ukey@atoken//?priority=normal&format=text&retry=0&wait=0.0&optional=no
+            pushover  | pover://ukey@atoken//?priority=emergency&expire=3600&interval=900&retry=3
             slack     | https://hooks.slack.com/services/T1/B2/c3
             discord   | https://discord.com/api/webhooks/123/abc?after=5m
             workflows | https://h.example:443/powerautomate/automations/direct/workflows/abc/triggers/manual/paths/invoke?sig=x
@@ -230,6 +233,12 @@ class ServicesTest {
             """)
     void urlsAreTakenAsOthersPrintThem(String service, String url) {
         assertEquals(service, sender(url).traits().service());
+    }
+
+    @Test
+    void theRouteOfAWorkflowIsPartOfItsPath() {
+        assertEquals("https://h.example/powerautomate/automations/direct/cu/09/workflows/abc/triggers/manual/paths/invoke",
+                ((ChatSender) sender("workflows://h.example/abc/x/?pa=yes&route=09")).uri.toString().replaceFirst("\\?.*", ""));
     }
 
     @Test
