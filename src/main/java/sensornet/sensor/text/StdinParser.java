@@ -97,7 +97,21 @@ final class StdinParser implements LinePump.Lines {
 
     @Override
     public boolean parse(byte[] line, int from, int to, PayloadBuffer out) {
-        return offsets.await().isEmpty() && takesAll && fast(line, from, to, out) || careful(line, from, to, out);
+        return !isCalibrated(line, from, to) && takesAll && fast(line, from, to, out) || careful(line, from, to, out);
+    }
+
+    /** Whether the line begins with the id of a sensor that has an offset. Every line that can be copied begins with its id. */
+    private boolean isCalibrated(byte[] b, int from, int to) {
+        Map<String, ?> byId = offsets.await();
+        if (byId.isEmpty()) {
+            return false;
+        }
+        int id = isData(b, from, to) ? from + DATA.length : from;
+        return byId.containsKey(new String(b, id, Ids.end(b, id, to) - id, StandardCharsets.ISO_8859_1));
+    }
+
+    private static boolean isData(byte[] b, int from, int to) {
+        return to - from > DATA.length && Arrays.equals(b, from, from + DATA.length, DATA, 0, DATA.length);
     }
 
     /** Takes the line if it is in canonical form. Otherwise changes nothing and returns false. */
@@ -105,8 +119,7 @@ final class StdinParser implements LinePump.Lines {
         if (payload.read(b, from, to) == to) {
             return fastPayload(b, from, to, out);
         }
-        boolean data = to - from > DATA.length && Arrays.equals(b, from, from + DATA.length, DATA, 0, DATA.length);
-        return data ? fastFields(b, from + DATA.length, to, Payload.BAR, out)
+        return isData(b, from, to) ? fastFields(b, from + DATA.length, to, Payload.BAR, out)
                 : csv.areUsual() && fastFields(b, from, to, (byte) ',', out);
     }
 
