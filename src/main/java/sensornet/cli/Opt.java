@@ -2,6 +2,7 @@ package sensornet.cli;
 
 import java.util.Locale;
 import sensornet.PeerConfig;
+import sensornet.internal.text.Passwords;
 import sensornet.notify.NotifySettings;
 
 /** Every option: its name, its default and its help text. */
@@ -106,6 +107,6 @@ enum Opt {
 
     /** A value as it may stand in a message or a table: without secrets. */
     String show(String value) {
-        return this == NOTIFY || this == PING ? NotifySettings.redact(value) : value;
+        return this == NOTIFY || this == PING ? NotifySettings.redact(value) : this == SENSOR ? Passwords.hide(value) : value;
     }
 }

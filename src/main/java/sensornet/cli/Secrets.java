@@ -2,24 +2,22 @@ package sensornet.cli;
 
 import java.io.File;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import sensornet.internal.text.Passwords;
 
 /**
  * Keeps passwords out of usage errors. A space or a comma can cut a password into pieces, and a piece that a message quotes looks
  * like any word. So the secrets are looked for in all that the user gave, where they are still whole.
  */
 final class Secrets {
-    private static final String HIDDEN = "****";
     /** The first group of each is secret. */
     private static final List<Pattern> PLACES = Stream.of(
             "://[^:/@\\s]{0,200}+(?:@[^:/@\\s]{1,200}+)?:(?!\\d{1,5}/)(.{1,200}?)(?<! )@", // the password in a URL
             "\\b(?:ntfys?|tgram|pover|slack|discord|workflows)://([^\\s?]+)", // these URLs are secret as a whole
-            "^--(?:notify|ping)[ =](?!\\S*run:)\\S+ (.+)", // what a space has cut off
-            "(?:\\b(?:pass|password|token)=|--password |-P |Bearer |(?:-u|--user) [^\\s:]{1,200}:)([^\\s&]+)") // in a sensor's command
+            "^--(?:notify|ping)[ =](?!\\S*run:)\\S+ (.+)") // what a space has cut off
             .map(Pattern::compile).toList();
 
     private Secrets() {
@@ -28,15 +26,9 @@ final class Secrets {
     /** The message without any piece of a secret that the arguments, their files or the options in the environment hold. */
     static String hide(String message, List<String> args, Map<String, String> environment) {
         Stream<String> variables = environment.entrySet().stream().filter(e -> e.getKey().startsWith("PEER_")).map(Map.Entry::getValue);
-        List<String> pieces = Stream.concat(Stream.of(String.join(" ", words(args)).split(" (?=--)")), variables)
-                .flatMap(text -> PLACES.stream().flatMap(place -> place.matcher(text).results()))
-                .flatMap(found -> Stream.of(found.group(1).split("[\\s,=:]+"))).filter(piece -> piece.length() > 1)
-                .distinct().sorted(Comparator.comparingInt(String::length).reversed()).toList();
-        String shown = message;
-        for (String piece : pieces) {
-            shown = shown.replaceAll("(?<!\\p{Alnum})" + Pattern.quote(piece) + "(?!\\p{Alnum})", HIDDEN);
-        }
-        return shown;
+        return Passwords.remove(Stream.concat(Stream.of(String.join(" ", words(args)).split(" (?=--)")), variables)
+                .flatMap(text -> Stream.concat(Passwords.in(text),
+                        PLACES.stream().flatMap(place -> place.matcher(text).results()).map(found -> found.group(1)))), message);
     }
 
     private static List<String> words(List<String> args) {

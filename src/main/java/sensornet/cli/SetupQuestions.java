@@ -149,7 +149,7 @@ final class SetupQuestions {
             Prompter.pickAll(answer, found).forEach(sensor -> labels.put(options.addSensor(sensor.source(), 0), sensor.label()));
             return labels;
         }
-        return answer.equals("none") ? Map.of() : Map.of(options.addSensor(answer, options.sensors().size()), answer);
+        return answer.equals("none") ? Map.of() : Map.of(options.addSensor(answer, options.sensors().size()), Opt.SENSOR.show(answer));
     }
 
     private void wish(SensorSpec spec, String label) throws IOException {
@@ -162,7 +162,8 @@ final class SetupQuestions {
 
     private void removeSensors() throws IOException {
         List<SensorSpec> sensors = options.sensors();
-        prompter.list("Sensors of this host:", sensors, spec -> spec.id() + " (" + (spec.source() + " " + spec.argument()).strip() + ")");
+        prompter.list("Sensors of this host:", sensors,
+                spec -> spec.id() + " (" + Opt.SENSOR.show(spec.source() + " " + spec.argument()).strip() + ")");
         List<SensorSpec> gone = prompter.ask("Which to remove (Enter for none)", "", answer -> Prompter.pickAll(answer, sensors));
         if (!gone.isEmpty()) {
             options.removeSensors(gone);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
+import sensornet.internal.text.Passwords;
 import sensornet.sensor.program.SerialPort;
 import sensornet.sensor.source.OptionKey;
 import sensornet.sensor.source.SensorIds;
@@ -75,9 +76,9 @@ public record SensorSpec(String id, String source, String argument, SensorOption
                 .anyMatch(option -> options.isShared(option.sensor(), id) && all.stream().noneMatch(s -> s.id.equals(option.sensor()))));
     }
 
-    /** The source and its argument, as in the option. */
+    /** The source and its argument, as in the option but without passwords. */
     String shown() {
-        return argument.isEmpty() ? source : source + ":" + argument;
+        return argument.isEmpty() ? source : source + ":" + Passwords.hide(argument);
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.internal.text.Passwords;
 import sensornet.sensor.device.Sysfs;
 import sensornet.sensor.guard.BuildTime;
 import sensornet.sensor.guard.ClockCheck;
@@ -196,7 +197,7 @@ public final class Sensors implements AutoCloseable {
         SensorSpec spec = sensor.spec;
         String trouble = sensor.trouble();
         return !spec.isProgram() ? new SilentSensor(sensor.feed.id(), spec.shown(), trouble) : new SilentSensor(sensor.feed.id(), spec.source(),
-                trouble == null ? null : trouble.replace(Texts.shown(spec.argument()), "the program"));
+                trouble == null ? null : trouble.replace(Texts.shown(Passwords.hide(spec.argument())), "the program"));
     }
 
     /**

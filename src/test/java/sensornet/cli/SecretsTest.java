@@ -43,6 +43,15 @@ class SecretsTest {
     }
 
     @Test
+    void theTableOfOptionsHidesThePasswordOfASensor() {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        assertEquals(0, new PeerCommand(config -> 0, out, out)
+                .execute(List.of("--print-config", "--sensor", "exec:curl -u lab:horse localhost"), Map.of()));
+        assertEquals(1, said.toString(StandardCharsets.UTF_8).lines().filter(line -> line.contains("curl -u lab:**** localhost")).count());
+    }
+
+    @Test
     void otherValuesAreStillNamed() {
         assertEquals("--port 8080x", Secrets.hide("--port 8080x",
                 List.of("--ping", "http://localhost:80", "--port", "8080x", "--notify", "mailto://a:horse@example.org"), Map.of()));

@@ -12,6 +12,7 @@ import sensornet.internal.calibration.CalibrationFuzz;
 import sensornet.internal.health.ReportFuzz;
 import sensornet.internal.setup.SetupFuzz;
 import sensornet.internal.summary.ScheduleFuzz;
+import sensornet.internal.text.PasswordsFuzz;
 import sensornet.internal.time.TimeFuzz;
 import sensornet.listen.RequestFuzz;
 import sensornet.mdns.DnsFuzz;
@@ -38,6 +39,7 @@ enum FuzzTarget {
     RULE(RuleFuzz.class, RuleFuzz::fuzzerTestOneInput, RuleFuzz::seeds, 500),
     TIME(TimeFuzz.class, TimeFuzz::fuzzerTestOneInput, TimeFuzz::seeds, 200),
     QUOTES(QuotesFuzz.class, QuotesFuzz::fuzzerTestOneInput, QuotesFuzz::seeds, 200),
+    PASSWORDS(PasswordsFuzz.class, PasswordsFuzz::fuzzerTestOneInput, PasswordsFuzz::seeds, 500),
     MDNS(DnsFuzz.class, DnsFuzz::fuzzerTestOneInput, DnsFuzz::seeds, 1_000),
     KEY(KeyFuzz.class, KeyFuzz::fuzzerTestOneInput, KeyFuzz::seeds, 500),
     LOGBOOK(LogbookFuzz.class, LogbookFuzz::fuzzerTestOneInput, LogbookFuzz::seeds, 2_000),

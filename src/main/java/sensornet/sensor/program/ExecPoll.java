@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.internal.text.Passwords;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.GuardedPoll;
 import sensornet.sensor.guard.Ranges;
@@ -40,6 +41,7 @@ public final class ExecPoll implements PolledSource.Poll {
     private static final int MOST_WAITS = 6;
 
     private final String sensor;
+    /** For messages only. */
     private final String command;
     private final Duration limit;
     private final ProgramLines lines;
@@ -48,7 +50,7 @@ public final class ExecPoll implements PolledSource.Poll {
 
     ExecPoll(String sensor, String command, Duration limit, ProgramLines lines, Spells spells) {
         this.sensor = sensor;
-        this.command = command;
+        this.command = Passwords.hide(command);
         this.limit = limit;
         this.lines = lines;
         this.spells = spells;

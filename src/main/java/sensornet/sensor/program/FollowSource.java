@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.internal.text.Passwords;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.Ranges;
 import sensornet.sensor.guard.Spells;
@@ -34,6 +35,7 @@ public final class FollowSource implements SensorSource {
     }
 
     private final String sensor;
+    /** For messages only. */
     private final String command;
     /** How long the program may be silent; null for any time. */
     private final Duration silence;
@@ -56,7 +58,7 @@ public final class FollowSource implements SensorSource {
     private FollowSource(String sensor, String command, Duration silence, Clock clock, SensorOptions options, FormerIds former,
                          Sleep sleep) {
         this.sensor = sensor;
-        this.command = command;
+        this.command = Passwords.hide(command);
         this.silence = silence;
         this.spells = new Spells(sensor, LOG::warn, LOG::info);
         this.lines = new ProgramLines(sensor, options, clock, new Gate(sensor, sensor, () -> Ranges.PROGRAM, options, spells),

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import sensornet.internal.host.Programs;
 import sensornet.internal.host.Sandbox;
+import sensornet.internal.text.Passwords;
 import sensornet.sensor.source.Texts;
 
 /** One run of a user's command, in the system's shell and with an empty standard input. */
@@ -25,13 +26,15 @@ final class Program {
     /** The exit codes after SIGINT and SIGTERM. */
     private static final Set<Integer> ASKED_TO_STOP = Set.of(130, 143);
 
+    private final String command;
     private final ProgramTree tree;
     private final Process process;
     private final Thread errors;
     private volatile String lastError = "";
     private volatile boolean wasEnded;
 
-    private Program(ProgramTree tree, String threadName, Consumer<String> error) {
+    private Program(String command, ProgramTree tree, String threadName, Consumer<String> error) {
+        this.command = command;
         this.tree = tree;
         this.process = tree.root();
         errors = new Thread(() -> readErrors(error), threadName + "-stderr");
@@ -50,7 +53,7 @@ final class Program {
         List<String> shell = windows ? List.of("cmd", "/c", command) : List.of("/bin/sh", "-c", command);
         ProgramTree tree = ProgramTree.start(Programs.builder(shell));
         tree.root().getOutputStream().close();
-        return new Program(tree, threadName, error);
+        return new Program(command, tree, threadName, error);
     }
 
     InputStream stdout() {
@@ -120,7 +123,7 @@ final class Program {
     }
 
     private void tell(StringBuilder line, Consumer<String> error) {
-        String text = line.toString().strip();
+        String text = Passwords.remove(Passwords.in(command), line.toString().strip()); // a program may quote its arguments
         line.setLength(0);
         if (!text.isEmpty()) {
             lastError = text;

@@ -60,6 +60,18 @@ class ExecPollTest {
     }
 
     @Test
+    void aPasswordInTheCommandIsInNoLineOfTheLog() {
+        for (String source : List.of("exec", "follow")) {
+            try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("x=" + source + ":echo -P horse >&2; false"))) {
+                log.await("INFO Sensor x: stderr: '-P ****'");
+                Eventually.until("the warning", () -> log.count("WARN") > 0);
+                assertEquals(List.of(), measuring.taken());
+                assertTrue(log.lines().stream().noneMatch(line -> line.contains("horse")), log.lines().toString());
+            }
+        }
+    }
+
+    @Test
     void programsWriteNumbersWithAPointInEveryCountry() {
         Map<String, String> environment = new HashMap<>(Map.of("LC_ALL", "de_DE.UTF-8", "LC_TIME", "C", "LANG", "C"));
         ProgramTree.writeNumbersWithPoints(environment);

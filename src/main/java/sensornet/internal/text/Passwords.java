@@ -1,0 +1,64 @@
+package sensornet.internal.text;
+
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the passwords in a sensor's command, by the options, names and headers that usual programs take them with. */
+public final class Passwords {
+    private static final String HIDDEN = "****";
+    private static final String NAME = "(?i:pass(?:w(?:or)?d|phrase|key)?|pwd?|psk|token|secret|key|appid|auth|community|bearer)";
+    /** A secret begins behind each of these, and runs to the end of the shell's word. */
+    private static final List<Pattern> LEADS = Stream.of(
+            "(?<!\\S)-P\\s*+(?!(?:none|even|odd)\\b)", // for Modbus it is the parity
+            "(?<!\\S)(?:-[a-zA-Z]{0,5}[uU]\\s*+|--(?:proxy-)?user[\\s=]++)[^\\s:]{0,200}+:(?!//)",
+            "(?<!\\S)--?[\\w-]{0,30}" + NAME + "\\s++(?!-)", NAME + "=|" + NAME + "\\\\?[\"']\\s*+:\\s*+",
+            "(?i:authorization|cookie|[a-z]-(?:key|token|secret)|apikey):\\s*+|\\bBearer\\s++",
+            "\\b(?:sshpass|mysql|mariadb)\\b[^|;]{0,200}?\\s-p\\s*+|\\bredis-cli\\b[^|;]{0,200}?\\s-a\\s*+",
+            "\\bsnmp[a-z]{1,9}\\s(?:[^|;]{0,200}?\\s)?-[cA]\\s*+", "\\bsnmp[a-z]{1,9}\\s[^|;]{0,200}?\\s-X\\s*+")
+            .map(Pattern::compile).toList();
+    private static final Pattern IN_URL = Pattern.compile("://[^:/\\s]{0,200}+:(?!\\d{1,5}/)(\\S{1,200})@");
+    private static final Pattern WORD = Pattern.compile("(?s)(?:'[^']*+'?|\"(?:[^\"\\\\]|\\\\.?)*+\"?|\\\\.?|[^\\s'\"\\\\|;])++");
+
+    private Passwords() {
+    }
+
+    /** The command as it may be shown. */
+    public static String hide(String command) {
+        BitSet secret = places(command);
+        StringBuilder shown = new StringBuilder();
+        for (int i = 0; i < command.length(); i = secret.get(i) ? secret.nextClearBit(i) : i + 1) {
+            shown.append(secret.get(i) ? HIDDEN : command.substring(i, i + 1));
+        }
+        return shown.toString();
+    }
+
+    /** The secrets of the command, as they are written there. */
+    public static Stream<String> in(String command) {
+        BitSet secret = places(command);
+        return secret.stream().filter(i -> i == 0 || !secret.get(i - 1)).mapToObj(i -> command.substring(i, secret.nextClearBit(i)));
+    }
+
+    /** The message without any piece of those secrets: a shell or an option may have cut them at a blank, a comma or a quote. */
+    public static String remove(Stream<String> secrets, String message) {
+        List<String> pieces = secrets.flatMap(secret -> Stream.of(secret.split("[\\s,=:@&'\"\\\\]+"))).filter(piece -> piece.length() > 1)
+                .distinct().sorted(Comparator.comparingInt(String::length).reversed()).toList();
+        String shown = message;
+        for (String piece : pieces) {
+            shown = shown.replaceAll("(?<!\\p{Alnum})" + Pattern.quote(piece) + "(?!\\p{Alnum})", HIDDEN);
+        }
+        return shown;
+    }
+
+    private static BitSet places(String command) {
+        BitSet secret = new BitSet();
+        IN_URL.matcher(command).results().forEach(url -> secret.set(url.start(1), url.end(1)));
+        List<MatchResult> words = WORD.matcher(command).results().toList();
+        LEADS.stream().flatMap(lead -> lead.matcher(command).results()).forEach(lead -> words.stream()
+                .filter(word -> word.start() <= lead.end() && lead.end() < word.end()).forEach(word -> secret.set(lead.end(), word.end())));
+        return secret;
+    }
+}
