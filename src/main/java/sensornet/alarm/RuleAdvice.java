@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.quantity.WatchedColumns;
 
 /** Says where a rule that looks like protection is less than that. Each sentence comes after a line feed. */
@@ -23,6 +24,9 @@ final class RuleAdvice {
     /** A limit that is more °C than this from every recent temperature is most likely a slip. */
     private static final double FAR = 20;
     private static final long WEEK_MS = 7 * Spans.DAY;
+
+    private record Probe(String sensor, String column) {
+    }
 
     private final AlarmWatcher watcher;
     private final Lookback lookback;
@@ -36,8 +40,11 @@ final class RuleAdvice {
         this.now = now;
     }
 
-    /** Which of those ids it watches, and which it does not. */
-    String sensors(Rule rule, List<String> ids) {
+    /** Which of those ids it watches, and which it does not. The owner can hold the values against the sensor's display. */
+    String sensors(Rule rule, List<String> ids, TemperatureScale scale) {
+        Map<Probe, CommittedReading> judged = new LinkedHashMap<>();
+        Map<Probe, CommittedReading> others = new LinkedHashMap<>();
+        boolean isOfTemperature = ColumnMeaning.of(rule.quantity()).isTemperature();
         Set<String> watched = new LinkedHashSet<>();
         Set<String> lacking = new LinkedHashSet<>();
         Set<String> broken = new LinkedHashSet<>();
@@ -50,13 +57,39 @@ final class RuleAdvice {
             (!columns.isEmpty() ? watched : isBroken ? broken : lacking).add(names.name(id));
             columns.forEach(column -> rows.stream().mapToDouble(row -> lookback.value(row, rule.quantity(), column))
                     .filter(Double::isFinite).reduce((older, newer) -> newer).ifPresent(values));
+            for (CommittedReading row : rows) {
+                columns.stream().filter(column -> !column.isEmpty()).forEach(column -> note(judged, row, column));
+                row.values().stream().map(CommittedReading.Value::quantity)
+                        .filter(column -> isOfTemperature && !columns.contains(column) && ColumnMeaning.of(column).isTemperature())
+                        .forEach(column -> note(others, row, column));
+            }
         }
         lacking.removeAll(watched);
         broken.removeAll(watched);
         return listed("\nIt now matches ", rule.subject().isPattern() ? watched : Set.of(), ".")
+                + listed("\nIt judges ", shown(judged, scale), ".") + listed("\nIt does not judge ", shown(others, scale), ".")
                 + listed("\nWarning: it does not watch ", lacking, ": no " + rule.quantity() + ".")
                 + listed("\nWarning: no " + rule.quantity() + " comes from ", broken, ", which will ring as silent.")
                 + distance(rule, values);
+    }
+
+    /** Keeps the newest row with that column: an id that was replaced has the same name, and an old value. */
+    private void note(Map<Probe, CommittedReading> newest, CommittedReading row, String column) {
+        if (Double.isFinite(names.value(row, column))) {
+            newest.merge(new Probe(names.name(row.sensor()), column), row, (old, other) -> other.millis() < old.millis() ? old : other);
+        }
+    }
+
+    private List<String> shown(Map<Probe, CommittedReading> newest, TemperatureScale scale) {
+        return newest.entrySet().stream().map(each -> {
+            Probe probe = each.getKey();
+            ColumnMeaning meaning = ColumnMeaning.of(probe.column());
+            double value = names.value(each.getValue(), probe.column());
+            long age = each.getValue().millis() == CommittedReading.NO_TIME ? 0 : now.wall() - each.getValue().millis();
+            return probe.column() + " of " + probe.sensor() + (age < Spans.HOUR ? " (now " : " (" + Spans.words(age) + " ago ")
+                    + meaning.states().filter(words -> value == 0 || value == 1).map(words -> value == 0 ? words.zero() : words.one())
+                            .orElseGet(() -> meaning.reading(value, scale)) + ")";
+        }).toList();
     }
 
     private static String listed(String before, Collection<String> some, String after) {

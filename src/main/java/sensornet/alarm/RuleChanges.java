@@ -28,7 +28,8 @@ final class RuleChanges {
     AlarmDesk.Accepted put(String which, String text, TemperatureScale seen) throws RuleException {
         Rule old = which == null ? null : find(which).get(0);
         Rule rule = read(text, seen);
-        String words = Sentences.describe(rule, rule.subject().text(), seen == null ? watcher.scale() : seen);
+        TemperatureScale scale = seen == null ? watcher.scale() : seen;
+        String words = Sentences.describe(rule, rule.subject().text(), scale);
         List<Rule> all = new ArrayList<>(book.ruleList());
         if (all.stream().anyMatch(rule::means)) {
             if (old != null && !old.means(rule)) {
@@ -48,7 +49,7 @@ final class RuleChanges {
         List<String> ids = rule.isAboutHosts() ? hosts(rule.subject()) : subjects.of(rule, now);
         String bearer = rule.isAboutHosts() || rule.subject().isPattern() ? "" : ids.get(0);
         checkChannels(rule);
-        String matches = !rule.isAboutHosts() ? advice.sensors(rule, ids)
+        String matches = !rule.isAboutHosts() ? advice.sensors(rule, ids, scale)
                 : rule.subject().isPattern() ? "\nIt now matches " + Sentences.some(ids) + "." : "";
         return new AlarmDesk.Accepted(old != null ? RuleEdit.edits(book, book.rules.get(old.text()), rule, bearer)
                 : List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, "Added the rule " + rule.text(), "bearer", bearer))),

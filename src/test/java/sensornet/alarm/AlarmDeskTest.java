@@ -57,6 +57,24 @@ class AlarmDeskTest {
         assertEquals(List.of(), AlarmRecords.limits(rules, "freezer", "humidity_pct", SensorNames.IDS));
     }
 
+    @Test
+    void aNewRuleShowsTheValuesThatItJudgesAndTheTemperaturesThatItDoesNot() throws RuleException {
+        g.record("c", "fz", BEGIN - 2 * HOUR, "probe_f", -4);
+        g.reports("c", "fz", "dew_point_c", 3);
+        g.reports("c", "fz", "door", 1);
+        g.reports("fz", 21.5);
+        assertEquals(List.of("It judges temperature_c of fz (now 21.5 °C).", "It does not judge probe_f of fz (2 h ago -4 °F)."),
+                judging("fz above 25"));
+        assertEquals(List.of("It judges probe_f of fz (2 h ago -4 °F).", "It does not judge temperature_c of fz (now 21.5 °C)."),
+                judging("f* probe_f above 5"));
+        assertEquals(List.of("It judges door of fz (now open)."), judging("fz open"));
+        assertEquals(List.of(), judging("fz silent for 1h"));
+    }
+
+    private List<String> judging(String rule) throws RuleException {
+        return g.add(rule).lines().filter(line -> line.contains(" judge")).toList();
+    }
+
     private List<RuleTrial.Ring> trial(String rule) throws RuleException {
         return RuleTrial.run(RuleParser.parse(rule), BEGIN - 30 * 24 * HOUR, g.lookback("c"), g.member("c").now()).rings();
     }
@@ -100,8 +118,8 @@ class AlarmDeskTest {
         other.names = names;
         other.withoutKeepData.add("c");
         other.start("c").reports("p1", 4);
-        assertEquals("Alarm when Cold room is above 8 °C.\nWarning: no host has --keep-data, so a power cut erases this rule.",
-                other.add("Cold room above 8"));
+        assertEquals("Alarm when Cold room is above 8 °C.\nIt judges temperature_c of Cold room (now 4 °C)."
+                + "\nWarning: no host has --keep-data, so a power cut erases this rule.", other.add("Cold room above 8"));
     }
 
     @Test
