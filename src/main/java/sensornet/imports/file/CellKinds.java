@@ -46,7 +46,7 @@ final class CellKinds {
 
     /** The same for a line that may be a header, in which "10 cm" is the title of a probe at that depth. */
     static int valuesAmongTitles(TextRecord line) {
-        return (int) line.cells().stream().filter(cell -> isValue(cell) && !cell.matches("-?[\\d.,]+ ?(?:[cm]?m|in|ft)")).count();
+        return (int) line.cells().stream().filter(cell -> isValue(cell) && !cell.matches("(?i)-?[\\d.,]+ ?(?:[cm]?m|in|ft)")).count();
     }
 
     static int filled(TextRecord record) {

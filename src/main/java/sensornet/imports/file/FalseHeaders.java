@@ -16,7 +16,7 @@ final class FalseHeaders {
             "(?:date|time|timestamp|datetime|zeit|datums)(?:axis|achse|format|scale|mode|source|sync|server|display|style|settings?)");
     /** No column of times has such a title. */
     private static final Pattern SETTING = Pattern.compile(".*(?:alarm|alert|limit|threshold|grenzwert|setting|config|mode|display"
-            + "|channel|kanal|offset|calibration|depth|height|abled)s?\\d*|on|off");
+            + "|channel|kanal|offset|calibration|depth|height|abled)s?\\d*|on|off|max|min|high|low");
 
     private FalseHeaders() {
     }
@@ -56,8 +56,10 @@ final class FalseHeaders {
         }
         boolean isOneOfSeveral = neighbours(lines, index)
                 .anyMatch(other -> !key(line).isEmpty() && key(other).equals(key(line)) && !other.cells().equals(line.cells()));
-        long quantities = line.cells().stream().filter(cell -> TitleMeaning.of(cell, "").isNamed()).count();
-        return isOneOfSeveral || !namesTime && (hasValues && quantities <= CellKinds.valuesAmongTitles(line)
+        // The number of a setting follows its key. One that follows the title of a measurement is a title too.
+        boolean beginsAsHeader = line.cells().stream().takeWhile(cell -> !CellKinds.isValue(cell)).skip(1)
+                .mapToInt(cell -> TitleMeaning.hasUnit(cell) ? 2 : TitleMeaning.of(cell, "").isNamed() ? 1 : 0).sum() > 1;
+        return isOneOfSeveral || !namesTime && (hasValues && !beginsAsHeader
                 || IntStream.range(0, row.width()).anyMatch(i -> CellKinds.isTime(row.cell(i))
                         && (Title.of(line.cell(i)).is(SETTING) || line.width() >= row.width() && isNoTitleOfTime(line.cell(i)))));
     }

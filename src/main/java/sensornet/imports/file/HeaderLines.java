@@ -108,7 +108,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
     }
 
     private static boolean isAboveItsUnits(TextRecord upper, TextRecord lower) {
-        if (upper.width() < lower.width() || upper.cells().equals(lower.cells())) {
+        if (upper.written() < lower.width() || upper.cells().equals(lower.cells())) {
             return false;
         }
         long units = lower.cells().stream().filter(cell -> UnitText.isUnit(cell) || STATISTIC.matcher(cell).matches()).count();

@@ -93,13 +93,13 @@ final class TableConverter {
                 .forEach((own, group) -> values.put(own, new RowValues(group, table.naming())));
     }
 
-    /** A title of time may also be empty or short, as "ts" is. One known word does not outweigh "enabled" and the like. */
+    /** One known word does not outweigh "enabled" and the like. */
     private boolean isHeaderInDoubt() {
         long choices = table.columns().stream().filter(column -> column.title().is(Vocabulary.CHOICE)).count();
         long known = columns.stream().filter(column -> Measure.isKnown(column.title())
                 || ColumnMeaning.of(column.name()).unit() != UnitOfMeasure.NONE).count();
         boolean mayBeSetting = choices > 0 && table.timeTitle().words().size() > 1;
-        return table.head().line() > 0 && table.timeTitle().text().length() > 3 && known <= choices && table.columns().stream()
+        return table.head().line() > 0 && !table.timeTitle().is(Vocabulary.WHEN) && known <= choices && table.columns().stream()
                 .noneMatch(column -> column.title().namesTime() && !mayBeSetting || column.title().is(Vocabulary.ANY_VALUE));
     }
 

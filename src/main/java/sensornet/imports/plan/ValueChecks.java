@@ -33,7 +33,8 @@ final class ValueChecks {
             } else if (quantity == Quantity.HUMIDITY && column.values().least() > 105
                     && (column.main() != null || column.title().contains("%"))) {
                 ask(column, 100, findings);
-            } else if (quantity == Quantity.PRESSURE && measure.unit().equals("hpa") && (isAir(mean / 10) || isAir(mean / 100))) {
+            } else if (quantity == Quantity.PRESSURE && measure.unit().equals("hpa") && measure.saysOnly(Vocabulary.AT_STATION)
+                    && (isAir(mean / 10) || isAir(mean / 100))) {
                 ask(column, 1_100, findings);
             }
         }

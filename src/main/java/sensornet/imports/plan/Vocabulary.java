@@ -17,7 +17,7 @@ final class Vocabulary {
     static final Pattern OUTDOOR = Pattern.compile("out|outdoor|outside|aussen|au\u00dfen|ext|exterieure?");
     /** A weather station has these beside the temperature that it is there for. */
     static final Pattern ASIDE = Pattern.compile("in|indoor|inside|innen|interieure?|soil|boden|water|extra|leaf");
-    static final Pattern WATCHED = Pattern.compile("freezer|fridge|refrigerator|cooler|chiller|cold|kuhl.*|gefrier.*|incubator|oven"
+    static final Pattern WATCHED = Pattern.compile("freezer|fridge|refrigerator|cooler|chiller|kuhl.*|gefrier.*|incubator|oven"
             + "|probe|product|sample");
     static final Pattern AT_STATION = Pattern.compile("abs(?:olute?)?|station|stn");
     static final Pattern WEATHER = Pattern.compile("wind.*|gust|rain.*|regen.*");
@@ -44,12 +44,14 @@ final class Vocabulary {
             + "|initials|signature|staff|(?:checked|recorded|logged|read)by|shift|wetter|sky|phase|stage|step|cycle|activity|season"
             + "|day|result|bemerkung|kommentar|zustand|level|mark)s?");
     static final Pattern STATUS_VALUE = Pattern.compile("(?i)ok|on|off|yes|no|true|false|open(?:ed)?|closed|high|low|normal|alarm|idle|good"
-            + "|bad|error|logged|[NESW]{1,3}|[AP]M|-+|.");
+            + "|an|aus|ein|auf|zu|bad|error|logged|[NESW]{1,3}|[AP]M|-+|.");
     /** A time in such a column is not that of the measurement, if another column has one. */
     static final Pattern OTHER_TIME = Pattern.compile("received|upload(?:ed)?|inserted|server|updated|modified|start|stop|sunrise|sunset"
             + "|max|min|hi|high|low|tmx|tmn|gust|export(?:ed)?|calibrat.*|expir.*");
     static final Pattern ELAPSED = Pattern.compile("elapsed|uptime|millis|runtime|duration|offset");
     static final Pattern OF_ZONES = Pattern.compile("timezone|tz|(?:utc|gmt|tz|timezone)offset.*");
+    /** Above a column of times these are its title, like any that is empty or as short as "ts". Elsewhere they say nothing. */
+    static final Pattern WHEN = Pattern.compile(".{0,3}|(?:logged|sampled|taken|received)(?:at|on)?|when|stamp|clock|moment");
     /** What a setting is set to. */
     static final Pattern CHOICE = Pattern.compile("auto(?:matic)?|manual|default|none|on|off|yes|true|false|(?:en|dis)abled");
     /** Cells that say that there is no value, and are not worth a remark. */
