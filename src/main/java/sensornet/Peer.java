@@ -21,6 +21,7 @@ import sensornet.base.TimerThread;
 import sensornet.group.Effects;
 import sensornet.group.Settings;
 import sensornet.internal.calibration.TemperatureOffsets;
+import sensornet.internal.choice.FirstChoices;
 import sensornet.internal.file.DamageReports;
 import sensornet.internal.file.FileHeld;
 import sensornet.internal.host.ExitMarks;
@@ -70,6 +71,7 @@ public final class Peer {
     private final PageServer page;
     private final ServiceWatchdog watchdog = new ServiceWatchdog();
     private final TemperatureOffsets offsets = new TemperatureOffsets();
+    private final FirstChoices choices = new FirstChoices();
     private PauseAwareClock clock;
     private DataDirectory directory;
     private Whereabouts whereabouts;
@@ -201,6 +203,7 @@ public final class Peer {
         offsets.follow(logbook);
         services = new PeerServices(config, protocol, storeThread, logbook,
                 new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), page::linkAddress);
+        choices.follow(logbook, services.caughtUp(protocol.group()));
         services.start(logbookFile);
         rates = new Rates(storeThread::deliveredUpTo);
         space.start();
@@ -301,7 +304,7 @@ public final class Peer {
 
     private List<SensorSpec> calibratedSensors() {
         return config.sensors().stream().map(spec -> new SensorSpec(spec.id(), spec.source(), spec.argument(),
-                new SensorOptions(spec.options().all(), offsets))).toList();
+                new SensorOptions(spec.options().all(), offsets, choices))).toList();
     }
 
     private List<String> mockIds() {

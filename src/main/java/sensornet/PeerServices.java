@@ -65,7 +65,7 @@ final class PeerServices implements AutoCloseable {
         history = new SensorHistory(config.peerDir(), undone::of);
         feed = new RecordFeed(config.peerDir(), JournalViews.of(group, group.journal()), delivered, new CsvReadings(history));
         store.onDelivered(feed::wake);
-        limit = new SensorLimit(config.peerDir(), config.maxSensors(), new CaughtUp(() -> endOfRecord(group), delivered));
+        limit = new SensorLimit(config.peerDir(), config.maxSensors(), caughtUp(group));
         catalog = LiveCatalog.following(logbook, limit::stopRecording); // before the alarms, whose listener asks it
         imports = new PeerImports(protocol, delivered, limit, feed, logbook, catalog, undone);
         currentValues = SensorTable.following(feed, history, imports.rows());
@@ -77,6 +77,10 @@ final class PeerServices implements AutoCloseable {
         sharing = new PeerSharing(config.peerId(), logbook);
         feed.add(sharing);
         feed.add(alarms.follower());
+    }
+
+    CaughtUp caughtUp(GroupView group) {
+        return new CaughtUp(() -> endOfRecord(group), delivered);
     }
 
     private static long endOfRecord(GroupView group) {

@@ -38,6 +38,11 @@ public interface SensorNames {
         return reading.values().stream().map(CommittedReading.Value::quantity).toList();
     }
 
+    /** The columns that had the same claim to be that quantity, and only came later. A rule about it watches them too. */
+    default List<String> rivals(String id, String quantity) {
+        return List.of();
+    }
+
     /** Changes whenever an answer of the other methods does. It is asked after each logbook event. */
     default long version() {
         return 0;

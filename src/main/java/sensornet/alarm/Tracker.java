@@ -156,11 +156,11 @@ final class Tracker {
     /** @param upTo the record is read up to this number */
     private void equip(WatchedId id, long upTo, int depth, Now now) {
         List<Track> known = List.copyOf(id.tracks);
-        id.cover(List.of());
+        id.cover(List.of(), names);
         List<CommittedReading> rows = known.containsAll(id.tracks) ? List.of()
                 : orElse(() -> lookback.lately(id.id, depth, now), List::<CommittedReading>of, now);
         if (!rows.isEmpty()) {
-            id.cover(rows.stream().flatMap(row -> names.quantities(row).stream()).collect(Collectors.toSet()));
+            id.cover(rows.stream().flatMap(row -> names.quantities(row).stream()).collect(Collectors.toSet()), names);
         }
         for (Track track : id.tracks) {
             track.streaks.removeIf(streak -> !track.rules.onValues().contains(streak.rule));
@@ -219,7 +219,7 @@ final class Tracker {
         }
         long next = id.tracks.isEmpty() && book.memos.keys().size() < SensorMemo.MOST ? now.steady() : Long.MAX_VALUE;
         if (id.tracks.isEmpty() || !id.isCovered()) {
-            id.cover(names.quantities(reading));
+            id.cover(names.quantities(reading), names);
         }
         id.sequence = Math.max(id.sequence, reading.sequence());
         long heard = now.toSteady(arrival.heard());

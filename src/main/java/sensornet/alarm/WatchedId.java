@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.WatchedColumns;
 import sensornet.internal.series.UsualInterval;
@@ -87,14 +88,15 @@ final class WatchedId {
     }
 
     /** Gives each set of rules a track for each column that it watches, now that the sensor is known to have these. */
-    void cover(Collection<String> more) {
+    void cover(Collection<String> more, SensorNames names) {
         Set<String> columns = new TreeSet<>(more);
         columns.addAll(givenColumns());
         measures |= measures(columns);
         List<Track> before = List.copyOf(tracks);
         tracks.clear();
         for (RuleSet set : sensor.sets) {
-            List<String> watched = WatchedColumns.of(set.quantity(), columns);
+            List<String> watched = Stream.concat(WatchedColumns.of(set.quantity(), columns).stream(),
+                    names.rivals(id, set.quantity()).stream()).distinct().toList();
             for (String column : watched.isEmpty() ? List.of(set.quantity()) : watched.subList(0, Math.min(MOST_TRACKS, watched.size()))) {
                 Track track = before.stream().filter(known -> known.column.equals(column) && known.rules.quantity().equals(set.quantity()))
                         .findAny().orElseGet(() -> new Track(this, column, set));

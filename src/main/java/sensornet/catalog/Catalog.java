@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleBinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.internal.choice.ChosenTitle;
+import sensornet.internal.choice.FirstChoices;
 import sensornet.internal.text.SensorPattern;
 import sensornet.internal.text.UserText;
 import sensornet.logbook.Logbook;
@@ -29,13 +32,16 @@ public final class Catalog {
     private final List<Hiding> hidings;
     private final List<Note> notes;
     private final SensorPlaces places;
+    private final Map<String, List<ChosenTitle>> titles;
 
     /** @param names by id, in the order in which they were given */
     public Catalog(Map<String, String> names, List<Hiding> hidings, List<Note> notes) {
-        this(names, hidings, notes, SensorPlaces.NONE);
+        this(names, hidings, notes, SensorPlaces.NONE, Map.of());
     }
 
-    private Catalog(Map<String, String> names, List<Hiding> hidings, List<Note> notes, SensorPlaces places) {
+    private Catalog(Map<String, String> names, List<Hiding> hidings, List<Note> notes, SensorPlaces places,
+                    Map<String, List<ChosenTitle>> titles) {
+        this.titles = titles;
         this.places = places;
         this.names = new LinkedHashMap<>(names);
         this.names.forEach((id, name) -> idsByName.computeIfAbsent(name, n -> new ArrayList<>(1)).add(id));
@@ -52,21 +58,21 @@ public final class Catalog {
         }
         return new Catalog(names, logbook.all(Hiding.KIND).stream().map(Hiding::of).toList(),
                 logbook.all(Note.KIND).stream().map(Note::of).flatMap(Optional::stream).toList(),
-                new SensorPlaces(logbook.all(SensorPlaces.KIND)));
+                new SensorPlaces(logbook.all(SensorPlaces.KIND)), FirstChoices.titles(logbook));
     }
 
     /** As it will be when these ids have that name; with null, when they have none. */
     Catalog named(List<String> ids, String name) {
         Map<String, String> next = new LinkedHashMap<>(names);
         ids.forEach(id -> next.compute(id, (same, old) -> name));
-        return new Catalog(next, hidings, notes, places);
+        return new Catalog(next, hidings, notes, places, titles);
     }
 
     /** As it will be when these patterns are hidden too. */
     Catalog hiding(List<String> patterns, boolean stopRecording) {
         List<Hiding> next = new ArrayList<>(hidings);
         patterns.forEach(pattern -> next.add(Hiding.of(pattern, stopRecording)));
-        return new Catalog(names, next, notes, places);
+        return new Catalog(names, next, notes, places, titles);
     }
 
     /** What people call the sensor: its id, unless it has a name. */
@@ -148,7 +154,17 @@ public final class Catalog {
         for (Derived each : Derived.values()) {
             derived.put(each.quantity(), each::of);
         }
-        return new Selection(ids(id), exclusions(id).stream().map(note -> new Selection.Span(note.from(), note.to())).toList(), derived);
+        return new Selection(ids(id), exclusions(id).stream().map(note -> new Selection.Span(note.from(), note.to())).toList(), derived,
+                titles(ids(id)));
+    }
+
+    /** The fields that fill main columns of these ids, by the names under which they are found too. */
+    public Map<String, ChosenTitle> titles(List<String> ids) {
+        return ids.stream().flatMap(id -> titles(id).stream()).collect(Collectors.toMap(ChosenTitle::name, each -> each, (a, b) -> a));
+    }
+
+    List<ChosenTitle> titles(String id) {
+        return titles.getOrDefault(id, List.of());
     }
 
     /**

@@ -9,12 +9,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import sensornet.alarm.SensorNames;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.choice.ChosenTitle;
+import sensornet.internal.choice.FirstChoices;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /** The present {@link Catalog}. It is built on demand, so that a joiner does not build one for each event. Any thread. */
 public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
-    private static final Set<String> KINDS = Set.of(Catalog.NAME, Hiding.KIND, Note.KIND, SensorPlaces.KIND);
+    private static final Set<String> KINDS = Set.of(Catalog.NAME, Hiding.KIND, Note.KIND, SensorPlaces.KIND, FirstChoices.KIND);
 
     private record Built(long version, Catalog catalog) {
     }
@@ -88,7 +90,19 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
 
     @Override
     public double value(CommittedReading reading, String quantity) {
-        return Derived.value(reading, quantity);
+        double value = Derived.value(reading, quantity);
+        for (ChosenTitle title : Double.isNaN(value) ? get().titles(reading.sensor()) : List.<ChosenTitle>of()) {
+            if (title.name().equals(quantity)) {
+                return title.asSent(reading.number(title.column()));
+            }
+        }
+        return value;
+    }
+
+    @Override
+    public List<String> rivals(String id, String quantity) {
+        return get().titles(id).stream().filter(title -> title.column().equals(quantity)).flatMap(title -> title.rivals().stream())
+                .toList();
     }
 
     @Override
@@ -97,6 +111,11 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
         for (Derived derived : Derived.values()) {
             if (!all.contains(derived.quantity()) && !Double.isNaN(value(reading, derived.quantity()))) {
                 all.add(derived.quantity());
+            }
+        }
+        for (ChosenTitle title : get().titles(reading.sensor())) {
+            if (all.contains(title.column()) && !all.contains(title.name())) {
+                all.add(title.name());
             }
         }
         return all;

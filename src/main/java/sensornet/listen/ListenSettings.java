@@ -50,7 +50,7 @@ public final class ListenSettings {
                         + " --sensor-option token-file=FILE (openssl rand -hex 12 > FILE), or token-file=none if that is meant");
             }
             List<SensorOption> others = spec.options().all().stream().filter(option -> !isTokenFile(option)).toList();
-            SensorOptions options = new SensorOptions(others, spec.options().calibrated());
+            SensorOptions options = new SensorOptions(others, spec.options().calibrated(), spec.options().choices());
             all.add(new ListenSettings(spec.id(), port, options, file == null || file.equals(NO_TOKEN) ? null
                     : token(file)));
         }

@@ -1,5 +1,6 @@
 package sensornet.listen;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,9 @@ import sensornet.sensor.source.SensorIds;
  * A message of a webhook of The Things Stack.
  *
  * @param json the decoded values and their time, as one line; null for a message without data, such as a join
+ * @param normalized the same in the Stack's own schema, a line for each measurement; or null
  */
-record ThingsUplink(String sensor, String json) {
+record ThingsUplink(String sensor, String json, String normalized) {
     /** The metadata of each gateway that heard the device takes about 1 KiB. */
     private static final int MAX_LENGTH = 256 * 1024;
 
@@ -35,17 +37,28 @@ record ThingsUplink(String sensor, String json) {
         if (!SensorIds.isValid(sensor)) {
             throw new Rejection(400, "the id in the path and the device_id together must be " + SensorIds.RULE);
         }
-        Map<?, ?> uplink = message.get("uplink_message") instanceof Map<?, ?> given ? given : Map.of();
-        if (uplink.get("decoded_payload") instanceof Map<?, ?> decoded) {
-            Map<Object, Object> members = new LinkedHashMap<>(decoded);
-            Object received = uplink.containsKey("received_at") ? uplink.get("received_at") : message.get("received_at");
-            members.put("received_at", received); // it ranks behind a time that the device has sent
-            return new ThingsUplink(sensor, written(members));
-        }
-        if (uplink.containsKey("frm_payload")) {
+        Map<?, ?> uplink = message.get(message.containsKey("uplink_normalized") ? "uplink_normalized" : "uplink_message")
+                instanceof Map<?, ?> given ? given : Map.of();
+        Object received = uplink.containsKey("received_at") ? uplink.get("received_at") : message.get("received_at");
+        String decoded = lines(uplink.get("decoded_payload"), received);
+        String normalized = lines(uplink.get("normalized_payload"), received);
+        if (decoded == null && normalized == null && uplink.containsKey("frm_payload")) {
             throw new Rejection(400, "the uplink of " + sensor + " has no decoded_payload: give the device a payload formatter");
         }
-        return new ThingsUplink(sensor, null);
+        return decoded == null ? new ThingsUplink(sensor, normalized, null) : new ThingsUplink(sensor, decoded, normalized);
+    }
+
+    /** Null if it has no object. */
+    private static String lines(Object payload, Object received) {
+        StringJoiner lines = new StringJoiner("\n");
+        for (Object item : payload instanceof List<?> list ? list : Collections.singletonList(payload)) {
+            if (item instanceof Map<?, ?> values) {
+                Map<Object, Object> members = new LinkedHashMap<>(values);
+                members.put("received_at", received); // it ranks behind a time that the device has sent
+                lines.add(written(members));
+            }
+        }
+        return lines.length() == 0 ? null : lines.toString();
     }
 
     private static Object tree(String text) {

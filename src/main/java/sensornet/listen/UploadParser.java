@@ -95,9 +95,20 @@ final class UploadParser {
         if (uplink == null) {
             return parse(true, () -> lines(sensor, text));
         }
-        Upload decoded = uplink.json() == null ? new Upload() : parse(false, () -> lines(uplink.sensor(), uplink.json()));
+        Upload decoded = uplink.json() == null ? new Upload() : values(uplink);
         decoded.markSentOnce();
         return decoded;
+    }
+
+    private Upload values(ThingsUplink uplink) {
+        try {
+            return parse(true, () -> lines(uplink.sensor(), uplink.json()));
+        } catch (Rejection e) {
+            if (uplink.normalized() == null) {
+                throw e;
+            }
+            return parse(true, () -> lines(uplink.sensor(), uplink.normalized()));
+        }
     }
 
     private synchronized List<BadLine> lines(String sensor, String text) {

@@ -11,6 +11,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import sensornet.csvfile.CsvBlocks;
 import sensornet.csvfile.CsvRow;
+import sensornet.internal.choice.ChosenTitle;
 
 /**
  * Answers one question from the index of a sensor. From the CSV file it reads only blocks that belong to several parts of
@@ -51,13 +52,14 @@ final class Search {
     Map<String, Buckets> answer(Selection selection, Set<String> quantities, long from, long to, int points) throws IOException {
         Map<String, Buckets> answers = new LinkedHashMap<>();
         List<Line> lines = new ArrayList<>();
-        for (String name : Stream.concat(csv.quantities.stream(), selection.derived().keySet().stream().sorted()).distinct()
-                .filter(quantities::contains).toList()) {
+        for (String name : Stream.concat(csv.quantities.stream(), selection.computed()).distinct().filter(quantities::contains).toList()) {
             int column = csv.quantities.indexOf(name);
             DoubleBinaryOperator formula = selection.derived().get(name);
+            ChosenTitle title = selection.titles().get(name);
+            int main = title == null ? -1 : ChosenTitle.COLUMNS.indexOf(title.column());
             answers.put(name, new Buckets(from, to, points));
-            lines.add(new Line(column, column >= 0 ? row -> row.value(column) : row -> formula.applyAsDouble(row.value(0), row.value(1)),
-                    answers.get(name)));
+            lines.add(new Line(column, column >= 0 ? row -> row.value(column) : title != null ? row -> title.asSent(row.value(main))
+                    : row -> formula.applyAsDouble(row.value(0), row.value(1)), answers.get(name)));
         }
         if (lines.isEmpty()) {
             return answers;

@@ -136,7 +136,7 @@ public final class SensorHistory implements AutoCloseable {
         List<Search.Extent> extents = isWhole ? List.of() : withEach(selection, deadline, (csv, index) -> new Search(csv, index).extent());
         String quantity = question.quantity() == null ? extents.get(0).quantity() : question.quantity();
         List<String> known = withEach(selection, deadline, (csv, index) -> csv.quantities).stream().flatMap(List::stream).distinct().toList();
-        if (question.quantity() != null && !known.contains(quantity) && !selection.derived().containsKey(quantity)) {
+        if (question.quantity() != null && !known.contains(quantity) && selection.computed().noneMatch(quantity::equals)) {
             throw new NoSuchQuantity(quantity, known);
         }
         long from = question.from() == null ? extents.stream().mapToLong(Search.Extent::earliest).min().orElseThrow() : question.from();

@@ -56,7 +56,7 @@ public final class SensorReport {
         }
     }
 
-    /** A derived quantity that has limits can be out of range, so it belongs in the report. */
+    /** A derived quantity, or another name of a main column, that has limits can be out of range, so it belongs in the report. */
     private NamedSensor withWatchedDerived(NamedSensor sensor) {
         List<String> quantities = new ArrayList<>(sensor.quantities());
         for (Derived derived : Derived.values()) {
@@ -65,6 +65,8 @@ public final class SensorReport {
                 quantities.add(derived.quantity());
             }
         }
+        record.catalog().titles(sensor.ids()).keySet().stream().sorted()
+                .filter(name -> !quantities.contains(name) && limits.range(sensor, name, period).hasLimits()).forEach(quantities::add);
         return new NamedSensor(sensor.name(), sensor.ids(), quantities, sensor.earliest(), sensor.latest(), sensor.notes());
     }
 

@@ -137,7 +137,7 @@ public final class Sensors implements AutoCloseable {
     private static FormerIds former(SensorSpec spec, List<SensorSpec> all, String peerId, FormerIds files) {
         boolean wasNumbered = all.size() > 1 && all.get(0).equals(spec) && spec.id().equals(peerId)
                 && all.stream().noneMatch(other -> other.id().equalsIgnoreCase(peerId + "-1"));
-        return new FormerIds(files.recorded(), wasNumbered ? peerId : null, files.columns());
+        return new FormerIds(files.recorded(), wasNumbered ? peerId : null, files.columns(), files.measured());
     }
 
     /** Options for {@code p-1} are those of the first sensor, unless its lines may name a sensor of that id. */

@@ -93,7 +93,7 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
         }
         List<String> quantities = wanted.isEmpty()
                 ? measured.stream().sorted(Comparator.comparing(quantity -> new Value(quantity, ""), Value.ORDER)).toList()
-                : wanted.stream().filter(quantity -> measured.contains(quantity)
+                : wanted.stream().filter(quantity -> measured.contains(quantity) || catalog.titles(held).containsKey(quantity)
                         || Derived.named(quantity).isPresent() && measured.containsAll(NamedSensor.DERIVED_FROM)).toList();
         return quantities.isEmpty() ? Optional.empty()
                 : Optional.of(new NamedSensor(name, held, quantities, earliest, latest, catalog.notes(held.get(0))));
@@ -120,7 +120,7 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
         for (NamedSensor sensor : sensors) {
             long start = around && from > sensor.earliest() ? from - lead(sensor, from) : from;
             long end = around && to <= sensor.latest() ? to + FAR_MS : to;
-            rows.add(new SensorRows(sensor, scale, (id, quantities) -> new TimeOrderedRows(history,
+            rows.add(new SensorRows(sensor, catalog.titles(sensor.ids()), scale, (id, quantities) -> new TimeOrderedRows(history,
                     new TimeOrderedRows.Question(id, quantities, start, end, lastSequence), memory, heartbeat)));
         }
         return rows;

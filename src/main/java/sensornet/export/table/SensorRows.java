@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.BiFunction;
 import sensornet.catalog.Derived;
+import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.query.TimeOrderedRows;
@@ -25,19 +27,23 @@ public final class SensorRows {
     private final PriorityQueue<Head> heads = new PriorityQueue<>((a, b) -> TimedRow.compare(a.row, b.row));
     /** For each quantity, its formula or null. */
     private final Derived[] formulas;
+    /** For each quantity, the main column that has it under another name, or null. */
+    private final ChosenTitle[] titles;
     private final List<ColumnMeaning> meanings;
     private final TemperatureScale scale;
     private TimedRow row;
 
     /** @param files opens the rows of an id with some quantities */
-    SensorRows(NamedSensor sensor, TemperatureScale scale, BiFunction<String, List<String>, TimeOrderedRows> files) throws IOException {
+    SensorRows(NamedSensor sensor, Map<String, ChosenTitle> chosen, TemperatureScale scale,
+               BiFunction<String, List<String>, TimeOrderedRows> files) throws IOException {
         this.sensor = sensor;
         this.scale = scale;
         meanings = sensor.quantities().stream().map(ColumnMeaning::of).toList();
         formulas = sensor.quantities().stream().map(quantity -> Derived.named(quantity).orElse(null)).toArray(Derived[]::new);
+        titles = sensor.quantities().stream().map(chosen::get).toArray(ChosenTitle[]::new);
         List<String> read = new ArrayList<>(sensor.quantities());
-        if (Arrays.stream(formulas).anyMatch(Objects::nonNull)) {
-            read.addAll(NamedSensor.DERIVED_FROM);
+        if (Arrays.stream(formulas).anyMatch(Objects::nonNull) || Arrays.stream(titles).anyMatch(Objects::nonNull)) {
+            read.addAll(ChosenTitle.COLUMNS);
         }
         for (String id : sensor.ids()) {
             queueNext(files.apply(id, read));
@@ -109,6 +115,9 @@ public final class SensorRows {
 
     private double recorded(int quantity) {
         double measured = row.value(quantity);
+        if (titles[quantity] != null && Double.isNaN(measured)) {
+            return titles[quantity].asSent(row.value(formulas.length + ChosenTitle.COLUMNS.indexOf(titles[quantity].column())));
+        }
         return formulas[quantity] == null || !Double.isNaN(measured) ? measured
                 : formulas[quantity].of(row.value(formulas.length), row.value(formulas.length + 1));
     }

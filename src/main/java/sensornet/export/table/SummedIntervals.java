@@ -45,7 +45,7 @@ final class SummedIntervals {
             long to = Math.min(request.end(), sensor.latest() + 1);
             long count = (to - from) / request.everyMs() + 1;
             long needed = count * sensor.quantities().size();
-            if (from < to && count < IntervalRows.MAX_EMPTY && needed <= room && isAsRecorded(sensor)) {
+            if (from < to && count < IntervalRows.MAX_EMPTY && needed <= room && isAsRecorded(sensor, record)) {
                 long[] edges = LongStream.concat(LongStream.iterate(from, edge -> edge < to, intervals::end), LongStream.of(to)).toArray();
                 List<List<Totals>> totals =
                         record.history().totals(sensor.ids().get(0), sensor.quantities(), edges, record.lastSequence(), record.heartbeat());
@@ -58,8 +58,9 @@ final class SummedIntervals {
         return summed;
     }
 
-    private static boolean isAsRecorded(NamedSensor sensor) {
+    private static boolean isAsRecorded(NamedSensor sensor, RecordView record) {
         return sensor.ids().size() == 1 && !sensor.hasExclusions()
+                && Collections.disjoint(sensor.quantities(), record.catalog().titles(sensor.ids()).keySet())
                 && sensor.quantities().stream().allMatch(quantity -> Derived.named(quantity).isEmpty());
     }
 

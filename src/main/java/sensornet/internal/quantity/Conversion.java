@@ -43,7 +43,7 @@ public record Conversion(BigDecimal added, BigDecimal factor, BigDecimal divisor
     }
 
     /** The value in the unit that has the other conversion, unrounded. */
-    double into(Conversion other, double value, boolean isDifference) {
+    public double into(Conversion other, double value, boolean isDifference) {
         BigDecimal scaled = BigDecimal.valueOf(value).add(isDifference ? BigDecimal.ZERO : added).multiply(factor).multiply(other.divisor)
                 .divide(divisor.multiply(other.factor), MathContext.DECIMAL128);
         return (isDifference ? scaled : scaled.subtract(other.added)).doubleValue();

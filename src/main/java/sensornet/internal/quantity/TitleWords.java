@@ -12,8 +12,8 @@ public final class TitleWords {
     /** These three are found inside a word too, as in {@code Lufttemperatur}. */
     public static final Pattern TEMPERATURE = Pattern.compile("temperatu+r[ae]?|(?<!at)temp(?!l|o|est)|^tmp|teplota|lampotila"
             + "|\u0442\u0435\u043c\u043f\u0435\u0440\u0430\u0442\u0443\u0440\u0430|[\u6e29\u6eab]\u5ea6|\u6c17\u6e29");
-    public static final Pattern HUMIDITY = Pattern.compile("humid(?:ity|ite|ade)?(?!ex)|humedad|^humi?$|(?<=in|out|rel)hum$|^r[hf]$"
-            + "|^hygro\\w*|feuchte|feuchtigkeit|vochtigheid|umid(?:ita|ade)|fuktighet|kosteus|wilgotnosc|vlhkost|paratartalom|^nem$"
+    public static final Pattern HUMIDITY = Pattern.compile("humid(?:ity|ite|ade)?(?!ex|if|ist)|humedad|^humi?$|(?<=in|out|rel)hum$"
+            + "|^r[hf]$|^hygro\\w*|feuchte|feuchtigkeit|vochtigheid|umid(?:ita|ade)|fuktighet|kosteus|wilgotnosc|vlhkost|paratartalom|^nem$"
             + "|[\u6e7f\u6fd5]\u5ea6"
             + "|\u0432\u043b\u0430\u0436\u043d\u043e\u0441\u0442\u044c");
     static final Pattern PRESSURE = Pattern.compile("pressure|pressione?|presion|pressao|^press?$|barom(?:et(?:er|ric))?|^baro?$|^bp$"
@@ -26,7 +26,19 @@ public final class TitleWords {
             + "|thw|thsw|wbgt|wet|wetbulb|set|setpoint|sp|soll.*|target|desired|alarm.*|limit|threshold|upper|lower"
             + "|std.*|sd|dev|deviation|delta|diff.*|offset|range|trend|tendency|change|flag|qc|quality|error"
             + "|colou?r|days|dd|mkt|vpd|vapou?r|deficit|sat(?:uration)?|forecast|raw|adc|status|count|accuracy|cal|calibration"
-            + "|ok|alert|fault|rate|precision|resolution|hysteresis|correction|compensation|over");
+            + "|ok|alert|fault|rate|precision|resolution|hysteresis|correction|compensation|over"
+            + "|interval|period|timeout|delay|mode|units?|scale|signal|rssi|enabled?|has|use|send|show|num|factor|coeff.*|gain|step"
+            + "|tolerance|default|comfort|eco|away|holiday|requested|goal|crit(?:ical)?|warn(?:ing)?");
+    /** What has a temperature, and a pressure that is not the weather's. */
+    static final Pattern MEDIUM = Pattern.compile("water|wasser|agua|eau|oil|fuel|gas|steam|coolant|tank|pump|pipe|boiler|kessel|engine"
+            + "|motor|exhaust|inlet|outlet|intake|supply|return|flow|vorlauf|rucklauf|t[iy]re|blood|filter|duct|manifold|wort|beer");
+    /** Where or with what it is measured. Behind the quantity, any other word may say what the value is instead: {@code temp_step}. */
+    static final Pattern PLACE = Pattern.compile("\\d+|[a-z]|(?:in|out)(?:doors?|side)?|(?:in|ex)t(?:ern[aeo]?l?|erior|erieure?)?"
+            + "|innen|aussen|au\u00dfen|binnen|buiten|inne|ute|room|raum|amb|ambiente?|env|local|remote|main|probe|fuhler|sonde|ch|channel"
+            + "|zone|top|bottom|left|right|front|back|fridge|freezer|refrigerator|cooler|kuhlschrank|cellar|keller|attic|garage|kitchen"
+            + "|living|(?:bed|bath)(?:room)?|office|lab|garden|greenhouse|house|cabin|box|oven|incubator|soil|boden|ground|floor|pool|sea"
+            + "|surface|object|body|avg|average|mean|now|abs(?:olute?)?|rel.*|station|level|[mp]?sl|qnh|qfe"
+            + "|ds|dht|sht|aht|htu|hdc|bm[ep]|scd|si|lm|ntc|pt|rtd");
     /** The temperature of the logger itself counts only if there is no other. */
     public static final Pattern OF_LOGGER = Pattern.compile("cpu|gpu|chip|soc|board|panel|batt?(?:ery)?|rtc|mcu");
     /** Such a humidity is not the relative one of the air. */

@@ -59,6 +59,7 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         if (columns.containsAll(NamedSensor.DERIVED_FROM)) {
             Stream.of(Derived.values()).map(Derived::quantity).forEach(columns::add);
         }
+        columns.addAll(source.record().catalog().titles(sensor.ids()).keySet());
         Map<String, Long> tolerated = new LinkedHashMap<>();
         for (Rule rule : rules.stream().filter(rule -> source.names().selects(rule.subject(), sensor.ids().get(0))).toList()) {
             // A rule on silence watches no column. The one that the sensor is there for stands in.

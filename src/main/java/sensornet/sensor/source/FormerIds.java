@@ -12,10 +12,16 @@ import java.util.function.Predicate;
  * @param first the source's id if it is the first of several and has no name of its own, otherwise null. Release 0.1.0 put
  *        {@code -1} behind it
  * @param columns the extra columns of a sensor's file; none if it has no file
+ * @param measured the main quantities of which its newest rows have values
  */
-public record FormerIds(Predicate<String> recorded, String first, Function<String, Set<String>> columns) {
+public record FormerIds(Predicate<String> recorded, String first, Function<String, Set<String>> columns,
+                        Function<String, Set<Quantity>> measured) {
     /** For a source without a record. */
     public static final FormerIds NONE = new FormerIds(id -> false, null);
+
+    public FormerIds(Predicate<String> recorded, String first, Function<String, Set<String>> columns) {
+        this(recorded, first, columns, id -> Set.of());
+    }
 
     public FormerIds(Predicate<String> recorded, String first) {
         this(recorded, first, id -> Set.of());
@@ -24,7 +30,7 @@ public record FormerIds(Predicate<String> recorded, String first, Function<Strin
     /** For the record in that data directory. */
     public static FormerIds in(Path directory) {
         RecordedIds files = new RecordedIds(directory);
-        return new FormerIds(files::has, null, files::extraColumns);
+        return new FormerIds(files::has, null, files::extraColumns, files::measured);
     }
 
     /** The former id if only that has a file. A sensor that already has a file under its present id keeps it. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.csvfile.SensorFile;
 import sensornet.internal.file.LiveFiles;
 import sensornet.payload.QuantityNames;
@@ -20,6 +21,8 @@ public record RecordedIds(Path directory) {
     private static final String SUFFIX = ".csv";
     /** The store uses this name while the usual one is taken, as where file names ignore case. */
     private static final String BESIDE = SUFFIX + LiveFiles.BESIDE;
+    /** Some devices send each value in a message of its own. */
+    private static final int NEWEST = 200;
 
     /** @param id a valid sensor id */
     public boolean has(String id) {
@@ -28,11 +31,25 @@ public record RecordedIds(Path directory) {
 
     /** None if the sensor has no file that can be read. */
     Set<String> extraColumns(String id) {
+        return read(id, file -> file.columns().stream().filter(QuantityNames::isName).collect(Collectors.toSet()));
+    }
+
+    /** The main quantities of which its newest rows have values. */
+    Set<Quantity> measured(String id) {
+        return read(id, file -> file.newestRows(NEWEST, -1).stream().flatMap(row -> Stream.of(Quantity.values())
+                .filter(each -> !row.values().get(each.ordinal()).isEmpty())).collect(Collectors.toSet()));
+    }
+
+    private interface Question<T> {
+        Set<T> ask(SensorFile file) throws IOException;
+    }
+
+    private <T> Set<T> read(String id, Question<T> question) {
         if (!SensorIds.isValid(id) || !has(id)) {
             return Set.of();
         }
         try (SensorFile file = new SensorFile(directory.resolve(id + SUFFIX))) {
-            return file.columns().stream().filter(QuantityNames::isName).collect(Collectors.toSet());
+            return question.ask(file);
         } catch (IOException e) {
             return Set.of(); // it has just expired, or the store is about to report the disk
         }

@@ -13,20 +13,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import sensornet.base.Checksum;
 import sensornet.internal.calibration.TemperatureOffsets;
+import sensornet.internal.choice.FirstChoices;
 
 /**
  * Every {@code --sensor-option} of a peer. An option for one sensor replaces one for all sensors. Of several equal ones
  * the last counts. But of {@code map}, {@code only} and {@code drop}, all that apply to the sensor count.
  *
  * @param calibrated the offsets that the group has decided on; no API
+ * @param choices the columns and ids that the group has chosen; no API
  */
-public record SensorOptions(List<SensorOption> all, TemperatureOffsets calibrated) {
+public record SensorOptions(List<SensorOption> all, TemperatureOffsets calibrated, FirstChoices choices) {
     public static final SensorOptions NONE = new SensorOptions(List.of());
     /** Long enough for a slow bus, and short enough that a user notices the problem. */
     public static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
     public SensorOptions {
         all = List.copyOf(all);
+    }
+
+    public SensorOptions(List<SensorOption> all, TemperatureOffsets calibrated) {
+        this(all, calibrated, FirstChoices.NONE);
     }
 
     public SensorOptions(List<SensorOption> all) {
@@ -58,7 +64,7 @@ public record SensorOptions(List<SensorOption> all, TemperatureOffsets calibrate
     /** The same options, where those for the id {@code former} hold for {@code id}. */
     public SensorOptions renamed(String former, String id) {
         return new SensorOptions(all.stream().map(o -> o.sensor().equals(former) ? new SensorOption(id, o.key(), o.value()) : o).toList(),
-                calibrated);
+                calibrated, choices);
     }
 
     public HumidityUnit humidityUnit(String reported, String own, HumidityUnit byDefault) {

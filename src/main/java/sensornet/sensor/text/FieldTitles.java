@@ -25,7 +25,7 @@ final class FieldTitles {
     /** Whether it names a main quantity so clearly that it is no chance text: alone, or with its unit. */
     static boolean isClear(Field field) {
         TitleMeaning title = of(field);
-        return title.isMeasured() && (title.isNamed() && title.qualifiers().isEmpty() || !title.unit().isEmpty())
+        return title.isUnderstood() && (title.isNamed() && title.qualifiers().isEmpty() || !title.unit().isEmpty())
                 && !Character.isDigit(field.name().charAt(0)) && field.name().length() > 2;
     }
 }

@@ -19,12 +19,15 @@ final class JsonFields {
 
     /** Stands for the values of a list, which are not recorded. */
     static final String LIST = "[...]";
+    /** The same for one without any number, such as a list of addresses. */
+    static final String TEXTS = "[\"...\"]";
     /** The same for a list with measurements that do not say whose they are, or of when. */
     static final String MEASUREMENTS = "[{...}]";
     /** Characters of a message with several readings. Its tree takes many times as much memory. */
     static final int MAX_MESSAGE = 256 * 1024;
     private static final Pattern LISTED_VALUE = Pattern.compile("\"(?:v[bs]?|s|[vV]al(?:ue)?|reading)\"\\s*:");
     private static final Pattern NOTE = Pattern.compile("\\{\"(?:changed|from)\":\\d+,\"note\":\"[^\"]*\"}");
+    private static final Pattern MOMENT = Pattern.compile("1\\d{9}(?:\\d{3}){0,3}(?:\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:.*");
     private static final List<String> IDENTITY = List.of("origin", "n", "position");
 
     /** MongoDB exports times and numbers in objects that say their type. */
@@ -127,8 +130,9 @@ final class JsonFields {
     }
 
     private static void add(String prefix, Map<?, ?> members, List<Field> fields) {
-        members.forEach((key, value) -> {
+        members.forEach((key, given) -> {
             String name = (String) key;
+            Object value = given instanceof Map && prefix.isEmpty() && JsonNames.isTime(key) ? timeIn(given) : given;
             if (value instanceof Series series) {
                 fields.add(series.field());
             } else if (value instanceof Map<?, ?> within && within.size() == 1 && OF_MONGO.contains(within.keySet().iterator().next())) {
@@ -138,9 +142,21 @@ final class JsonFields {
             } else if (!(value instanceof List<?> list)) {
                 fields.add(new Field(prefix + name, name, text(value), value instanceof String));
             } else if (!list.isEmpty()) {
-                fields.add(new Field(Meaning.FURTHER + prefix + name, name, JsonNames.hasMainQuantity(list, true) ? MEASUREMENTS : LIST, false));
+                fields.add(new Field(Meaning.FURTHER + prefix + name, name, standIn(name, list), false));
             }
         });
+    }
+
+    private static String standIn(String name, List<?> list) {
+        boolean isTable = list.get(0) instanceof List<?> row && row.size() > 2 && JsonNames.hasNumber(row); // pairs may be a route
+        return !JsonNames.hasNumber(list) || JsonNames.NOT_MEASURED.matcher(JsonNames.plain(name)).matches() ? TEXTS
+                : isTable || JsonNames.hasMainQuantity(list, true) ? MEASUREMENTS : LIST;
+    }
+
+    /** The moment in an object such as {@code {"value":1772344800}}; the same value if it is none, or has none. */
+    static Object timeIn(Object time) {
+        return !(time instanceof Map<?, ?> object) ? time : object.values().stream().<Object>map(JsonFields::timeIn)
+                .filter(each -> JsonNames.isScalar(each) && MOMENT.matcher(text(each)).matches()).findFirst().orElse(time);
     }
 
     static String text(Object value) {

@@ -4,10 +4,21 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import sensornet.base.BoundedMap;
 
 /** What the members of a JSON tree are for, by their names. Any thread. */
 final class JsonNames {
+    /** What stands under such a name is wished or expected. */
+    static final Pattern NOT_MEASURED = Pattern.compile(".*(?:forecast|schedule|config|setting|threshold|limit|alarms|alerts|rules|trigger"
+            + "|setpoint|target|desired|calibration|offset).*|hourly|daily|alarm|alert");
+
+    /** Numbers that describe a message, its way or its sender's software, in {@link #plain} spelling. */
+    private static final Pattern OF_MESSAGE = Pattern.compile(".*(?:version|revision|firmware|nonce|interval|timestamp|format|channel|chan"
+            + "|phy|heap|type|sn)|(?:gw|ble|wifi|msg|message|frame|rxinfo|txinfo).*|(?:fw|sw|hw)(?:ver|rev)?|ver|rev|build|count|f?cnt"
+            + "|total|seq(?:no|num|uence)?|code|status|err(?:or)?|source|meta|ok|valid|success|f?port|a?dr|confirmed|qos|retain|pgn|src|dst"
+            + "|prio|millis|boots?|bootcount");
+    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d+(?:[.,]\\d+)?(?:[eE][-+]?\\d+)?(?: ?[\u00b0%].*| \\p{L}+)?");
     private static final int MOST = 2000;
     private static final Map<String, Meaning> KNOWN = Collections.synchronizedMap(BoundedMap.of(MOST));
 
@@ -37,12 +48,25 @@ final class JsonNames {
         return value != null && !(value instanceof Map) && !(value instanceof List);
     }
 
+    /** Whether a number of that name is no measurement. */
+    static boolean isAboutMessage(String name) {
+        return OF_MESSAGE.matcher(plain(name)).matches();
+    }
+
+    /** Whether there is one anywhere in it, also in quotes or with a unit. */
+    static boolean hasNumber(Object tree) {
+        return tree instanceof Map<?, ?> object ? object.values().stream().anyMatch(JsonNames::hasNumber)
+                : tree instanceof List<?> list ? list.stream().anyMatch(JsonNames::hasNumber)
+                : NUMBER.matcher(JsonFields.text(tree)).matches();
+    }
+
     static boolean hasTime(Map<?, ?> object) {
-        return object.keySet().stream().anyMatch(JsonNames::isTime);
+        return object.entrySet().stream().anyMatch(each -> isTime(each.getKey())
+                && !(JsonFields.timeIn(each.getValue()) instanceof Map));
     }
 
     static boolean isMainQuantity(String name) {
-        return meaning(name).unit() != null || FieldTitles.of(name).isMeasured();
+        return meaning(name).unit() != null || FieldTitles.of(name).isUnderstood();
     }
 
     /** Whether there is a temperature, humidity or pressure anywhere in it. */

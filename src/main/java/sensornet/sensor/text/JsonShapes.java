@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.internal.quantity.StateWords;
 import sensornet.payload.Numbers;
 import sensornet.payload.Payload;
@@ -29,7 +30,6 @@ final class JsonShapes {
     private static final Pattern OF_READINGS = Pattern.compile(".*(?:readings|measurements|samples|values|records|sensors|devices)"
             + "|data|tags|nodes|probes|updates|observations");
     private static final Pattern OF_DEVICES = Pattern.compile("devices|tags|nodes|zbreceived");
-    private static final Pattern NOT_MEASURED = Pattern.compile(".*(?:forecast|schedule|config|settings|threshold|limits).*|hourly|daily");
     /** Numbers about the message are no reading of its sender. */
     private static final Pattern ENVELOPE = Pattern.compile("nonce|count|total|seq|code|status|err|.*version|source|meta");
     /** Too vague for the time of a whole message, but in one of its readings it beats the sender's. */
@@ -59,6 +59,7 @@ final class JsonShapes {
     private final List<JsonPart> parts = new ArrayList<>();
     private Exempt exempt;
     private boolean senderMeasures;
+    private List<Field> ownValues = List.of();
     /** How many lists and devices were taken out. */
     private int taken;
 
@@ -82,9 +83,39 @@ final class JsonShapes {
         if (!mayHaveParts(message)) {
             return List.of();
         }
+        if (message.get("updates") instanceof List<?> updates && isSignalK(objects(updates)) && !isExempt("updates", true)) {
+            return ofSignalK(message, objects(updates));
+        }
         senderMeasures = JsonNames.hasMainQuantity(message, false);
+        ownValues = senderMeasures ? JsonFields.of(message, false) : List.of();
         read(SenmlPack.withoutEnvelope(message), "", new Scope(null, Map.of()));
         return taken == 0 ? List.of() : parts;
+    }
+
+    private static boolean isSignalK(List<Map<?, ?>> updates) {
+        List<Map<?, ?>> items = objects(updates.stream().flatMap(update -> Stream.of(update.get("values"), update.get("meta"))).toList());
+        return !items.isEmpty() && items.stream().allMatch(item -> item.get("path") instanceof String);
+    }
+
+    /** A delta: only its {@code values} are measured. A server also passes on what it hears of other vessels. */
+    private List<JsonPart> ofSignalK(Map<?, ?> delta, List<Map<?, ?>> updates) {
+        boolean isOwn = !(delta.get("context") instanceof String context) || context.equals("vessels.self")
+                || context.equals(delta.get("self")) || isExempt("context", true);
+        JsonPart.Origin vessel = isOwn ? null
+                : new JsonPart.Origin(JsonFields.text(delta.get("context")).replaceFirst("^(?:.*:|vessels\\.)", ""), false, false);
+        Scope sender = new Scope(vessel, Map.of()).with(null, delta);
+        List<JsonPart> all = new ArrayList<>();
+        for (Map<?, ?> update : updates) {
+            Map<Object, Object> members = new LinkedHashMap<>(update);
+            members.keySet().removeIf(key -> !key.equals("values") && !JsonNames.isTime(key));
+            read(members, "updates.", sender);
+            String source = update.get("$source") instanceof String named ? named : !(update.get("source") instanceof Map<?, ?> bus) ? ""
+                    : Stream.of("label", "src", "talker").map(bus::get).filter(JsonNames::isScalar).map(JsonFields::text)
+                            .collect(Collectors.joining("."));
+            parts.forEach(part -> all.add(new JsonPart(part.origin(), part.fields(), source)));
+            parts.clear();
+        }
+        return all.isEmpty() ? List.of(new JsonPart(vessel, List.of())) : all;
     }
 
     /** A quick look, which most messages fail: their inner objects have only values, no time, and names too short for an address. */
@@ -105,9 +136,6 @@ final class JsonShapes {
         Map<Object, Object> rest = rest(object, path, around, listed);
         if (taken == 0) {
             return;
-        }
-        if (taken > before) {
-            rest.keySet().removeIf(key -> key.equals("source")); // Signal K's numbers of the bus
         }
         List<Scope> own = listed.keySet().stream().filter(scope -> Objects.equals(scope.origin, around.origin)).toList();
         if (own.size() == 1) {
@@ -133,7 +161,7 @@ final class JsonShapes {
         Set<Object> backlogs = backlogs(object, path);
         object.forEach((key, value) -> {
             if (JsonNames.isScalar(value) || path.length() + ((String) key).length() > NamedFields.LONG_NAME
-                    || NOT_MEASURED.matcher(JsonNames.plain(key)).matches()) {
+                    || JsonNames.NOT_MEASURED.matcher(JsonNames.plain(key)).matches()) {
                 rest.put(key, value);
             } else if (value instanceof Map<?, ?> inner && devices.contains(key)) {
                 item(inner, path + key + '.', scope, JsonPart.Origin.of((String) key));
@@ -161,7 +189,7 @@ final class JsonShapes {
     private static Set<Object> backlogs(Map<?, ?> object, String path) {
         Set<Object> names = object.keySet().stream().filter(key -> object.get(key) instanceof List<?> list
                 && JsonNames.hasMainQuantity(list, true) && !JsonNames.isMainQuantity((String) key)
-                && !OF_READINGS.matcher(JsonNames.plain(key)).matches() && !NOT_MEASURED.matcher(JsonNames.plain(key)).matches())
+                && !OF_READINGS.matcher(JsonNames.plain(key)).matches() && !JsonNames.NOT_MEASURED.matcher(JsonNames.plain(key)).matches())
                 .collect(Collectors.toSet());
         return names.size() > 1 || last(path).equals("sensors") || OF_DEVICES.matcher(last(path)).matches() ? names : Set.of();
     }
@@ -195,8 +223,9 @@ final class JsonShapes {
                 : values(ListedValue.withNames(items));
         for (ListedValue each : values) {
             taken++;
-            put(listed.computeIfAbsent(scope.with(each.origin(), each.context()), key -> new LinkedHashMap<>()), each.title(),
-                    each.value());
+            boolean isBeside = each.origin() == null && scope.origin == null && isSaidBeside(each.title());
+            put(listed.computeIfAbsent(scope.with(each.origin(), each.context()), key -> new LinkedHashMap<>()),
+                    (isBeside ? Meaning.FURTHER + path + '.' : "") + each.title(), each.value());
         }
         if (values.isEmpty() && areReadings(items, path)) {
             items.forEach(item -> item(item, path + '.', scope, JsonNames.origin(item)));
@@ -205,11 +234,25 @@ final class JsonShapes {
         return !values.isEmpty();
     }
 
+    /** A listed value must not push the sender's own out of its column: it may be a limit. */
+    private boolean isSaidBeside(String title) {
+        Unit listed = JsonNames.meaning(title).unit();
+        return listed != null && ownValues.stream().filter(each -> !MainColumns.isOfElectronics(each.path()))
+                .map(each -> Meaning.of(each.path(), each.name()).unit())
+                .anyMatch(own -> own != null && own.quantity() == listed.quantity());
+    }
+
     /** Each has to say whose it is or of when. Beside the sender's own values, a list without devices may be a forecast. */
     private boolean areReadings(List<Map<?, ?>> items, String path) {
         return (OF_READINGS.matcher(last(path)).matches() || JsonNames.hasMainQuantity(items, true)) && items.stream()
                 .allMatch(item -> JsonNames.origin(item) != null || !senderMeasures
-                        && (items.size() == 1 || JsonNames.hasTime(item) || item.get("values") instanceof List));
+                        && (items.size() == 1 && !hidesTime(item) || JsonNames.hasTime(item) || item.get("values") instanceof List));
+    }
+
+    /** It would be wrong to give such an item the time of its arrival. */
+    private static boolean hidesTime(Map<?, ?> item) {
+        return item.keySet().stream().noneMatch(key -> item.get(key) instanceof String && ITEM_TIME.matcher(JsonNames.plain(key)).matches())
+                && (item.keySet().stream().anyMatch(JsonNames::isTime) || JsonNames.isScalar(JsonFields.timeIn(item)));
     }
 
     /** Empty unless it is a list of names and values. Numbers in its other items, such as a battery's, count too. */

@@ -4,31 +4,86 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import sensornet.base.BoundedMap;
+import sensornet.internal.choice.FirstChoices;
 import sensornet.payload.QuantityNames;
 import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.FormerIds;
+import sensornet.sensor.source.Quantity;
+import sensornet.sensor.source.SensorIds;
 
-/** Tells which names must go on, however their fields would be read today: rules and spreadsheets depend on them. Not thread-safe. */
+/**
+ * Tells which names must go on, however their fields would be read today: rules and spreadsheets depend on them. It answers from the
+ * group's record and logbook, so the first question after a start may wait for them. Not thread-safe.
+ */
 final class KeptColumns {
     private static final int MOST_SENSORS = 3000;
 
     private final FormerIds former;
+    private final FirstChoices group;
     private final Map<String, Set<String>> files = BoundedMap.of(MOST_SENSORS);
+    private final Map<String, Set<Quantity>> measured = BoundedMap.of(MOST_SENSORS);
+    /** Also those that the logbook had no room for. */
+    private final Map<String, Map<String, String>> choices = BoundedMap.of(3 * MOST_SENSORS);
 
-    KeptColumns(FormerIds former) {
+    KeptColumns(FormerIds former, FirstChoices group) {
         this.former = former;
+        this.group = group;
+    }
+
+    /** The record, for questions about ids. */
+    FormerIds record() {
+        return new FormerIds(id -> awaited().recorded().test(id), former.first());
+    }
+
+    private FormerIds awaited() {
+        group.awaitRecord();
+        return former;
     }
 
     /** As they were when they were first asked for. */
     Set<String> inFile(String sensor) {
-        return files.computeIfAbsent(sensor, former.columns());
+        return files.computeIfAbsent(sensor, id -> awaited().columns().apply(id));
+    }
+
+    /** Whether the sensor filled that main column when this was first asked. */
+    boolean hasMain(String sensor, Quantity quantity) {
+        return measured.computeIfAbsent(sensor, id -> awaited().measured().apply(id)).contains(quantity);
+    }
+
+    /** Empty if nothing was chosen. */
+    Map<String, String> choice(String sensor, String subject) {
+        return choices.computeIfAbsent(sensor + ' ' + subject, key -> {
+            group.awaitRecord();
+            return group.get(sensor, subject);
+        });
+    }
+
+    /** @param fields none to forget the choice */
+    void choose(String sensor, String subject, Map<String, String> fields, String summary) {
+        boolean isKnown = fields.isEmpty() && choice(sensor, subject).isEmpty();
+        choices.put(sensor + ' ' + subject, fields);
+        if (!isKnown && SensorIds.isValid(sensor)) { // a line with any other id is about to be refused
+            group.put(sensor, subject, fields, summary);
+        }
+    }
+
+    /** The first text that was ever offered for that subject. */
+    String first(String sensor, String subject, String offered) {
+        if (!choice(sensor, subject).containsKey("first")) {
+            choose(sensor, subject, Map.of("first", offered), "its " + subject + " is " + offered);
+        }
+        return choice(sensor, subject).get("first");
+    }
+
+    static boolean isInOptions(FieldRules rules, String name) {
+        return rules.names().containsKey(name) || rules.names().containsValue(name) || rules.only().contains(name)
+                || rules.dropped().contains(name);
     }
 
     /** Whether the sensor's file or one of its options has that name. */
     boolean has(String sensor, FieldRules rules, String name) {
-        return rules.names().containsKey(name) || rules.names().containsValue(name) || rules.only().contains(name)
-                || rules.dropped().contains(name) || inFile(sensor).contains(name);
+        return isInOptions(rules, name) || inFile(sensor).contains(name);
     }
 
     /** The same for the fields of an inner object. Long names are cut, so their start has to do. */

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.Conversion;
 import sensornet.internal.quantity.UnitOfMeasure;
 import sensornet.internal.quantity.UnitsInText;
@@ -47,7 +48,8 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         Object valueKey = VALUES.stream().map(keys::get).filter(Objects::nonNull).findFirst().orElse(null);
         List<Object> naming = NAMES.stream().map(keys::get).filter(key -> key != null && JsonNames.isScalar(item.get(key))
                 && !DATA_TYPE.matcher(JsonFields.text(item.get(key))).matches()).toList();
-        if (valueKey == null || naming.isEmpty() || item.keySet().stream().anyMatch(key -> JsonNames.isMainQuantity((String) key))) {
+        if (valueKey == null || naming.isEmpty() || valueKey.equals(keys.get("state")) && hasOtherNumber(item, valueKey, naming)
+                || item.keySet().stream().anyMatch(key -> JsonNames.isMainQuantity((String) key))) {
             return null;
         }
         Object nameKey = naming.stream().filter(key -> JsonNames.isMainQuantity(JsonFields.text(item.get(key)))).findFirst()
@@ -65,6 +67,13 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         rest.keySet().removeIf(key -> !JsonNames.isTime(key));
         return of(origin, rest, nameKey.equals(keys.get("measurementid")) ? NUMBERED.getOrDefault(name, "measurement_" + name) : name,
                 unit, item.get(valueKey));
+    }
+
+    /** Beside one, {@code state} may be a status code. */
+    private static boolean hasOtherNumber(Map<?, ?> item, Object state, List<Object> naming) {
+        return item.entrySet().stream().anyMatch(each -> !each.getKey().equals(state) && !naming.contains(each.getKey())
+                && JsonNames.meaning(each.getKey()).kind() == Meaning.Kind.QUANTITY && !JsonNames.isAboutMessage((String) each.getKey())
+                && !ColumnMeaning.of(JsonNames.meaning(each.getKey()).name()).isHousekeeping() && JsonNames.hasNumber(each.getValue()));
     }
 
     /** The member that holds "temperature" in one item names the values of all, whatever it is called. */

@@ -29,6 +29,11 @@ record NamedField(Field field, Meaning meaning) {
         return PLAIN.matcher(name).matches() ? name : Texts.shown(name);
     }
 
+    /** Its name and value as the device wrote them, for messages. */
+    String asSent() {
+        return Texts.shown(field.path().replace(Meaning.FURTHER, "") + ": " + text());
+    }
+
     /** The value of the field that has that meaning, or "" if there is none. */
     static String text(List<NamedField> fields, Meaning.Kind kind, String name) {
         for (NamedField each : fields) {

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -68,6 +69,7 @@ final class NamedFields {
     private String forced;
     /** By sensor, the first date of the present request that could not be used; null for a stream of lines. */
     private Map<String, String> unusableDates;
+    private Supplier<List<List<Field>>> firstLines = List::of;
     /** Standard input is often a file, whose rows are not of this moment, and no range checks its values. */
     private final boolean isStdin;
     private final String own;
@@ -94,10 +96,10 @@ final class NamedFields {
         this.options = options;
         this.hasRules = options.haveFieldRules();
         this.now = now;
-        this.ids = new NamedIds(own, needsId, remarks.warn(), former);
         this.omissions = new Omissions(remarks.info());
-        this.kept = new KeptColumns(former);
-        this.quantities = new Quantities(omissions, meanings, kept);
+        this.kept = new KeptColumns(former, options.choices());
+        this.ids = new NamedIds(own, former.own(own), needsId, remarks.warn(), kept);
+        this.quantities = new Quantities(omissions, meanings, kept, new MainColumns(kept, omissions, this::linesOf));
     }
 
     /**
@@ -134,10 +136,18 @@ final class NamedFields {
         return tableHasTimes;
     }
 
-    /** @param sensor the id of all following readings; null to let their lines decide */
-    void beginText(String sensor) {
+    /**
+     * @param sensor the id of all following readings; null to let their lines decide
+     * @param lines the fields of the text's first lines
+     */
+    void beginText(String sensor, Supplier<List<List<Field>>> lines) {
         forced = sensor;
+        firstLines = lines;
         unusableDates = new HashMap<>();
+    }
+
+    private List<List<NamedField>> linesOf(String id) {
+        return firstLines.get().stream().map(line -> named(line, rules(id))).filter(line -> sender(line).equals(id)).toList();
     }
 
     /** Whether the user has said what the field of that name is. */
@@ -228,9 +238,16 @@ final class NamedFields {
     /** The readings of a JSON message, which may tell of several devices or times. */
     List<Reading> live(JsonMessage message, String line) {
         List<Reading> readings = new ArrayList<>(1);
-        for (JsonPart part : message.parts(whole -> staysWhole(sender(named(whole, rules(own)))), now)) {
+        List<JsonPart> parts = message.parts(whole -> staysWhole(sender(named(whole, rules(own)))), now);
+        boolean isOfOne = parts.stream().map(JsonPart::origin).filter(Objects::nonNull).distinct().count() == 1;
+        for (JsonPart part : parts) {
             List<NamedField> named = named(part.fields(), rules(own));
-            String id = part.origin() == null ? sender(named) : ids.ofPart(sender(named), forced != null, part.origin());
+            String device = part.origin() == null ? sender(named) : ids.ofPart(sender(named), forced != null, part.origin(), isOfOne);
+            String id = part.source() == null || part.source().isEmpty() ? device : ids.ofSource(device, part.source(), named);
+            if (part.source() != null) {
+                omissions.sayOnce("Signal K", () -> Texts.shown(line) + " is read as Signal K, whose kelvins and ratios are converted;"
+                        + " map= gives a value another column");
+            }
             Reading reading = reading(id, liveTime(id, named, rules(id).zone()), part.fields(), named, line, false);
             if (reading != null) {
                 readings.add(reading);
@@ -316,7 +333,12 @@ final class NamedFields {
         Meaning meaning = other == null ? own : meaning(other, other);
         boolean isFurther = meaning.kind() == Meaning.Kind.QUANTITY && meaning.unit() == null;
         Field number = isFurther ? WrittenUnit.moved(field, other == null) : field;
-        return new NamedField(number, other == null && number != field ? meaning(number.path(), number.name()) : meaning);
+        if (other == null && number != field) { // the unit has moved into the name, and map= may use that name too
+            meaning = meaning(number.path(), number.name());
+            other = wanted.names().get(meaning.name());
+            meaning = other == null ? meaning : meaning(other, other);
+        }
+        return new NamedField(number, meaning);
     }
 
     private Meaning meaning(String path, String name) {

@@ -11,7 +11,6 @@ import sensornet.base.Checksum;
 import sensornet.payload.Ids;
 import sensornet.payload.Numbers;
 import sensornet.sensor.source.FieldNames;
-import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorIds;
 import sensornet.sensor.source.Texts;
 
@@ -36,11 +35,16 @@ final class NamedIds {
     private static final Set<String> MAYBE = Set.of("room", "location", "probe", "sensor", "raum", "standort", "station", "node");
     /** Parts of an id that name nothing by themselves. */
     private static final Set<String> NUMBERS = Set.of("id", "rid", "channel");
+    /** Inside an object these may change with each message. */
+    private static final Set<String> VAGUE = Set.of("id", "address", "addr", "location", "standort");
+    private static final Pattern WRAPPERS = Pattern.compile("(?i)(?:(?:context|data|fields|payload|body|params|values?|readings?|state"
+            + "|measurements?|message|object|attributes|properties|meta(?:data)?|header|(?:device|sensor|tag|node)(?:_?info)?|info)\\.)+");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     private final String own;
     /** The id of lines that name no sensor. */
     private final String unnamed;
+    private final KeptColumns kept;
     private final ContinuedIds continued;
     private final boolean needsId;
     private final Consumer<String> log;
@@ -52,14 +56,16 @@ final class NamedIds {
     private boolean saidRows;
 
     /**
-     * @param own the id of the source, for lines that name no sensor
+     * @param own the id of the source
+     * @param unnamed the id of lines that name no sensor
      * @param needsId whether a line that has a field for an id must have an id there. If so, {@code own} is also never a
      *        part of other ids
      */
-    NamedIds(String own, boolean needsId, Consumer<String> log, FormerIds former) {
+    NamedIds(String own, String unnamed, boolean needsId, Consumer<String> log, KeptColumns kept) {
         this.own = own;
-        this.unnamed = former.own(own);
-        this.continued = new ContinuedIds(former);
+        this.unnamed = unnamed;
+        this.kept = kept;
+        this.continued = new ContinuedIds(kept.record());
         this.needsId = needsId;
         this.log = log;
     }
@@ -70,12 +76,28 @@ final class NamedIds {
      */
     String of(List<NamedField> fields) {
         String id = withoutSerial(fields);
+        NamedField serial = null;
+        String inner = "";
         for (NamedField each : fields) {
-            if (each.meaning().kind() == Meaning.Kind.SERIAL && !each.isNothing() && !id.isEmpty() && isShared(fields)) {
-                return continued.ofDevice(of(id + '-' + each.text()), id);
-            }
+            serial = serial == null && each.meaning().kind() == Meaning.Kind.SERIAL && !each.isNothing() ? each : serial;
+            inner = isInnerId(each) ? inner + '-' + each.text() : inner;
         }
-        return id;
+        return serial == null && inner.isEmpty() || id.isEmpty() || !isShared(fields) ? id
+                : continued.ofDevice(of(id + (serial == null ? inner : '-' + serial.text())), id);
+    }
+
+    /** Whether it names the device inside an object that only wraps the message. The address of a network or a gateway does not. */
+    private static boolean isInnerId(NamedField field) {
+        if (!field.meaning().inner() || field.meaning().kind() != Meaning.Kind.QUANTITY || field.isNothing()
+                || !WRAPPERS.matcher(field.object()).matches()) {
+            return false;
+        }
+        String name = JsonNames.plain(field.field().name());
+        if (VAGUE.contains(name)) {
+            return JsonPart.Origin.of(field.text()).isAddress();
+        }
+        return name.equals("instance") || (name.equals("name") || JsonNames.isId(field.field().name()) && !Meaning.ID_PARTS.contains(name))
+                && !(Numbers.isNumber(field.text()) && (MAYBE.contains(name) || name.equals("sn")));
     }
 
     /** Whether several devices can have the id that these fields make. */
@@ -88,10 +110,27 @@ final class NamedIds {
      * The id of one of several devices in a message. An address is the same whichever gateway tells it.
      *
      * @param isGiven whether the user has chosen the sender's id
+     * @param isAlone whether the message tells of no other device
      */
-    String ofPart(String sender, boolean isGiven, JsonPart.Origin device) {
+    String ofPart(String sender, boolean isGiven, JsonPart.Origin device, boolean isAlone) {
         boolean standsAlone = device.isAddress() || sender.equals(unnamed) && device.isOwnName();
-        return of(sender.isEmpty() || standsAlone && !isGiven ? device.name() : sender + '-' + device.name());
+        String id = of(sender.isEmpty() || standsAlone && !isGiven ? device.name() : sender + '-' + device.name());
+        String ownId = !device.mayBeSender() ? id : isGiven ? sender : of(device.name());
+        if (ownId.equals(id)) {
+            return id;
+        }
+        // The first device that speaks for itself has the sender's id. Each keeps its id, whichever others come with it later.
+        boolean isSender = isAlone && kept.choice(id, "id").isEmpty() && !kept.record().recorded().test(id)
+                && kept.first(ownId, "device", id).equals(id);
+        return kept.first(id, "id", isSender ? ownId : id);
+    }
+
+    /** Two instruments may give the same path. The first keeps the id, and each other one is a sensor of its own. */
+    String ofSource(String id, String source, List<NamedField> fields) {
+        String instrument = checked(source);
+        return fields.stream().filter(each -> each.meaning().kind() == Meaning.Kind.QUANTITY)
+                .allMatch(each -> kept.first(id, "source of " + each.meaning().name(), instrument).equals(instrument)) ? id
+                : of(id + '-' + source);
     }
 
     private String withoutSerial(List<NamedField> fields) {

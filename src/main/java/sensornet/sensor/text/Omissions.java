@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Reports values that are not recorded although their line is: once for each name, and then it only counts them. Not
@@ -64,9 +65,9 @@ final class Omissions {
         log.accept(message);
     }
 
-    void sayOnce(String message) {
-        if (said.size() < MOST_NAMES && said.add(message)) {
-            log.accept(message);
+    void sayOnce(String subject, Supplier<String> message) {
+        if (said.size() < MOST_NAMES && said.add(subject)) {
+            log.accept(message.get());
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.StateWords;
 import sensornet.internal.quantity.TitleMeaning;
+import sensornet.internal.quantity.UnitOfMeasure;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.payload.Numbers;
 import sensornet.payload.Payload;
@@ -30,8 +31,8 @@ final class Quantities {
     /** Here "off", "clear" or "NO" is one of many texts. */
     private static final Pattern NO_STATE = Pattern.compile("mode|behaviou?r|memory|country|weather|condition|summary|icon"
             + "|(?:^|_)(?:dir|direction|lang|language|type|name|test)(?:_|$)");
-    /** Text or a list under such a name is what the device was to tell. */
-    private static final Pattern CONTENT = Pattern.compile("(?i)data|payload|state|rows|records|points|observations"
+    /** Text under such a name is what the device was to tell. */
+    private static final Pattern CONTENT = Pattern.compile("(?i)(?:raw_?)?(?:data|payload)|raw|hex|adv|state|rows|records|points|observations"
             + "|(?:value|reading|measurement|sample|sensor|probe)s?");
     /**
      * Matches numbers that devices send as text. It is strict because codes and checksums may look like numbers: 0316,
@@ -54,9 +55,9 @@ final class Quantities {
      * @param meanings the meanings of fields by their paths. If a quantity's name is already taken, its new name is put
      *        there
      */
-    Quantities(Omissions omissions, Map<String, Meaning> meanings, KeptColumns kept) {
+    Quantities(Omissions omissions, Map<String, Meaning> meanings, KeptColumns kept, MainColumns columns) {
         this.kept = kept;
-        this.columns = new MainColumns(kept, omissions);
+        this.columns = columns;
         this.omissions = omissions;
         this.meanings = meanings;
     }
@@ -90,7 +91,8 @@ final class Quantities {
             }
             String value = isMain ? converted(each, unit(each, unit, fields)) : number(each);
             if (value == null) {
-                unread = isContent(each) && wanted.takes(each.meaning().name()) ? each : unread;
+                boolean isWorse = unread == null || !unread.text().equals(JsonFields.MEASUREMENTS);
+                unread = isWorse && isContent(each) && wanted.takes(each.meaning().name()) ? each : unread;
                 continue;
             }
             isEmpty = false;
@@ -121,11 +123,9 @@ final class Quantities {
     }
 
     private static boolean isContent(NamedField field) {
-        boolean isList = field.text().equals(JsonFields.LIST);
         boolean isText = field.field().quoted() && !NO_NUMBERS.contains(field.text().toLowerCase(Locale.ROOT));
-        return field.text().equals(JsonFields.MEASUREMENTS) || isList && FieldTitles.of(field.field().name()).isMeasured()
-                || (isList || isText) && (CONTENT.matcher(field.field().name()).matches()
-                        || ColumnMeaning.of(field.meaning().name()).kind() == ValueKind.STATE);
+        return field.text().equals(JsonFields.MEASUREMENTS) || field.text().equals(JsonFields.LIST) || isText
+                && (CONTENT.matcher(field.field().name()).matches() || ColumnMeaning.of(field.meaning().name()).kind() == ValueKind.STATE);
     }
 
     /** The unit that a message says holds for all its temperatures or pressures. Null if the field stays as it is. */
@@ -142,10 +142,11 @@ final class Quantities {
         String ending = quantity.column.substring(quantity.word.length());
         String column = name.endsWith(ending) ? name : FieldNames.of(name + ending);
         if (!column.equals(name) && kept.has(id, wanted, name)) {
-            omissions.sayOnce(field.shown() + " stays in the unit of its device, as its column was; map=" + name + ':' + column
+            omissions.sayOnce(name, () -> field.shown() + " stays in the unit of its device, as its column was; map=" + name + ':' + column
                     + " converts it");
             return null;
         }
+        sayConverted(field, unit.measure(), column);
         return new NamedField(Field.of(column, converted), field.meaning().called(column));
     }
 
@@ -156,7 +157,7 @@ final class Quantities {
         }
         for (NamedField each : fields) {
             boolean isOfAny = each.meaning().saysUnit();
-            if (isOfAny ? value.object().startsWith(each.object()) : isUnitOf(unit.quantity(), each)) {
+            if ((isOfAny ? value.object().startsWith(each.object()) : isUnitOf(unit.quantity(), each)) && !isOfDisplay(each, fields)) {
                 String said = Unit.word(each.text());
                 Unit other = said.isEmpty() ? null : Unit.said(unit.quantity(), said);
                 if (other != null || !isOfAny && !said.isEmpty()) {
@@ -165,6 +166,12 @@ final class Quantities {
             }
         }
         return unit;
+    }
+
+    /** Zigbee's values are always in °C, whatever a device is set to show. */
+    private static boolean isOfDisplay(NamedField unit, List<NamedField> fields) {
+        return unit.object().toLowerCase(Locale.ROOT).contains("display") || fields.stream().anyMatch(each -> each.field().name()
+                .equalsIgnoreCase("linkquality") || each.field().path().equals("topic") && each.text().contains("zigbee2mqtt"));
     }
 
     private static boolean isUnitOf(Quantity quantity, NamedField field) {
@@ -177,17 +184,25 @@ final class Quantities {
             return null;
         }
         String text = digits(field);
-        String value = Numbers.isNumber(text) ? unit.convert(text) : convertedWithUnit(text, unit);
+        Unit sent = unit;
+        Matcher both = Numbers.isNumber(text) ? null : WITH_UNIT.matcher(text);
+        if (both != null) {
+            sent = !both.matches() ? null : both.group(2) == null ? unit : Unit.written(unit.quantity(), both.group(2));
+            text = sent == null ? text : both.group(1).replace(',', '.');
+        }
+        String value = sent == null ? null : sent.convert(text);
         if (value == null) {
             refuse(field);
+        } else if (!value.equals(text)) {
+            sayConverted(field, sent.sent(text), unit.quantity().column);
         }
         return value;
     }
 
-    private static String convertedWithUnit(String text, Unit unit) {
-        Matcher both = WITH_UNIT.matcher(text);
-        Unit written = !both.matches() ? null : both.group(2) == null ? unit : Unit.written(unit.quantity(), both.group(2));
-        return written == null ? null : written.convert(both.group(1).replace(',', '.'));
+    private void sayConverted(NamedField field, UnitOfMeasure from, String column) {
+        omissions.sayOnce(field.field().path() + ' ' + from, () -> field.asSent() + " is converted from " + from.symbol() + " for " + column
+                + "; map=" + FieldNames.of(field.field().path()) + ':' + (Numbers.isNumber(field.text()) ? column : "NAME")
+                + " records the number as it is sent");
     }
 
     /** The value, with the zero in front of the point that some programs leave out, and the minus that a keyboard has. */
@@ -227,7 +242,7 @@ final class Quantities {
     }
 
     private void refuse(NamedField field) {
-        if (field.text().equals(JsonFields.LIST) || field.text().equals(JsonFields.MEASUREMENTS)) {
+        if (List.of(JsonFields.LIST, JsonFields.TEXTS, JsonFields.MEASUREMENTS).contains(field.text())) {
             omissions.add(field.shown(), field.shown() + " is a list and is not recorded");
             return;
         }

@@ -56,18 +56,7 @@ final class SenmlPack {
                         now));
             }
         }
-        if (values.stream().map(ListedValue::origin).distinct().count() > 1) {
-            return values;
-        }
-        return values.stream().map(SenmlPack::ofSender).toList();
-    }
-
-    private static ListedValue ofSender(ListedValue value) {
-        Map<Object, Object> context = new HashMap<>(value.context());
-        if (value.origin() != null) {
-            context.put(Meaning.SENSOR_ID, value.origin().name());
-        }
-        return new ListedValue(null, context, value.title(), value.value());
+        return values;
     }
 
     private static ListedValue value(Map<Object, Object> resolved, Object value, Instant now) {
@@ -81,7 +70,7 @@ final class SenmlPack {
         String device = (isDevice ? whole : whole.substring(0, split)).replaceAll("[:/]+", ".").replaceFirst("[-_.]+$", "");
         BigDecimal time = sum(resolved, "t");
         BigDecimal seconds = time.compareTo(ABSOLUTE) < 0 ? time.add(BigDecimal.valueOf(now.toEpochMilli(), 3)) : time;
-        return ListedValue.of(device.isEmpty() ? null : new JsonPart.Origin(device, true, false),
+        return ListedValue.of(device.isEmpty() ? null : new JsonPart.Origin(device, true, false, true),
                 time.signum() == 0 ? Map.of() : Map.of("timestamp", new JsonFields.Digits(seconds.toPlainString())),
                 isDevice ? BY_UNIT.getOrDefault(unit, "value") : leaf, unit, value);
     }

@@ -9,11 +9,13 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
 import sensornet.base.BoundedMap;
 import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.internal.quantity.MissingValues;
@@ -52,6 +54,9 @@ final class StdinParser implements LinePump.Lines {
     private static final Pattern MESSAGE = Pattern.compile("([A-Za-z][^\\s,;|=/]*(?:/[^\\s,;|=/]+)+) ([-+]?\\d+(?:\\.\\d+)?|(?i:on|off|open|closed?|true|false))");
 
     private static final Pattern STARTS_WITH_PAIR = Pattern.compile("(?i)[^\\s,=]++=(?:[-+]?(?:\\.?\\d|nan|inf|ovf))|(?:id|name|sensor|sensor_id|device)=");
+
+    /** So many lines of a request are asked whether a sensor has several temperatures. */
+    private static final int LOOK_AHEAD = 32;
 
     /** Values beyond this come near the codes for "no value". */
     private static final double USUAL = 280;
@@ -340,12 +345,22 @@ final class StdinParser implements LinePump.Lines {
     }
 
     /** Forgets the last header; see {@link NamedFields#beginText}. */
-    void beginText(String sensor) {
+    void beginText(String sensor, Iterable<String> lines) {
         csv = new CsvLines(remarks, isStdin);
         fields.tableHasTimes(false);
-        fields.beginText(sensor);
+        fields.beginText(sensor, () -> StreamSupport.stream(lines.spliterator(), false).limit(LOOK_AHEAD).map(this::fieldsOf).toList());
         following.clear();
         fields.takeUnread();
+    }
+
+    private List<Field> fieldsOf(String line) {
+        String text = line.strip();
+        try {
+            return text.length() > LinePump.MAX_LINE ? List.of() : text.startsWith("{")
+                    ? JsonFields.of(JsonFields.message(text).members(), false) : Objects.requireNonNullElse(named(text), List.of());
+        } catch (IllegalArgumentException e) {
+            return List.of(); // it is reported when its turn comes
+        }
     }
 
     /** Whether this can stand in front of a message. Levels of a topic can have blanks, but a time is no topic. */

@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.quantity.UnitOfMeasure;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.Ranges;
 import sensornet.sensor.guard.Spells;
@@ -40,8 +42,8 @@ public final class TextReadings {
     private final Gate gate;
     /** Null: readings are returned. */
     private Consumer<Reading> sink;
-    /** Of the present text: whether it gave a main quantity, and anything but the state of the device. */
-    private boolean hasMain;
+    /** Of the present text: whether it gave a value that is surely measured, and one that may be. */
+    private boolean hasSure;
     private boolean hasMeasured;
 
     /** @param spells reports values out of range */
@@ -63,7 +65,7 @@ public final class TextReadings {
         }
         String first = text.stripLeading().lines().findFirst().orElse("").strip();
         boolean isObject = first.startsWith("{") && !first.endsWith("}") && text.stripTrailing().endsWith("}");
-        return read(sensor, isObject ? List.of(text) : text.lines()::iterator, parser::reading);
+        return read(sensor, isObject ? List.of(text) : () -> text.lines().iterator(), parser::reading);
     }
 
     /** Whether it is a JSON list whose items belong together, such as SenML. */
@@ -112,7 +114,8 @@ public final class TextReadings {
      */
     public Optional<String> unread() {
         return Optional.ofNullable(parser.takeUnread())
-                .filter(field -> field.field().quoted() ? !hasMeasured : !hasMain).map(field -> field.meaning().name());
+                .filter(field -> field.text().equals(JsonFields.MEASUREMENTS) ? !hasSure : !hasMeasured)
+                .map(field -> field.meaning().name());
     }
 
     private List<Reading> all(String line, Function<String, Reading> parse) {
@@ -121,9 +124,9 @@ public final class TextReadings {
         if (!isLong || line.length() <= JsonFields.MAX_MESSAGE && line.matches("(?s)\\s*+[{\\[].*")) {
             for (Reading reading = parse.apply(line); reading != null; reading = parser.next()) {
                 all.add(reading);
-                hasMain |= !reading.temperature().isEmpty() || !reading.humidity().isEmpty() || !reading.pressure().isEmpty();
-                hasMeasured = hasMeasured || hasMain
-                        || reading.further().keySet().stream().anyMatch(name -> !ColumnMeaning.of(name).isHousekeeping());
+                hasSure = hasSure || !reading.temperature().isEmpty() || !reading.humidity().isEmpty() || !reading.pressure().isEmpty()
+                        || measured(reading).anyMatch(each -> each.isTemperature() || each.unit() != UnitOfMeasure.NONE);
+                hasMeasured = hasMeasured || hasSure || measured(reading).findAny().isPresent();
             }
         }
         if (isLong && all.size() < 2) {
@@ -132,9 +135,14 @@ public final class TextReadings {
         return all;
     }
 
+    private static Stream<ColumnMeaning> measured(Reading reading) {
+        return reading.further().keySet().stream().map(ColumnMeaning::of)
+                .filter(each -> !each.isHousekeeping() && !JsonNames.isAboutMessage(each.label()));
+    }
+
     private Result read(String sensor, Iterable<String> lines, Function<String, Reading> parse, int mostBad) {
-        parser.beginText(sensor);
-        hasMain = false;
+        parser.beginText(sensor, lines);
+        hasSure = false;
         hasMeasured = false;
         List<Reading> readings = new ArrayList<>();
         Consumer<Reading> each = sink == null ? readings::add : sink;

@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.internal.quantity.Conversion;
 import sensornet.internal.quantity.UnitOfMeasure;
+import sensornet.payload.Numbers;
 import sensornet.sensor.source.Quantity;
 
 /**
@@ -15,7 +16,7 @@ import sensornet.sensor.source.Quantity;
  *
  * @param said whether the name says the unit
  */
-record Unit(Quantity quantity, boolean said, Conversion conversion) {
+record Unit(Quantity quantity, boolean said, UnitOfMeasure measure) {
     /** A pressure above this is in Pa: no air has so many hPa, and all air has more Pa. */
     private static final double PASCALS = 20_000;
     /** Before the name of a quantity of the air. */
@@ -57,8 +58,8 @@ record Unit(Quantity quantity, boolean said, Conversion conversion) {
     /** The unit with that name, which is in lower case; null if the quantity has no such unit. */
     static Unit of(Quantity quantity, String unit) {
         return UnitOfMeasure.parse(unit.isEmpty() ? quantity.unit : unit.equals("rh") ? "%" : unit)
-                .filter(known -> Quantity.measuring(known.dimension()) == quantity).flatMap(UnitOfMeasure::conversion)
-                .map(conversion -> new Unit(quantity, !unit.isEmpty(), conversion)).orElse(null);
+                .filter(known -> Quantity.measuring(known.dimension()) == quantity)
+                .map(known -> new Unit(quantity, !unit.isEmpty(), known)).orElse(null);
     }
 
     /** The same, for a unit that a field beside the value says. */
@@ -80,12 +81,21 @@ record Unit(Quantity quantity, boolean said, Conversion conversion) {
 
     /** Whether this is our unit, so that values keep their digits. */
     boolean isOurs() {
-        return conversion.isIdentity();
+        return conversion().isIdentity();
     }
 
     /** The value in our unit; null if it has more digits than a value can have. */
     String convert(String number) {
-        boolean isPascals = quantity == Quantity.PRESSURE && !said && Double.parseDouble(number) > PASCALS;
-        return (isPascals ? UnitOfMeasure.PASCAL.conversion().orElseThrow() : conversion).apply(number);
+        return sent(number).conversion().orElseThrow().apply(number);
+    }
+
+    /** The unit that this value is taken to be in. */
+    UnitOfMeasure sent(String text) {
+        boolean isPascals = quantity == Quantity.PRESSURE && !said && Numbers.isNumber(text) && Double.parseDouble(text) > PASCALS;
+        return isPascals ? UnitOfMeasure.PASCAL : measure;
+    }
+
+    Conversion conversion() {
+        return measure.conversion().orElseThrow();
     }
 }

@@ -55,7 +55,7 @@ class DeviceLinesTest {
     void aValueMayHaveItsUnitBehindIt() throws Exception {
         assertEquals(List.of("own|21.5|46|1013.2", "own|21.50|46|1013.21", "own||46|"), taken("{\"temperature\":\"21.5 \u00b0C\",\"humidity\":\"46%\",\"pressure\":\"1013.2 hPa\"}\n"
                 + "{\"temperature\":\"70,7\u00b0F\",\"humidity\":\"46 %rH\",\"pressure\":\"29.92 inHg\"}\n{\"temperature\":\"21.5 furlongs\",\"humidity\":46,\"pressure\":\"1,013 hPa\"}"));
-        assertEquals(2, log.size(), log.toString());
+        assertEquals(4, log.size(), "two conversions and two refusals: " + log);
     }
 
     @Test

@@ -28,6 +28,7 @@ class ForeignLinesTest {
         assertEquals(List.of("timestamp '2024-01-04 11:05:31' has no time zone: end it with Z or an offset such as +02:00, or say which it is with"
                 + " --sensor-option time-zone=Europe/Berlin; the reading is"
                 + " recorded with the time at which it came (said once, more are counted)",
+                "'temperature_F: 66.200' is converted from \u00b0F for temperature_c; map=temperature_f:temperature_c records the number as it is sent",
                 "text is not recorded: mic (said once, more are counted)"), log);
     }
 

@@ -44,6 +44,8 @@ public final class JsonFuzz {
                 "{\"fields\":{\"co2\":1},\"name\":\"g\",\"tags\":{\"host\":\"p\"}}\nw,a=b\\ c t=1i,u=\"x\" 1772344800000000000",
                 "[{\"bn\":\"a:\",\"bt\":1772344800,\"n\":\"temp\",\"u\":\"Cel\",\"v\":1},{\"n\":\"door\",\"t\":5,\"vs\":\"open\"}]",
                 "{\"tags\":{\"C2:00:00:00:00:01\":{\"Probe (K)\":280}},\"updates\":[{\"values\":[{\"path\":\"environment.x.humidity\",\"value\":0.5}]}]}",
+                "{\"context\":\"vessels.a:1\",\"updates\":[{\"$source\":\"n.1\",\"meta\":[{\"path\":\"a\"}],\"values\":[{\"path\":\"tanks.a.b\",\"value\":1}]}]}",
+                "{\"time\":{\"value\":1772344800},\"data\":{\"mac\":\"0a\",\"box_temp\":285}}\nBox temp: 1 C\nBed temp: 2 F",
                 "{\"a\":[1,2.5,true,null,{\"b\":\"\\u00e9\\n\"}],\"c\":-0.0e-1}", "[[[[]]]]").stream()
                 .map(s -> s.getBytes(UTF_8)).toList();
     }

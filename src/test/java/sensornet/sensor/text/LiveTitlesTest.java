@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.internal.quantity.TitleMeaning;
 import sensornet.sensor.Measuring;
 import sensornet.sensor.TakenReadings;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorOptions;
 
@@ -52,6 +54,39 @@ class LiveTitlesTest {
     void aCodeIsLeftOutOnTheFastPathTooButNotFromAKiln() {
         assertEquals(List.of("a|now|4|50|", "a|now||50|", "a|now|4||"), Fed.stdin("a,,4,50,\na,,999.9,50,\na,,4,999.9,").readings());
         assertEquals(2, Fed.stdin("a,,998,,\na,,999.9,,").readings().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"temp_wait", "temp_x10", "has_temp", "humidifier", "humidity_fan", "rf_level", "signal_rf", "c", "f", "k"})
+    void aPartOfATitleMakesNoMainColumn(String title) {
+        assertEquals(List.of("own|now||||" + title + "=40"), Fed.follow("{\"" + title + "\":40}").readings());
+    }
+
+    @Test
+    void aTitleThatHasFilledAMainColumnGoesOnThere() {
+        FormerIds record = new FormerIds(id -> true, null, id -> Set.of(), id -> Set.of(Quantity.TEMPERATURE));
+        Remarks unheard = new Remarks(line -> { }, line -> { });
+        StdinParser parser = new StdinParser("own", false, SensorOptions.NONE, Measuring.CLOCK, unheard, record);
+        assertEquals("4", parser.reading("{\"temp_sauna\":4}").temperature());
+        assertEquals("", parser.reading("{\"id\":2,\"temp_interval\":4}").temperature());
+    }
+
+    @Test
+    void eachGuessIsLoggedOnceWithAnOptionThatOverrulesIt() {
+        String line = "{\"Freezer temp\":-4,\"unit\":\"F\"}\n";
+        assertEquals(List.of(
+                "Sensor own: 'Freezer temp: -4' is recorded as temperature_c; map=freezer_temp:NAME gives it a column of its own",
+                "Sensor own: 'Freezer temp: -4' is converted from °F for temperature_c; map=freezer_temp:temperature_c records the number"
+                        + " as it is sent"), Fed.follow(line + line).said());
+        assertEquals(List.of("own|now|-4||"), Fed.follow(line, "map=freezer_temp:temperature_c").readings());
+    }
+
+    @Test
+    void theContextOfSignalKCanBeLeftOutOfTheId() {
+        String delta = "{\"context\":\"vessels.urn:mrn:imo:mmsi:230000001\",\"updates\":[{\"values\":"
+                + "[{\"path\":\"environment.outside.temperature\",\"value\":277.15}]}]}";
+        assertEquals(List.of("own-230000001|now|4.00||"), Fed.follow(delta).readings());
+        assertEquals(List.of("own|now|4.00||"), Fed.follow(delta, "drop=context").readings());
     }
 
     @Test

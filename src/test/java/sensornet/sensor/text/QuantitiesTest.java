@@ -288,7 +288,7 @@ class QuantitiesTest {
         assertEquals(List.of("own|21.39||"), taken("{\"outdoor\":{\"temperature\":70.5,\"unit\":\"F\"},\"indoor\":{\"unit\":\"C\"}}"));
         assertEquals(List.of("own|||1013.000"), taken("{\"pressure\":1.013,\"pressure_unit\":\"bar\"}"));
         assertEquals(List.of("own|||1013.53"), taken("{\"pressure\":14.7,\"unit\":\"psi\"}"));
-        assertEquals(List.of(), log);
+        assertEquals(List.of("'pressure: 14.7' is converted from psi for pressure_hpa; map=pressure:pressure_hpa records the number as it is sent"), log);
         assertEquals(List.of("own|20||"), taken("{\"temperature\":20,\"pressure\":3,\"pressure_unit\":\"ftH2O\"}"));
         assertEquals(List.of("pressure '3' is in an unknown unit and is not recorded (said once, more are counted)"), log);
     }

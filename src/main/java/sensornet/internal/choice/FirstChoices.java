@@ -1,0 +1,84 @@
+package sensornet.internal.choice;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.slf4j.LoggerFactory;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookFullException;
+
+/**
+ * Keeps in the logbook what a parser has chosen, so that neither a restart nor another host chooses anew. It keeps nothing until it
+ * follows a logbook. Any thread.
+ */
+public final class FirstChoices {
+    /** For sensors without a group. */
+    public static final FirstChoices NONE = new FirstChoices();
+    public static final String KIND = "choice";
+
+    /** A quarter of the share that names and calibrations need too. */
+    private static final int MOST = 2000;
+    /** A host that finds no group must still measure. */
+    private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private volatile Logbook logbook;
+    /** Null once it has been waited for. */
+    private BooleanSupplier hasRecord;
+    private volatile boolean isFull;
+
+    /** @param caughtUp whether this host's files show the group's record */
+    public synchronized void follow(Logbook followed, BooleanSupplier caughtUp) {
+        logbook = followed;
+        hasRecord = () -> caughtUp.getAsBoolean() && followed.roster().caughtUp();
+    }
+
+    /** Call it before asking the disk about a sensor: a host that starts empty would take each one for new. It waits only once. */
+    public synchronized void awaitRecord() {
+        long began = System.nanoTime();
+        while (hasRecord != null && !hasRecord.getAsBoolean() && System.nanoTime() - began < CATCH_UP_NANOS
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        hasRecord = null;
+    }
+
+    /** By sensor. */
+    public static Map<String, List<ChosenTitle>> titles(Logbook logbook) {
+        Map<String, List<ChosenTitle>> titles = new HashMap<>();
+        logbook.all(KIND).forEach(event -> ChosenTitle.of(event.edit().fields())
+                .ifPresent(title -> titles.computeIfAbsent(event.key().split(" ", 2)[0], id -> new ArrayList<>()).add(title)));
+        return titles;
+    }
+
+    /** Empty if nothing was chosen. */
+    public Map<String, String> get(String sensor, String subject) {
+        return logbook == null ? Map.of() : logbook.get(KIND, sensor + ' ' + subject).map(event -> event.edit().fields()).orElse(Map.of());
+    }
+
+    /** @param fields none to forget the choice */
+    public void put(String sensor, String subject, Map<String, String> fields, String summary) {
+        String key = sensor + ' ' + subject;
+        if (logbook == null || isFull && logbook.get(KIND, key).isEmpty()) {
+            return;
+        }
+        Map<String, String> all = new HashMap<>(fields);
+        all.put(Edit.SUMMARY, sensor + ": " + summary);
+        try {
+            logbook.append("", fields.isEmpty() ? Edit.remove(KIND, key, all) : Edit.put(KIND, key, all));
+            isFull = logbook.all(KIND).size() >= MOST;
+        } catch (LogbookFullException e) {
+            isFull = true;
+        }
+        if (isFull) {
+            // No constant: this class is loaded with the options, before the log is set up.
+            LoggerFactory.getLogger(FirstChoices.class)
+                    .warn("The logbook takes no more choices of columns and ids after that for {}: give new sensors map=", sensor);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.json.JsonReader;
+
+/** What a value means to rules and queries depends neither on the order of lines, nor on the release or host that saw it first. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs broadcast on loopback, for earlier releases")
+class FirstChoicesIT {
+    private static final String COLD = "{\"freezer_temp\":-19.5}";
+    private static final String THAWED = "{\"freezer_temp\":-3.5}";
+
+    @RegisterExtension
+    final Peers peers = new Peers();
+
+    @Test
+    void aRuleOfAnEarlierReleaseMeetsABoardThatIsAddedLaterAndNoOtherThermometer() throws IOException {
+        DevicePort old = start("a", "data", OldRelease.V0_3_0.launch());
+        send(old, "fz1", COLD);
+        addRule(old, "fz* freezer_temp above -15");
+        old.peer().terminate();
+        assertEquals(0, old.peer().exitCode());
+
+        DevicePort present = start("a", "data", PeerProcess.Launch.PLAIN);
+        send(present, "fz-room", "{\"room_temp\":21}");
+        send(present, "fz2", COLD);
+        send(present, "fz1", THAWED);
+        send(present, "fz2", THAWED);
+        awaitAlarms(present, "fz1", "fz2");
+        for (String asked : List.of("/query?format=csv&", "/export?", "/export?every=1d&stat=max&", "/history?")) {
+            String answer = HttpIT.get(present.peer(), asked + "sensor=fz2&quantity=freezer_temp");
+            assertTrue(answer.startsWith("200") && answer.contains("-3.5"), asked + ": " + answer);
+        }
+        assertTrue(HttpIT.get(present.peer(), "/report?format=csv&sensor=fz2&from=" + LocalDate.now().minusDays(1)).contains("freezer"));
+        assertTrue(HttpIT.get(present.peer(), "/query?format=csv&sensor=fz2&quantity=temperature_c").contains("-3.5"));
+        assertFalse(HttpIT.get(present.peer(), "/query?sensor=fz-room&quantity=freezer_temp").startsWith("200"));
+    }
+
+    @Test
+    void aHostThatStartsEmptyKeepsTheColumnOfTheGroup() throws IOException {
+        DevicePort old = start("z", "data", OldRelease.V0_3_0.launch());
+        send(old, "fz1", COLD);
+        old.peer().terminate();
+        assertEquals(0, old.peer().exitCode());
+        DevicePort keeper = start("z", "data", PeerProcess.Launch.PLAIN);
+        addRule(keeper, "fz* freezer_temp above -15");
+
+        keeper.peer().pause(); // so that the message comes before the record
+        // Without any option, the request would wait for the group's calibrations before it is parsed.
+        DevicePort empty = start("b", "empty", PeerProcess.Launch.PLAIN, "--sensor-option", "time-zone=UTC");
+        CompletableFuture<Integer> answer = CompletableFuture.supplyAsync(() -> empty.post("/in/fz1", THAWED));
+        keeper.peer().resume();
+        answer.join();
+        awaitAlarms(keeper, "fz1");
+        assertFalse(HttpIT.get(keeper.peer(), "/readings?sensor=fz1&quantity=temperature_c").contains("-3.5"));
+    }
+
+    @Test
+    void aRuleWatchesTheSecondOfTwoTemperaturesAlsoAfterARestart() throws IOException {
+        DevicePort port = start("a", "data", PeerProcess.Launch.PLAIN);
+        send(port, "frame", "Box temp: 16.5 C");
+        addRule(port, "frame below 0");
+        port.peer().terminate();
+        assertEquals(0, port.peer().exitCode());
+
+        DevicePort again = start("a", "data", PeerProcess.Launch.PLAIN);
+        send(again, "frame", "Bed temp: 2.5 C");
+        send(again, "frame", "Box temp: 16 C");
+        send(again, "frame", "Bed temp: -2.5 C");
+        awaitAlarms(again, "frame");
+        assertFalse(HttpIT.get(again.peer(), "/readings?sensor=frame&quantity=temperature_c").contains("2.5"), "the column is the box's");
+        again.peer().awaitLogged("has the same claim to temperature_c");
+    }
+
+    private DevicePort start(String id, String data, PeerProcess.Launch launch, String... more) throws IOException {
+        return DevicePort.start(peers, id, peers.dir().resolve(data), launch, peers.broadcastPort(), more);
+    }
+
+    private static void send(DevicePort port, String sensor, String body) {
+        Peers.awaitOneGroup(List.of(port.peer()));
+        assertEquals(200, port.post("/in/" + sensor, body));
+    }
+
+    private static void addRule(DevicePort port, String rule) {
+        Await.until("it takes the rule", () -> Jar.run("alarm", "add", rule, "--peer", port.peer().httpAddress(), "--data-dir",
+                port.peer().dataDir().toString()).code() == 0);
+    }
+
+    private static void awaitAlarms(DevicePort port, String... sensors) {
+        Await.until("just " + List.of(sensors) + " ring", () -> {
+            Map<?, ?> board = (Map<?, ?>) JsonReader.read(HttpIT.get(port.peer(), "/alarms").substring("200 ".length()));
+            return ((List<?>) board.get("alarms")).stream().map(alarm -> (Map<?, ?>) alarm)
+                    .filter(alarm -> "limit".equals(alarm.get("kind"))).map(alarm -> "" + alarm.get("sensor")).sorted().toList()
+                    .equals(List.of(sensors));
+        });
+    }
+}
