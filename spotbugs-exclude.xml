@@ -60,6 +60,21 @@
     <Class name="sensornet.sensor.text.LinePump"/>
     <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
   </Match>
+  <!-- Of one thread at a time; only isSuspect is for others, and atomic. -->
+  <Match>
+    <Class name="sensornet.store.Store"/>
+    <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
+  </Match>
+  <!-- Only its own package can get at it, and locks it nowhere else. -->
+  <Match>
+    <Class name="sensornet.internal.file.WrittenFiles"/>
+    <Bug pattern="USO_UNSAFE_METHOD_SYNCHRONIZATION"/>
+  </Match>
+  <!-- Package-private, and its subclasses are final. -->
+  <Match>
+    <Or><Class name="sensornet.store.log.Refill"/><Class name="sensornet.store.log.ProvenRefill"/></Or>
+    <Bug pattern="CT_CONSTRUCTOR_THROW"/>
+  </Match>
   <!-- Guarded by the monitor of GroupView; only ms is for others, and volatile. -->
   <Match>
     <Class name="sensornet.protocol.Rest"/><Field name="stirredAt"/>

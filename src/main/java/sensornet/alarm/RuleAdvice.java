@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.internal.quantity.WatchedColumns;
 
 /** Says where a rule that looks like protection is less than that. Each sentence comes after a line feed. */
 final class RuleAdvice {
@@ -52,7 +51,8 @@ final class RuleAdvice {
         for (String id : ids) {
             List<CommittedReading> rows = watcher.tracker.orElse(() -> lookback.lately(id, Lookback.depth(ids.size()), now), List::of, now);
             Set<String> given = rows.stream().flatMap(row -> names.quantities(row).stream()).collect(Collectors.toSet());
-            List<String> columns = WatchedColumns.of(rule.quantity(), given);
+            List<String> columns = WatchedId.watched(id, rule.quantity(), given, names);
+            List<String> recorded = columns.stream().map(column -> names.column(id, column)).toList();
             boolean isBroken = !WatchedId.measures(given) && WatchedId.measures(List.of(rule.quantity()));
             (!columns.isEmpty() ? watched : isBroken ? broken : lacking).add(names.name(id));
             columns.forEach(column -> rows.stream().mapToDouble(row -> lookback.value(row, rule.quantity(), column))
@@ -60,7 +60,7 @@ final class RuleAdvice {
             for (CommittedReading row : rows) {
                 columns.stream().filter(column -> !column.isEmpty()).forEach(column -> note(judged, row, column));
                 row.values().stream().map(CommittedReading.Value::quantity)
-                        .filter(column -> isOfTemperature && !columns.contains(column) && ColumnMeaning.of(column).isTemperature())
+                        .filter(column -> isOfTemperature && !recorded.contains(column) && ColumnMeaning.of(column).isTemperature())
                         .forEach(column -> note(others, row, column));
             }
         }

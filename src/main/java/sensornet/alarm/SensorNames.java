@@ -43,6 +43,11 @@ public interface SensorNames {
         return List.of();
     }
 
+    /** The column that has the values of that name, which may be another name of a main column. */
+    default String column(String id, String name) {
+        return name;
+    }
+
     /** Changes whenever an answer of the other methods does. It is asked after each logbook event. */
     default long version() {
         return 0;

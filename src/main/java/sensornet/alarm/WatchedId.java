@@ -87,6 +87,11 @@ final class WatchedId {
                 .anyMatch(meaning -> !meaning.isHousekeeping() && !(hasBattery && meaning.label().equals("voltage")));
     }
 
+    /** Which of an id's columns a rule about that quantity watches. */
+    static List<String> watched(String id, String quantity, Set<String> columns, SensorNames names) {
+        return Stream.concat(WatchedColumns.of(quantity, columns).stream(), names.rivals(id, quantity).stream()).distinct().toList();
+    }
+
     /** Gives each set of rules a track for each column that it watches, now that the sensor is known to have these. */
     void cover(Collection<String> more, SensorNames names) {
         Set<String> columns = new TreeSet<>(more);
@@ -95,8 +100,7 @@ final class WatchedId {
         List<Track> before = List.copyOf(tracks);
         tracks.clear();
         for (RuleSet set : sensor.sets) {
-            List<String> watched = Stream.concat(WatchedColumns.of(set.quantity(), columns).stream(),
-                    names.rivals(id, set.quantity()).stream()).distinct().toList();
+            List<String> watched = watched(id, set.quantity(), columns, names);
             for (String column : watched.isEmpty() ? List.of(set.quantity()) : watched.subList(0, Math.min(MOST_TRACKS, watched.size()))) {
                 Track track = before.stream().filter(known -> known.column.equals(column) && known.rules.quantity().equals(set.quantity()))
                         .findAny().orElseGet(() -> new Track(this, column, set));

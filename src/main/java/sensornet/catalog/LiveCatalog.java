@@ -100,6 +100,11 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
     }
 
     @Override
+    public String column(String id, String name) {
+        return get().titles(id).stream().filter(title -> title.name().equals(name)).map(ChosenTitle::column).findAny().orElse(name);
+    }
+
+    @Override
     public List<String> rivals(String id, String quantity) {
         return get().titles(id).stream().filter(title -> title.column().equals(quantity)).flatMap(title -> title.rivals().stream())
                 .toList();

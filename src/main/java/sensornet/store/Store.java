@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -91,7 +92,7 @@ public final class Store {
     private long sealAt;
     /** When the newest round of checks began. */
     private long checkedAt;
-    private volatile boolean isSuspect;
+    private final AtomicBoolean isSuspect = new AtomicBoolean();
     private boolean wasAlone;
     private Consumer<String> damage = what -> { };
     /** The journal's last entry at the last call of {@link #tidy}. */
@@ -151,7 +152,7 @@ public final class Store {
 
     /** No API. A reader has met a bad line: the next round of checks comes soon. Any thread. */
     public void checkSoon() {
-        isSuspect = true;
+        isSuspect.set(true);
     }
 
     /**
@@ -570,8 +571,8 @@ public final class Store {
     }
 
     private boolean isSealing() {
-        if (nanos.getAsLong() - checkedAt >= (isSuspect ? SUSPECT_NANOS : CHECK_NANOS)) {
-            isSuspect = false;
+        if (nanos.getAsLong() - checkedAt >= (isSuspect.get() ? SUSPECT_NANOS : CHECK_NANOS)) {
+            isSuspect.set(false);
             checkedAt = nanos.getAsLong();
             journal.checkAgain();
         }

@@ -3,12 +3,14 @@ package sensornet.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -81,6 +83,10 @@ class FirstChoicesIT {
         awaitAlarms(again, "frame");
         assertFalse(HttpIT.get(again.peer(), "/readings?sensor=frame&quantity=temperature_c").contains("2.5"), "the column is the box's");
         again.peer().awaitLogged("has the same claim to temperature_c");
+        List<String> said = Stream.of("frame above 40", "frame box_temp above 50").map(rule -> Jar.run("alarm", "add", rule, "--peer",
+                again.peer().httpAddress(), "--data-dir", again.peer().dataDir().toString()).out()).toList();
+        assertTrue(said.get(0).contains("bed_temp") && !said.get(0).contains("does not judge"), said.get(0));
+        assertTrue(said.get(1).contains("does not judge bed_temp") && !said.get(1).contains("temperature_c of"), said.get(1));
     }
 
     private DevicePort start(String id, String data, PeerProcess.Launch launch, String... more) throws IOException {
