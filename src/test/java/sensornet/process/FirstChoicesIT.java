@@ -83,7 +83,7 @@ class FirstChoicesIT {
         awaitAlarms(again, "frame");
         assertFalse(HttpIT.get(again.peer(), "/readings?sensor=frame&quantity=temperature_c").contains("2.5"), "the column is the box's");
         again.peer().awaitLogged("has the same claim to temperature_c");
-        List<String> said = Stream.of("frame above 40", "frame box_temp above 50").map(rule -> Jar.run("alarm", "add", rule, "--peer",
+        List<String> said = Stream.of("frame above 40", "frame box_temp_c above 50").map(rule -> Jar.run("alarm", "add", rule, "--peer",
                 again.peer().httpAddress(), "--data-dir", again.peer().dataDir().toString()).out()).toList();
         assertTrue(said.get(0).contains("bed_temp") && !said.get(0).contains("does not judge"), said.get(0));
         assertTrue(said.get(1).contains("does not judge bed_temp") && !said.get(1).contains("temperature_c of"), said.get(1));
