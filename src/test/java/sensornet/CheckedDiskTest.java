@@ -27,6 +27,8 @@ import sensornet.internal.file.DamagedFile;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.process.Await;
+import sensornet.query.CsvReadings;
+import sensornet.query.SensorHistory;
 import sensornet.store.RealDisk;
 import sensornet.store.RecordedEvents;
 import sensornet.store.Store;
@@ -193,6 +195,21 @@ class CheckedDiskTest {
         damage(1_500);
         assertThrows(DamagedFile.class, this::read);
         assertThrows(DamagedFile.class, () -> CheckedFile.open(file()).close());
+    }
+
+    @Test
+    void aFileThatHasVanishedIsRefusedUntilItIsBack() throws IOException {
+        open();
+        add(10, "");
+        String sound = read();
+        pass(60);
+        Files.delete(file());
+        try (SensorHistory history = new SensorHistory(file().getParent())) {
+            assertEquals(List.of("s1"), new CsvReadings(history).sensors());
+        }
+        assertThrows(DamagedFile.class, this::read);
+        pass(1);
+        assertEquals(sound, read());
     }
 
     @Test

@@ -23,6 +23,7 @@ import sensornet.feed.CommittedReading.Value;
 import sensornet.feed.PastReadings;
 import sensornet.feed.SensorClock;
 import sensornet.internal.file.LiveFiles;
+import sensornet.internal.file.WrittenFiles;
 import sensornet.internal.series.RowMask;
 import sensornet.payload.Ids;
 
@@ -44,8 +45,9 @@ public final class CsvReadings implements PastReadings {
     @Override
     public List<String> sensors() throws IOException {
         try (Stream<Path> files = LiveFiles.list(history.directory())) {
-            return files.map(file -> file.toFile().getName()).filter(CsvName::matches).map(CsvName::sensor).filter(Ids::isId)
-                    .collect(Collectors.toList());
+            // A file that has vanished counts too: a report has to wait for it, not leave its sensor out.
+            return Stream.concat(files.map(file -> file.toFile().getName()), WrittenFiles.in(history.directory()).stream()).distinct()
+                    .filter(CsvName::matches).map(CsvName::sensor).filter(Ids::isId).collect(Collectors.toList());
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

@@ -1,6 +1,7 @@
 package sensornet.internal.file;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -103,7 +104,21 @@ public final class WrittenFiles {
             throw new DamagedFile(file);
         }
         PageSums sums = files.get(name);
-        return sums == null ? new CheckedFile(LiveFiles.open(file)) : new CheckedFile(LiveFiles.open(file), sums, this, name);
+        try {
+            return sums == null ? new CheckedFile(LiveFiles.open(file)) : new CheckedFile(LiveFiles.open(file), sums, this, name);
+        } catch (NoSuchFileException e) {
+            if (sums == null || sums.length() == 0) {
+                throw e;
+            }
+            onDamage(name, sums);
+            throw (DamagedFile) new DamagedFile(file).initCause(e);
+        }
+    }
+
+    /** The names of the files that a peer of this process has written there, whether they are still there or not. */
+    public static List<String> in(Path directory) {
+        WrittenFiles files = BY_DIRECTORY.get(directory.toAbsolutePath());
+        return files == null ? List.of() : files.names();
     }
 
     /** Reads from {@code file}, and throws {@link DamagedFile} instead of bytes that differ. For one thread. */
