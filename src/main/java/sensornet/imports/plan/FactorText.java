@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
  *
  * @param factor what to multiply them by; only a proposal unless it is certain
  * @param isCertain false for "x10", which is written both for what was done and for what to do
+ * @param mayBeValue true for "0.1 °C" behind unknown words, which may name a channel as well as a statistic
  */
-record FactorText(BigDecimal factor, boolean isCertain) {
+record FactorText(BigDecimal factor, boolean isCertain, boolean mayBeValue) {
     private static final String NUMBER = "(\\d{1,6}(?:[.,]\\d{1,9})?(?:e-\\d)?)";
     private static final Pattern POWER = pattern("\\b(?:10\\^|1e)-([1-3])\\b");
     /** Between commas, a decimal comma has become a blank. */
@@ -32,9 +33,12 @@ record FactorText(BigDecimal factor, boolean isCertain) {
     private static final Pattern NO_FACTOR = pattern("(?:\u00b1|\\+/?-|[<>]|resol|r\u00e9sol|aufl|accura|genau|precis|uncertain|toleran"
             + "|round|nearest|hyster|offset|calibrat|correction|drift|deviation|alarm|limit|threshold|full scale|power factor)"
             + "\\D{0,30}[\\d.,/]*|[\\d.,]+ ?\\S{0,8} (?:resolution|accuracy|precision)|(?:and|to) tenths");
-    /** Behind any other words, "0.1 °C" is a value, as in "Std Dev: 0.1 °C" and "Lowest temperature: 0.1 °C". */
-    private static final Pattern BEFORE_UNIT = pattern("\\W*(?:(?:air |all )?(?:temp|humid|press|values|data|readings|werte)\\p{L}*"
+    /** Behind these, "0.1 °C" is a value, as in "Std Dev: 0.1 °C" and "Lowest temperature: 0.1 °C". */
+    private static final Pattern BEFORE_VALUE = pattern(
+            "(?:\\W*(?:min|max|av|mean|mittel|low|high|first|last|mkt)|.*\\b(?:std|sd\\b)).*(?<! of )");
+    private static final Pattern BEFORE_UNIT = pattern("(?:.*(?:temp|humid|press|values|data|readings|werte)\\p{L}*"
             + "|.*\\b(?:are|as|multiples of))?\\W*");
+    private static final Pattern WITH_UNIT = pattern(FRACTION + MAIN_UNIT);
 
     private static Pattern pattern(String regex) {
         return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
@@ -46,24 +50,30 @@ record FactorText(BigDecimal factor, boolean isCertain) {
         text = POWER.matcher(text).replaceAll(power -> BigDecimal.ONE.movePointLeft(Integer.parseInt(power.group(1))).toPlainString());
         for (int i = 0; i < PARTS.size(); i++) {
             if (PARTS.get(i).matcher(text).find()) {
-                return Optional.of(new FactorText(BigDecimal.ONE.movePointLeft(i + 1), true));
+                return Optional.of(new FactorText(BigDecimal.ONE.movePointLeft(i + 1), true, false));
             }
         }
         Matcher unit = AS_UNIT.matcher(text);
-        if (unit.find() && (isOfColumn || unit.group(2) != null && unit.group("bracket") == null
-                || BEFORE_UNIT.matcher(text.substring(0, unit.start())).matches())) {
-            String fraction = unit.group(2) != null ? unit.group(2) : unit.group(3);
-            return of(fraction.substring(fraction.indexOf('/') + 1).strip(), unit.group(2) != null || fraction.contains("/"));
+        if (unit.find()) {
+            String before = text.substring(0, unit.start());
+            boolean isValue = BEFORE_VALUE.matcher(before).matches();
+            boolean isUnit = isOfColumn || unit.group(2) != null && unit.group("bracket") == null
+                    || !isValue && BEFORE_UNIT.matcher(before).matches();
+            if (isUnit || !isValue && WITH_UNIT.matcher(text).find()) {
+                String fraction = unit.group(2) != null ? unit.group(2) : unit.group(3);
+                return of(fraction.substring(fraction.indexOf('/') + 1).strip(), unit.group(2) != null || fraction.contains("/"), !isUnit);
+            }
         }
         Matcher other = OTHER.matcher(text);
-        return other.find() ? of(other.group(1), false) : Optional.empty();
+        return other.find() ? of(other.group(1), false, false) : Optional.empty();
     }
 
     /** Loggers scale to get whole numbers, so the way back makes them smaller. */
-    private static Optional<FactorText> of(String digits, boolean isCertain) {
+    private static Optional<FactorText> of(String digits, boolean isCertain, boolean mayBeValue) {
         BigDecimal number = new BigDecimal(digits.replaceAll("[, ]", "."));
         int size = number.compareTo(BigDecimal.ONE);
         return size == 0 || number.signum() == 0 ? Optional.empty()
-                : Optional.of(new FactorText(size < 0 ? number : BigDecimal.ONE.divide(number, MathContext.DECIMAL32), isCertain));
+                : Optional.of(new FactorText(size < 0 ? number : BigDecimal.ONE.divide(number, MathContext.DECIMAL32), isCertain,
+                        mayBeValue));
     }
 }

@@ -9,6 +9,10 @@ import sensornet.sensor.source.Texts;
 
 /** Scales a column by the option, its title or its legend, and sees that no other factor above the table is passed over. */
 final class Factors {
+    /** From a deep freezer to a warm room. A refrigerator's tenths of a degree are above it. */
+    private static final double COLDEST_USUAL = -40;
+    private static final double WARMEST_USUAL = 30;
+
     private Factors() {
     }
 
@@ -67,14 +71,25 @@ final class Factors {
         String text = "a line may give a factor, " + Texts.error(line);
         Quantity about = Measure.of(line, "").quantity();
         List<ValueColumn> named = columns.stream().filter(column -> about != null && column.measure().quantity() == about).toList();
-        List<ValueColumn> meant = (named.isEmpty() ? columns : named).stream().filter(column -> !column.isScaled()).toList();
+        List<ValueColumn> meant = (named.isEmpty() ? columns : named).stream().filter(column -> !column.isScaled())
+                .filter(column -> !said.mayBeValue() || !speaksForItself(column)).toList();
         Optional<ValueColumn> whole = meant.stream().filter(column -> column.values().isWhole()).findFirst();
         if (whole.isPresent()) {
             findings.ask(new OpenQuestion(text, "give " + ImportOptions.FACTOR + " for each column that it holds for, such as "
                     + whole.get().handle() + ':' + said.factor().toPlainString() + ", or '*:1' for none", List.of(), ""));
-        } else if (!meant.isEmpty()) {
+        } else if (!meant.isEmpty() && !said.mayBeValue()) {
             findings.note(text + ", which is not applied; " + ImportOptions.FACTOR + " TITLE:N applies one");
         }
+    }
+
+    /** Whether it has a unit of its own, and values that fit it. Otherwise a line with a unit is likely to be about its numbers. */
+    private static boolean speaksForItself(ValueColumn column) {
+        String scale = column.measure().quantity() == Quantity.TEMPERATURE ? column.measure().unit() : "";
+        if (scale.isEmpty()) {
+            return Measure.hasUnit(column.title()) || column.title().contains("%") || !column.values().unit().isEmpty();
+        }
+        double celsius = scale.equals("f") ? (column.mean() - 32) / 1.8 : scale.equals("k") ? column.mean() - 273.15 : column.mean();
+        return celsius >= COLDEST_USUAL && celsius <= WARMEST_USUAL;
     }
 
     static OpenQuestion question(String text, ValueColumn column, BigDecimal likely) {
