@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.imports.cell.Title;
+import sensornet.internal.quantity.TitleMeaning;
 import sensornet.payload.Numbers;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
@@ -58,6 +59,11 @@ final class MainQuantities {
             }
             Stream.concat(mapped.stream(), chosen.stream()).distinct().forEach(column -> convert(column, quantity));
         }
+        if (columns.stream().noneMatch(column -> column.main() == Quantity.TEMPERATURE)) {
+            columns.stream().filter(column -> column.rule().isEmpty() && fitsTemperature(column) && isMisleading(column))
+                    .forEach(column -> findings.note(Texts.shown(column.title()) + " keeps its name; if it is the temperature, give "
+                            + ImportOptions.MAP + ' ' + column.handle() + ":temperature"));
+        }
     }
 
     /** A temperature and a humidity of two places would give a dew point of none. */
@@ -106,12 +112,15 @@ final class MainQuantities {
         return isOne ? best : List.of();
     }
 
-    /** A plainer title does not beat what the logger is there for: beside a freezer, "Temperature" may well be that of the room. */
+    /**
+     * A plainer title does not beat what the logger is there for: beside a freezer, "Temperature" may well be that of the room. No list
+     * has all that people watch, so it is what yields that has to be known.
+     */
     private boolean isRival(ValueColumn column, ValueColumn plainest) {
         Measure measure = column.measure();
-        return !isWeather && !placeOf(column).equals(placeOf(plainest)) && (measure.says(Vocabulary.WATCHED)
-                || Title.of(plainest.title()).words().contains("ambient") && !measure.says(Vocabulary.OF_LOGGER)
-                && !measure.says(Vocabulary.ASIDE));
+        return !isWeather && !placeOf(column).equals(placeOf(plainest)) && !measure.says(Vocabulary.OF_LOGGER)
+                && (!measure.saysOnly(Vocabulary.SECONDARY)
+                        || Title.of(plainest.title()).words().contains("ambient") && !measure.says(Vocabulary.ASIDE));
     }
 
     private void askWhich(List<ValueColumn> temperatures) {
@@ -133,10 +142,26 @@ final class MainQuantities {
                     && columns.stream().anyMatch(other -> other.measure().quantity() == Quantity.HUMIDITY);
         }
         return measure.quantity() == quantity && measure.isMeasured() && switch (quantity) {
-            case TEMPERATURE -> measure.isNamed() || !measure.unit().equals("k") || column.mean() > 200 && column.mean() < 400;
+            case TEMPERATURE -> fitsTemperature(column) && !isMisleading(column);
             case HUMIDITY -> !(column.mean() > 105);
             case PRESSURE -> isAir(column, pressureUnit(column));
         };
+    }
+
+    private static boolean fitsTemperature(ValueColumn column) {
+        Measure measure = column.measure();
+        return measure.quantity() == Quantity.TEMPERATURE && measure.isMeasured()
+                && (measure.isNamed() || !measure.unit().equals("k") || column.mean() > 200 && column.mean() < 400);
+    }
+
+    /** Whether only a part of the title speaks of a temperature. A bare K is kelvin behind a known place, and may be potassium. */
+    private static boolean isMisleading(ValueColumn column) {
+        Measure measure = column.measure();
+        if (measure.isNamed()) {
+            return measure.unit().isEmpty() && measure.says(Vocabulary.OF_SUPPLY) && !TitleMeaning.of(column.title(), "").isUnderstood();
+        }
+        return measure.unit().equals("k") && column.values().unit().isEmpty() && !column.title().matches("(?i).*(?:kelvin|\u00b0|deg).*")
+                && !TitleMeaning.of("temperature " + String.join(" ", measure.qualifiers()), "").isUnderstood();
     }
 
     private int rank(ValueColumn column, List<ValueColumn> all) {

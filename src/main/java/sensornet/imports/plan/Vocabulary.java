@@ -17,10 +17,13 @@ final class Vocabulary {
     static final Pattern OUTDOOR = Pattern.compile("out|outdoor|outside|aussen|au\u00dfen|ext|exterieure?");
     /** A weather station has these beside the temperature that it is there for. */
     static final Pattern ASIDE = Pattern.compile("in|indoor|inside|innen|interieure?|soil|boden|water|extra|leaf");
-    static final Pattern WATCHED = Pattern.compile("freezer|fridge|refrigerator|cooler|chiller|kuhl.*|gefrier.*|incubator|oven"
-            + "|probe|product|sample");
+    /** Words for a temperature that yields to a plain one: of the surroundings, of the logger, or a further one by number or depth. */
+    static final Pattern SECONDARY = Pattern.compile(OUTDOOR + "|" + OF_ROOM + "|" + AVERAGE + "|" + MEASURED + "|" + ASIDE
+            + "|int(?:ernal)?|device|logger|ground|\\d+|[a-z]|[cm]m|ft");
+    /** Behind a word for temperature and without its unit, these say what the value is instead: "Temp sensor battery". */
+    static final Pattern OF_SUPPLY = Pattern.compile("batt?(?:ery|erie|eria)?|volt(?:age|s)?|power");
     static final Pattern AT_STATION = Pattern.compile("abs(?:olute?)?|station|stn");
-    static final Pattern WEATHER = Pattern.compile("wind.*|gust|rain.*|regen.*");
+    static final Pattern WEATHER = Pattern.compile("wind.*|wspd|gust|rain.*|regen.*");
     /** The column of values in a table that says in another column what they are. */
     static final Pattern ANY_VALUE = Pattern.compile("value|val|state|reading|mean|wert|messwert|valeur|valor|data|result|measurement");
     static final Pattern QUANTITY_LABEL = Pattern.compile("field|(?:parameter|variable|quantity|property)(?:name)?|param|measurand"
