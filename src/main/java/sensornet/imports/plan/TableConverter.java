@@ -99,8 +99,23 @@ final class TableConverter {
         long known = columns.stream().filter(column -> Measure.isKnown(column.title())
                 || ColumnMeaning.of(column.name()).unit() != UnitOfMeasure.NONE).count();
         boolean mayBeSetting = choices > 0 && table.timeTitle().words().size() > 1;
-        return table.head().line() > 0 && !table.timeTitle().is(Vocabulary.WHEN) && known <= choices && table.columns().stream()
+        return table.head().line() > 0 && !table.timeTitle().is(Vocabulary.WHEN)
+                && (known <= choices || known == 1 && readsAsSetting()) && table.columns().stream()
                 .noneMatch(column -> column.title().namesTime() && !mayBeSetting || column.title().is(Vocabulary.ANY_VALUE));
+    }
+
+    /**
+     * In any language, a setting is bare words: its key, and values that are written smaller than the key or come before the quantity
+     * that they are about. A header with one known title has that early, or with a unit.
+     */
+    private boolean readsAsSetting() {
+        List<String> titles = table.head().titles().stream().filter(title -> !title.isEmpty()).toList();
+        if (!titles.stream().allMatch(title -> title.matches("[\\p{L}\\p{M} '-]+"))) {
+            return false;
+        }
+        return titles.stream().takeWhile(title -> !Measure.isKnown(title)).count() > 2 && titles.stream().anyMatch(Measure::isKnown)
+                || Character.isUpperCase(titles.get(0).charAt(0))
+                && titles.stream().anyMatch(title -> title.matches("\\p{Ll}+") && !Measure.isKnown(title));
     }
 
     /** Call it before the first row. */
