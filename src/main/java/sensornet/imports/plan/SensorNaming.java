@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import sensornet.base.Checksum;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Title;
 import sensornet.imports.file.TextRecord;
 import sensornet.imports.file.UnreadableFile;
 import sensornet.payload.Ids;
+import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorIds;
 
 /**
@@ -112,6 +114,10 @@ final class SensorNaming {
                     && separatesValues(column, free)) {
                 return List.of(column);
             }
+            boolean comesBackInRuns = column.changes() >= column.distinct() && 3 * column.changes() <= table.rows();
+            if (comesBackInRuns && isOneSeries(column)) {
+                continue;
+            }
             String number = String.valueOf(column.index() + 1);
             findings.ask(OpenQuestion.choice("column " + column.shown() + " may name " + column.distinct() + " sensors",
                     "give --map " + number + ":sensor, or --map " + number + ":- if all rows are of one",
@@ -123,6 +129,29 @@ final class SensorNaming {
         return few.stream().filter(column -> !isExplained && column.isWholeNumbers() && column.greatest() >= 1 && standsStill(column)
                 && column.changes() >= table.rows() - 1 && !column.title().is(Vocabulary.ANY_VALUE)
                 && !column.title().text().matches(".*[(\\[%].*")).limit(1).toList();
+    }
+
+    /**
+     * Whether times and measurements run on where it changes, as they do when the sky clouds over. Time alone does not tell: a
+     * thermometer that is carried from the cellar to the cask has rising times too, but its values leap.
+     */
+    private boolean isOneSeries(ColumnSurvey column) {
+        List<ColumnSurvey> numbers = table.columns().stream().filter(ColumnSurvey::isNumbers).toList();
+        List<ColumnSurvey> temperatures = numbers.stream()
+                .filter(other -> Measure.of(other.title().text(), "").quantity() == Quantity.TEMPERATURE).toList();
+        List<TextRecord> rows = table.sample();
+        List<ColumnSurvey.Step> within = IntStream.range(1, rows.size()).mapToObj(i -> new ColumnSurvey.Step(rows.get(i - 1), rows.get(i)))
+                .filter(step -> step.before().cell(column.index()).equals(step.after().cell(column.index()))).toList();
+        return column.steps().stream().noneMatch(this::standsStill) && (temperatures.isEmpty() ? numbers : temperatures).stream()
+                .noneMatch(measured -> meanChange(measured, column.steps()) > 2 * meanChange(measured, within));
+    }
+
+    private static double meanChange(ColumnSurvey measured, List<ColumnSurvey.Step> steps) {
+        return steps.stream().mapToDouble(step -> {
+            NumberText before = NumberText.parse(step.before().cell(measured.index()));
+            NumberText after = NumberText.parse(step.after().cell(measured.index()));
+            return before == null || after == null ? Double.NaN : Math.abs(after.value() - before.value());
+        }).filter(Double::isFinite).average().orElse(0);
     }
 
     /** Whether each of its values has a range of its own in a column of measurements, as a freezer and a refrigerator do. */
@@ -147,12 +176,14 @@ final class SensorNaming {
 
     /** Whether the time fails to go on at half of the column's first changes. */
     private boolean standsStill(ColumnSurvey column) {
-        long still = column.steps().stream().filter(step -> {
-            long before = time.rough(step.before());
-            long after = time.rough(step.after());
-            return before != RowTime.NONE && after != RowTime.NONE && (time.isDescending() ? after >= before : after <= before);
-        }).count();
+        long still = column.steps().stream().filter(this::standsStill).count();
         return still > 0 && 2 * still >= column.steps().size();
+    }
+
+    private boolean standsStill(ColumnSurvey.Step step) {
+        long before = time.rough(step.before());
+        long after = time.rough(step.after());
+        return before != RowTime.NONE && after != RowTime.NONE && (time.isDescending() ? after >= before : after <= before);
     }
 
     /** The same, or its values take turns. */
