@@ -10,20 +10,35 @@ import java.util.stream.Stream;
 /** Finds the passwords in a sensor's command, by the options, names and headers that usual programs take them with. */
 public final class Passwords {
     private static final String HIDDEN = "****";
-    private static final String NAME = "(?i:pass(?:w(?:or)?d|phrase|key)?|pwd?|psk|token|secret|key|appid|auth|community|bearer)";
+    private static final String NAME = "(?i:pass(?:w(?:oo?r)?[dt]|phrase|key|code)?|kennwort|pwd?|psk|token|secret|key|appid|auth"
+            + "|community|bearer)";
+    /** Up to the sign before the password. Only in quotes can it have blanks. */
+    private static final String USER = "(?:'[^':]{0,200}?|\"[^\":]{0,200}?|(?:\\\\ |[^\\s:]){0,200}?)";
     /** A secret begins behind each of these, and runs to the end of the shell's word. */
     private static final List<Pattern> LEADS = Stream.of(
-            "(?<!\\S)-P\\s*+(?!(?:none|even|odd)\\b)", // for Modbus it is the parity
-            "(?<!\\S)(?:-[a-zA-Z]{0,5}[uU]\\s*+|--(?:proxy-)?user[\\s=]++)[^\\s:]{0,200}+:(?!//)",
-            "(?<!\\S)--?[\\w-]{0,30}" + NAME + "\\s++(?!-)", NAME + "=|" + NAME + "\\\\?[\"']\\s*+:\\s*+",
-            "(?i:authorization|cookie|[a-z]-(?:key|token|secret)|apikey):\\s*+|\\bBearer\\s++",
-            "\\b(?:sshpass|mysql|mariadb)\\b[^|;]{0,200}?\\s-p\\s*+|\\bredis-cli\\b[^|;]{0,200}?\\s-a\\s*+",
-            "\\bsnmp[a-z]{1,9}\\s(?:[^|;]{0,200}?\\s)?-[cA]\\s*+", "\\bsnmp[a-z]{1,9}\\s[^|;]{0,200}?\\s-X\\s*+")
+            "(?<!\\S)(?<!\\bgrep |\\bgrep -[a-zA-Z]{1,9} )-P\\s*+(?!(?:none|even|odd)(?![^\\s|;]))", // for Modbus it is the parity
+            "(?<!\\S)(?<!\\bdate )(?:-[a-zA-Z]{0,5}[uU]\\s*+|--(?:proxy-)?user[\\s=]++)" + USER + ":(?!//)",
+            "(?<!\\S)--?[\\w-]{0,30}" + NAME + "\\s++(?!-)", NAME + "=|" + NAME + "\\\\?[\"']\\s*+:\\s*+", "[?&]p=",
+            "(?i:authorization|cookie|[a-z]-(?:key|token|secret|auth)|apikey|password):\\s*+|\\bBearer\\s++",
+            // Each service has its own header for a secret, so it is the harmless ones that are known.
+            "(?<!\\S)(?:-[a-zA-Z]{0,5}H\\s*+|--(?:proxy-)?header[\\s=]++)\\\\?[\"']?"
+                    + "(?!(?i:accept[\\w-]{0,20}|content-type|user-agent|host|cache-control):)[\\w-]{1,60}+:(?!//)\\s*+",
+            option("sshpass|mysql|mariadb|mongo(?:sh|export)?", "-p"), option("redis-cli|https?|xh", "-a"), option("influx", "-t"),
+            option("curl", "-[a-zA-Z]{0,5}b|--cookie(?!-)"), option("curl", "-[a-zA-Z]{0,5}E|--(?:proxy-)?cert") + USER + ":",
+            option("smbclient|smbget|rpcclient", "-U|--user") + USER + "%",
+            option("snmp[a-z]{1,9}", "-c"), option("snmp[a-z]{1,9}", "-A"), option("snmp[a-z]{1,9}", "-X"))
             .map(Pattern::compile).toList();
-    private static final Pattern IN_URL = Pattern.compile("://[^:/\\s]{0,200}+:(?!\\d{1,5}/)(\\S{1,200})@");
+    /** The first group of each is secret. Over HTTP, a user without a password is a token. */
+    private static final List<Pattern> IN_URL = List.of(Pattern.compile("://[^:/\\s]{0,200}+:(?!\\d{1,5}/)(\\S{1,200})@"),
+            Pattern.compile("\\b(?:http|ws)s?://([^:/@\\s]{1,2000}+):?@"));
     private static final Pattern WORD = Pattern.compile("(?s)(?:'[^']*+'?|\"(?:[^\"\\\\]|\\\\.?)*+\"?|\\\\.?|[^\\s'\"\\\\|;])++");
 
     private Passwords() {
+    }
+
+    /** An option that takes a secret only in these programs. */
+    private static String option(String programs, String names) {
+        return "\\b(?:" + programs + ")(?:\\.exe)?[\"']?\\s(?:[^|;]{0,200}?\\s)??(?:" + names + ")\\s*+";
     }
 
     /** The command as it may be shown. */
@@ -44,7 +59,7 @@ public final class Passwords {
 
     /** The message without any piece of those secrets: a shell or an option may have cut them at a blank, a comma or a quote. */
     public static String remove(Stream<String> secrets, String message) {
-        List<String> pieces = secrets.flatMap(secret -> Stream.of(secret.split("[\\s,=:@&'\"\\\\]+"))).filter(piece -> piece.length() > 1)
+        List<String> pieces = secrets.flatMap(secret -> Stream.of(secret.split("[\\s,;=:@&'\"\\\\]+"))).filter(piece -> piece.length() > 1)
                 .distinct().sorted(Comparator.comparingInt(String::length).reversed()).toList();
         String shown = message;
         for (String piece : pieces) {
@@ -55,7 +70,7 @@ public final class Passwords {
 
     private static BitSet places(String command) {
         BitSet secret = new BitSet();
-        IN_URL.matcher(command).results().forEach(url -> secret.set(url.start(1), url.end(1)));
+        IN_URL.stream().flatMap(place -> place.matcher(command).results()).forEach(url -> secret.set(url.start(1), url.end(1)));
         List<MatchResult> words = WORD.matcher(command).results().toList();
         LEADS.stream().flatMap(lead -> lead.matcher(command).results()).forEach(lead -> words.stream()
                 .filter(word -> word.start() <= lead.end() && lead.end() < word.end()).forEach(word -> secret.set(lead.end(), word.end())));

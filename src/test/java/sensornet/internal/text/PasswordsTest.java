@@ -20,7 +20,12 @@ class PasswordsTest {
         "curl --user=lab:horse x", "curl -H 'Authorization: Basic horse' x", "curl -H \"X-Api-Key: horse\" x",
         "curl 'http://x/?appid=horse&key=staple'", "curl -d '{\"password\": \"horse staple\"}' x", "wget --http-password=horse x",
         "MQTT_PASSWORD='horse staple' read.py", "read.py --api-key horse", "sshpass -p horse ssh x", "mysql -ulab -phorse",
-        "snmpget -v2c -c horse x", "snmpget -v3 -A horse -X staple x", "rtl_433 -F mqtt://x,user=lab,pass=horse"})
+        "snmpget -v2c -c horse x", "snmpget -v3 -A horse -X staple x", "rtl_433 -F mqtt://x,user=lab,pass=horse",
+        "curl 'http://x/query?u=a&p=horse'", "curl http://horse@x/", "curl -H 'X-Auth: horse' x", "curl -sH 'Token: horse' x",
+        "curl -H 'Accept: text/csv' -H X-Password:horse x", "wget --header='x-ha-access: horse' x", "curl -u 'bob smith:horse' x",
+        "curl -b sid=horse x", "curl --cookie 'a=horse; b=staple' x", "curl -E c.pem:horse x", "mosquitto_sub -P odd-x,horse",
+        "http -a bob:horse x", "smbclient -U bob%horse x", "influx query -t horse", "mongosh -u a -p horse", "read.py --passwort horse",
+        "PASSWORT=horse read.py", "grep -q a b && mosquitto_sub -P horse", "date -u +%H:%M; curl -u +49:horse x"})
     void noPieceOfAPasswordIsShown(String command) {
         String shown = Passwords.hide(command);
         assertTrue(shown.contains("****"), shown);
@@ -30,7 +35,9 @@ class PasswordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"mosquitto_sub -h broker -p 1883 -u lab -t 'lab/#' -F %j", "mbpoll -P none -a 1 /dev/ttyUSB0",
-        "curl -s http://lab:8080/a@b | jq -c '{t: .temp}'", "read.py --password-file /etc/secret -u http://lab/"})
+        "curl -s http://lab:8080/a@b | jq -c '{t: .temp}'", "read.py --password-file /etc/secret -u http://lab/", "date -u +%H:%M",
+        "read.py | grep -P '\\d+'", "grep -o -P '\\d+' f", "curl -H 'Accept: text/csv' -H 'Content-Type: text/plain' x", "mbpoll -P odd",
+        "curl -s http://lab/a@b -E c.pem | cut -b 1-4", "df -H /mnt", "read.py ssh://pi@lab/"})
     void otherCommandsStayAsTheyAre(String command) {
         assertEquals(command, Passwords.hide(command));
     }
