@@ -71,6 +71,13 @@ class AlarmDeskTest {
         assertEquals(List.of(), judging("fz silent for 1h"));
     }
 
+    @Test
+    void theValueThatANewRuleShowsIsTheNewest() throws RuleException {
+        g.record("c", "fz", BEGIN - 2 * HOUR, "temperature_c", -19);
+        g.reports("fz", -3);
+        assertEquals(List.of("It judges temperature_c of fz (now -3 °C)."), judging("fz above 0"));
+    }
+
     private List<String> judging(String rule) throws RuleException {
         return g.add(rule).lines().filter(line -> line.contains(" judge")).toList();
     }

@@ -65,6 +65,18 @@ class FollowSourceTest {
         }
     }
 
+    @Test
+    void thePasswordOfAProgramThatEndedIsNotShown() {
+        try (Logged log = new Logged()) {
+            FollowSource source = new FollowSource("radio", "false -P horse", null, Measuring.CLOCK, SensorOptions.NONE, ms -> {
+                throw new InterruptedException();
+            });
+            assertThrows(InterruptedException.class, () -> source.run((bytes, length) -> { }));
+            log.await("'false -P ****' ended");
+            assertTrue(source.trouble().startsWith("'false -P ****' ended"), source.trouble());
+        }
+    }
+
     /** What a program prints into a pipe comes in blocks that end anywhere. */
     @Test
     void aLineThatWasCutWhenItsProgramWasKilledIsNoReading() throws Exception {
