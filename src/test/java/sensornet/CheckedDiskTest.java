@@ -28,6 +28,7 @@ import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.process.Await;
 import sensornet.query.CsvReadings;
+import sensornet.query.SensorExtent;
 import sensornet.query.SensorHistory;
 import sensornet.store.RealDisk;
 import sensornet.store.RecordedEvents;
@@ -206,8 +207,8 @@ class CheckedDiskTest {
         Files.delete(file());
         try (SensorHistory history = new SensorHistory(file().getParent())) {
             assertEquals(List.of("s1"), new CsvReadings(history).sensors());
+            assertThrows(DamagedFile.class, () -> SensorExtent.of(history, "s1", () -> { }));
         }
-        assertThrows(DamagedFile.class, this::read);
         pass(1);
         assertEquals(sound, read());
     }

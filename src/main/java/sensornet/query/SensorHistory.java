@@ -288,7 +288,12 @@ public final class SensorHistory implements AutoCloseable {
     }
 
     boolean isShort(String sensor) throws IOException {
-        return LiveFiles.attributes(directory.resolve(CsvName.of(sensor))).size() < 2 * CsvBlocks.BLOCK;
+        try {
+            return LiveFiles.attributes(directory.resolve(CsvName.of(sensor))).size() < 2 * CsvBlocks.BLOCK;
+        } catch (NoSuchFileException e) {
+            open(sensor).close(); // this tells a file that has vanished from a sensor without readings
+            throw e;
+        }
     }
 
     /** With an index that is up to date. */
