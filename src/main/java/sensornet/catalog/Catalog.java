@@ -160,7 +160,8 @@ public final class Catalog {
 
     /** The fields that fill main columns of these ids, by the names under which they are found too. */
     public Map<String, ChosenTitle> titles(List<String> ids) {
-        return ids.stream().flatMap(id -> titles(id).stream()).collect(Collectors.toMap(ChosenTitle::name, each -> each, (a, b) -> a));
+        return ids.stream().flatMap(id -> titles(id).stream()).filter(each -> !each.name().equals(each.column()))
+                .collect(Collectors.toMap(ChosenTitle::name, each -> each, (a, b) -> a));
     }
 
     List<ChosenTitle> titles(String id) {

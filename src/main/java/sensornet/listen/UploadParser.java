@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.RateLimitedLog;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.sensor.guard.Spells;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.OptionKey;
@@ -49,6 +50,7 @@ final class UploadParser {
     private Instant now;
     private String nowText;
     private Upload upload;
+    private boolean lacksTemperature;
     private long omittedBefore;
     private volatile long omitted;
 
@@ -102,13 +104,24 @@ final class UploadParser {
 
     private Upload values(ThingsUplink uplink) {
         try {
-            return parse(true, () -> lines(uplink.sensor(), uplink.json()));
+            return parse(true, () -> decoded(uplink));
         } catch (Rejection e) {
             if (uplink.normalized() == null) {
                 throw e;
             }
             return parse(true, () -> lines(uplink.sensor(), uplink.normalized()));
         }
+    }
+
+    /** The normalized values are mostly the decoded ones again, and must not take their columns. */
+    private synchronized List<BadLine> decoded(ThingsUplink uplink) {
+        lacksTemperature = uplink.normalized() != null;
+        List<BadLine> bad = lines(uplink.sensor(), uplink.json());
+        if (lacksTemperature && upload.size() > 0 && bad.isEmpty()) {
+            readings.lines(uplink.sensor(), uplink.normalized());
+            readings.unread(); // it must cost neither the decoded values nor the next request
+        }
+        return bad;
     }
 
     private synchronized List<BadLine> lines(String sensor, String text) {
@@ -195,6 +208,8 @@ final class UploadParser {
     }
 
     private synchronized void add(Reading reading) {
+        lacksTemperature = lacksTemperature && reading.temperature().isEmpty()
+                && reading.further().keySet().stream().noneMatch(name -> ColumnMeaning.of(name).isTemperature());
         byte[] payload = reading.payload();
         upload.add(payload, 0, payload.length, !reading.timestamp().equals(nowText));
     }

@@ -88,6 +88,16 @@ class FirstChoicesIT {
         assertTrue(said.get(1).contains("does not judge bed_temp") && !said.get(1).contains("temperature_c of"), said.get(1));
     }
 
+    @Test
+    void aRuleWatchesATitleThatHasLostItsColumn() throws IOException {
+        DevicePort port = start("a", "data", PeerProcess.Launch.PLAIN);
+        send(port, "fz1", COLD);
+        addRule(port, "fz* above -15");
+        send(port, "fz1", "{\"temp\":-22}");
+        send(port, "fz1", THAWED);
+        awaitAlarms(port, "fz1");
+    }
+
     private DevicePort start(String id, String data, PeerProcess.Launch launch, String... more) throws IOException {
         return DevicePort.start(peers, id, peers.dir().resolve(data), launch, peers.broadcastPort(), more);
     }

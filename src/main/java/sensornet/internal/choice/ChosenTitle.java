@@ -10,7 +10,7 @@ import sensornet.internal.quantity.UnitOfMeasure;
 /**
  * A field that fills a main column because of its title. Release 0.3.0 gave it a column of its own, under which rules and queries find it.
  *
- * @param name of that column
+ * @param name of that column; that of the main column once a field with a plain name has taken it
  * @param unit in which the device sends it
  * @param hasPlace whether the title names one of several possible temperatures, as "Box temp" does
  * @param rivals the columns of temperatures that had the same claim and came later. A rule without a quantity watches them too

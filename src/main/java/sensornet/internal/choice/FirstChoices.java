@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -21,8 +23,9 @@ public final class FirstChoices {
     public static final FirstChoices NONE = new FirstChoices();
     public static final String KIND = "choice";
 
-    /** A quarter of the share that names and calibrations need too. */
-    private static final int MOST = 2000;
+    /** Of the share that names and calibrations need too. Each has its own limit, since rules depend on the titles. */
+    private static final int MOST_TITLES = 2000;
+    private static final int MOST_IDS = 1000;
     /** A host that finds no group must still measure. */
     private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -30,7 +33,7 @@ public final class FirstChoices {
     private volatile Logbook logbook;
     /** Null once it has been waited for. */
     private BooleanSupplier hasRecord;
-    private volatile boolean isFull;
+    private final Set<String> toldFull = ConcurrentHashMap.newKeySet();
 
     /** @param caughtUp whether this host's files show the group's record */
     public synchronized void follow(Logbook followed, BooleanSupplier caughtUp) {
@@ -64,21 +67,33 @@ public final class FirstChoices {
     /** @param fields none to forget the choice */
     public void put(String sensor, String subject, Map<String, String> fields, String summary) {
         String key = sensor + ' ' + subject;
-        if (logbook == null || isFull && logbook.get(KIND, key).isEmpty()) {
+        if (logbook == null) {
+            return;
+        }
+        if (logbook.get(KIND, key).isEmpty() && logbook.all(KIND).stream().filter(event -> isTitle(event.key()) == isTitle(key)).count()
+                >= (isTitle(key) ? MOST_TITLES : MOST_IDS)) {
+            sayFull(sensor, key);
             return;
         }
         Map<String, String> all = new HashMap<>(fields);
         all.put(Edit.SUMMARY, sensor + ": " + summary);
         try {
             logbook.append("", fields.isEmpty() ? Edit.remove(KIND, key, all) : Edit.put(KIND, key, all));
-            isFull = logbook.all(KIND).size() >= MOST;
         } catch (LogbookFullException e) {
-            isFull = true;
+            sayFull(sensor, key);
         }
-        if (isFull) {
+    }
+
+    private static boolean isTitle(String key) {
+        return ChosenTitle.COLUMNS.contains(key.substring(key.indexOf(' ') + 1));
+    }
+
+    private void sayFull(String sensor, String key) {
+        String what = isTitle(key) ? "columns" : "ids";
+        if (toldFull.add(what)) {
             // No constant: this class is loaded with the options, before the log is set up.
             LoggerFactory.getLogger(FirstChoices.class)
-                    .warn("The logbook takes no more choices of columns and ids after that for {}: give new sensors map=", sensor);
+                    .warn("The logbook takes no more choices of {}, from that for {} on: give new sensors map=", what, sensor);
         }
     }
 }

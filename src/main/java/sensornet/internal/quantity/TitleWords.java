@@ -13,8 +13,8 @@ public final class TitleWords {
     public static final Pattern TEMPERATURE = Pattern.compile("temperatu+r[ae]?|(?<!at)temp(?!l|o|est)|^tmp|teplota|lampotila"
             + "|\u0442\u0435\u043c\u043f\u0435\u0440\u0430\u0442\u0443\u0440\u0430|[\u6e29\u6eab]\u5ea6|\u6c17\u6e29");
     public static final Pattern HUMIDITY = Pattern.compile("humid(?:ity|ite|ade)?(?!ex|if|ist)|humedad|^humi?$|(?<=in|out|rel)hum$"
-            + "|^r[hf]$|^hygro\\w*|feuchte|feuchtigkeit|vochtigheid|umid(?:ita|ade)|fuktighet|kosteus|wilgotnosc|vlhkost|paratartalom|^nem$"
-            + "|[\u6e7f\u6fd5]\u5ea6"
+            + "|^r[hf]$|^hygro\\w*|feuchte(?!r$)|feuchtigkeit|vochtigheid|umid(?:ita|ade)|fuktighet|kosteus|wilgotnosc|vlhkost"
+            + "|paratartalom|^nem$|[\u6e7f\u6fd5]\u5ea6"
             + "|\u0432\u043b\u0430\u0436\u043d\u043e\u0441\u0442\u044c");
     static final Pattern PRESSURE = Pattern.compile("pressure|pressione?|presion|pressao|^press?$|barom(?:et(?:er|ric))?|^baro?$|^bp$"
             + "|druck|druk|tryck|cisnienie|\u6c17\u5727|\u6c14\u538b|\u0434\u0430\u0432\u043b\u0435\u043d\u0438\u0435");
@@ -28,7 +28,7 @@ public final class TitleWords {
             + "|colou?r|days|dd|mkt|vpd|vapou?r|deficit|sat(?:uration)?|forecast|raw|adc|status|count|accuracy|cal|calibration"
             + "|ok|alert|fault|rate|precision|resolution|hysteresis|correction|compensation|over"
             + "|interval|period|timeout|delay|mode|units?|scale|signal|rssi|enabled?|has|use|send|show|num|factor|coeff.*|gain|step"
-            + "|tolerance|default|comfort|eco|away|holiday|requested|goal|crit(?:ical)?|warn(?:ing)?");
+            + "|tolerance|default|comfort|eco|night|away|holiday|requested|goal|crit(?:ical)?|warn(?:ing)?");
     /** What has a temperature, and a pressure that is not the weather's. */
     static final Pattern MEDIUM = Pattern.compile("water|wasser|agua|eau|oil|fuel|gas|steam|coolant|tank|pump|pipe|boiler|kessel|engine"
             + "|motor|exhaust|inlet|outlet|intake|supply|return|flow|vorlauf|rucklauf|t[iy]re|blood|filter|duct|manifold|wort|beer");

@@ -28,6 +28,9 @@ final class JsonFields {
     private static final Pattern LISTED_VALUE = Pattern.compile("\"(?:v[bs]?|s|[vV]al(?:ue)?|reading)\"\\s*:");
     private static final Pattern NOTE = Pattern.compile("\\{\"(?:changed|from)\":\\d+,\"note\":\"[^\"]*\"}");
     private static final Pattern MOMENT = Pattern.compile("1\\d{9}(?:\\d{3}){0,3}(?:\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:.*");
+    /** Any other member of an object {@code time} may be another moment, such as that of the boot. */
+    private static final Pattern WRAPPER = Pattern.compile("value|sec(?:ond)?s?|ms|millis|(?:epoch|unix).*|date|numberlong|iso\\d*|utc|now"
+            + "|(?:date)?time|timestamp");
     private static final List<String> IDENTITY = List.of("origin", "n", "position");
 
     /** MongoDB exports times and numbers in objects that say their type. */
@@ -148,15 +151,21 @@ final class JsonFields {
     }
 
     private static String standIn(String name, List<?> list) {
-        boolean isTable = list.get(0) instanceof List<?> row && row.size() > 2 && JsonNames.hasNumber(row); // pairs may be a route
         return !JsonNames.hasNumber(list) || JsonNames.NOT_MEASURED.matcher(JsonNames.plain(name)).matches() ? TEXTS
-                : isTable || JsonNames.hasMainQuantity(list, true) ? MEASUREMENTS : LIST;
+                : JsonNames.hasMainQuantity(list, true) ? MEASUREMENTS : LIST;
     }
 
     /** The moment in an object such as {@code {"value":1772344800}}; the same value if it is none, or has none. */
     static Object timeIn(Object time) {
-        return !(time instanceof Map<?, ?> object) ? time : object.values().stream().<Object>map(JsonFields::timeIn)
-                .filter(each -> JsonNames.isScalar(each) && MOMENT.matcher(text(each)).matches()).findFirst().orElse(time);
+        return !(time instanceof Map<?, ?> object) ? time : object.keySet().stream()
+                .filter(key -> WRAPPER.matcher(JsonNames.plain(key)).matches()).map(key -> timeIn(object.get(key)))
+                .filter(each -> JsonNames.isScalar(each) && hasMoment(each)).findFirst().orElse(time);
+    }
+
+    /** Whether there is one anywhere in it, under whatever name. */
+    static boolean hasMoment(Object tree) {
+        return tree instanceof Map<?, ?> object ? object.values().stream().anyMatch(JsonFields::hasMoment)
+                : JsonNames.isScalar(tree) && MOMENT.matcher(text(tree)).matches();
     }
 
     static String text(Object value) {

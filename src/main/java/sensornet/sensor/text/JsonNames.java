@@ -15,8 +15,8 @@ final class JsonNames {
 
     /** Numbers that describe a message, its way or its sender's software, in {@link #plain} spelling. */
     private static final Pattern OF_MESSAGE = Pattern.compile(".*(?:version|revision|firmware|nonce|interval|timestamp|format|channel|chan"
-            + "|phy|heap|type|sn)|(?:gw|ble|wifi|msg|message|frame|rxinfo|txinfo).*|(?:fw|sw|hw)(?:ver|rev)?|ver|rev|build|count|f?cnt"
-            + "|total|seq(?:no|num|uence)?|code|status|err(?:or)?|source|meta|ok|valid|success|f?port|a?dr|confirmed|qos|retain|pgn|src|dst"
+            + "|phy|heap|type|sn)|(?:gw|ble|wifi|msg|message|frame|rxinfo|txinfo).*|(?:fw|sw|hw)(?:ver|rev)?|ver|rev|build|f?cnt"
+            + "|seq(?:no|num|uence)?|code|status|err(?:or)?|source|meta|ok|valid|success|f?port|a?dr|confirmed|qos|retain|pgn|src|dst"
             + "|prio|millis|boots?|bootcount");
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d+(?:[.,]\\d+)?(?:[eE][-+]?\\d+)?(?: ?[\u00b0%].*| \\p{L}+)?");
     private static final int MOST = 2000;

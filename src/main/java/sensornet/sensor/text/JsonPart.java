@@ -7,11 +7,12 @@ import java.util.regex.Pattern;
  * What a message says of one device at one time.
  *
  * @param origin null for the sender itself
+ * @param vessel the context of Signal K; null for other messages
  * @param source the instrument that Signal K names, or empty; null for other messages
  */
-record JsonPart(Origin origin, List<Field> fields, String source) {
+record JsonPart(Origin origin, List<Field> fields, String vessel, String source) {
     JsonPart(Origin origin, List<Field> fields) {
-        this(origin, fields, null);
+        this(origin, fields, null, null);
     }
 
     /**

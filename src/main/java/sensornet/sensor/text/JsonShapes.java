@@ -99,11 +99,9 @@ final class JsonShapes {
 
     /** A delta: only its {@code values} are measured. A server also passes on what it hears of other vessels. */
     private List<JsonPart> ofSignalK(Map<?, ?> delta, List<Map<?, ?>> updates) {
-        boolean isOwn = !(delta.get("context") instanceof String context) || context.equals("vessels.self")
-                || context.equals(delta.get("self")) || isExempt("context", true);
-        JsonPart.Origin vessel = isOwn ? null
-                : new JsonPart.Origin(JsonFields.text(delta.get("context")).replaceFirst("^(?:.*:|vessels\\.)", ""), false, false);
-        Scope sender = new Scope(vessel, Map.of()).with(null, delta);
+        String vessel = !(delta.get("context") instanceof String context) || context.equals(delta.get("self")) || isExempt("context", true)
+                ? SignalKIds.SELF : context;
+        Scope sender = new Scope(null, Map.of()).with(null, delta);
         List<JsonPart> all = new ArrayList<>();
         for (Map<?, ?> update : updates) {
             Map<Object, Object> members = new LinkedHashMap<>(update);
@@ -112,10 +110,10 @@ final class JsonShapes {
             String source = update.get("$source") instanceof String named ? named : !(update.get("source") instanceof Map<?, ?> bus) ? ""
                     : Stream.of("label", "src", "talker").map(bus::get).filter(JsonNames::isScalar).map(JsonFields::text)
                             .collect(Collectors.joining("."));
-            parts.forEach(part -> all.add(new JsonPart(part.origin(), part.fields(), source)));
+            parts.forEach(part -> all.add(new JsonPart(part.origin(), part.fields(), vessel, source)));
             parts.clear();
         }
-        return all.isEmpty() ? List.of(new JsonPart(vessel, List.of())) : all;
+        return all.isEmpty() ? List.of(new JsonPart(null, List.of())) : all;
     }
 
     /** A quick look, which most messages fail: their inner objects have only values, no time, and names too short for an address. */
@@ -252,7 +250,7 @@ final class JsonShapes {
     /** It would be wrong to give such an item the time of its arrival. */
     private static boolean hidesTime(Map<?, ?> item) {
         return item.keySet().stream().noneMatch(key -> item.get(key) instanceof String && ITEM_TIME.matcher(JsonNames.plain(key)).matches())
-                && (item.keySet().stream().anyMatch(JsonNames::isTime) || JsonNames.isScalar(JsonFields.timeIn(item)));
+                && (item.keySet().stream().anyMatch(JsonNames::isTime) || JsonFields.hasMoment(item));
     }
 
     /** Empty unless it is a list of names and values. Numbers in its other items, such as a battery's, count too. */

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.Conversion;
 import sensornet.internal.quantity.UnitOfMeasure;
 import sensornet.internal.quantity.UnitsInText;
@@ -31,6 +30,9 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
             Stream.of("sensortype", "path", "key", "code", "label", "n", "name", "sensor", "measurementid")).toList();
     private static final Pattern DATA_TYPE = Pattern.compile("(?i)|u?int(?:eger)?\\d*|float\\d*|double|number|bool(?:ean)?|string|gauge"
             + "|analog|digital|sensor|.*telemetry");
+    private static final Pattern OTHER_VALUE = Pattern.compile("(?:data|sensor|current|actual|measured|raw)(?:value)?|measurement|result");
+    /** An item with such a text is a limit. */
+    private static final Pattern COMPARISON = Pattern.compile("(?i)above|below|[<>]=?|[gl]te?");
     /** SenseCAP's decoders may give only these numbers. */
     private static final Map<String, String> NUMBERED = Map.of("4097", "temperature", "4098", "humidity", "4099", "illuminance_lux",
             "4100", "co2_ppm", "4101", "pressure", "4102", "soil temperature", "4103", "soil_moisture_pct");
@@ -48,7 +50,9 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         Object valueKey = VALUES.stream().map(keys::get).filter(Objects::nonNull).findFirst().orElse(null);
         List<Object> naming = NAMES.stream().map(keys::get).filter(key -> key != null && JsonNames.isScalar(item.get(key))
                 && !DATA_TYPE.matcher(JsonFields.text(item.get(key))).matches()).toList();
-        if (valueKey == null || naming.isEmpty() || valueKey.equals(keys.get("state")) && hasOtherNumber(item, valueKey, naming)
+        if (valueKey == null || naming.isEmpty() || valueKey.equals(keys.get("state")) && hasOtherValue(item)
+                || Stream.of("condition", "operator", "comparison").map(keys::get)
+                        .anyMatch(key -> key != null && item.get(key) instanceof String text && COMPARISON.matcher(text).matches())
                 || item.keySet().stream().anyMatch(key -> JsonNames.isMainQuantity((String) key))) {
             return null;
         }
@@ -70,10 +74,9 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
     }
 
     /** Beside one, {@code state} may be a status code. */
-    private static boolean hasOtherNumber(Map<?, ?> item, Object state, List<Object> naming) {
-        return item.entrySet().stream().anyMatch(each -> !each.getKey().equals(state) && !naming.contains(each.getKey())
-                && JsonNames.meaning(each.getKey()).kind() == Meaning.Kind.QUANTITY && !JsonNames.isAboutMessage((String) each.getKey())
-                && !ColumnMeaning.of(JsonNames.meaning(each.getKey()).name()).isHousekeeping() && JsonNames.hasNumber(each.getValue()));
+    private static boolean hasOtherValue(Map<?, ?> item) {
+        return item.entrySet().stream().anyMatch(each -> JsonNames.hasNumber(each.getValue()) && !JsonNames.isId(each.getKey())
+                && (OTHER_VALUE.matcher(JsonNames.plain(each.getKey())).matches() || FieldTitles.of((String) each.getKey()).isMeasured()));
     }
 
     /** The member that holds "temperature" in one item names the values of all, whatever it is called. */

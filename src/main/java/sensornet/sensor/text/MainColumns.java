@@ -22,6 +22,7 @@ import sensornet.internal.quantity.Dimension;
 import sensornet.internal.quantity.StateWords;
 import sensornet.internal.quantity.TitleMeaning;
 import sensornet.internal.quantity.TitleWords;
+import sensornet.internal.quantity.UnitOfMeasure;
 import sensornet.payload.Numbers;
 import sensornet.sensor.guard.Ranges;
 import sensornet.sensor.source.FieldNames;
@@ -36,9 +37,9 @@ import sensornet.sensor.source.Range;
  */
 final class MainColumns {
     private static final int MOST_REMEMBERED = 9000;
-    /** Objects whose temperature is that of the electronics. Tasmota calls the thermistor of a relay ANALOG. */
+    /** Objects whose temperature is that of the electronics, or a limit. Tasmota calls the thermistor of a relay ANALOG. */
     private static final Pattern ELECTRONICS = Pattern.compile("(?i)(?:^|\\.)(?:switch|relay|cover|light|rgbw?|dimmer|sys|system|board"
-            + "|device|internal|chip|mcu|battery|analog)[:_]?\\d*\\.");
+            + "|device|internal|chip|mcu|battery|analog|min|max|range)[:_]?\\d*\\.");
     /** Numbered probes after the first, and names that the manual gives as columns of their own. */
     private static final Pattern ALWAYS_EXTRA = Pattern.compile("(?:.*_)?(?:temp|temperature|hum|humidity|pressure)_?(?:[2-9]|\\d\\d)"
             + "(?:_[a-z]+)?|.*_temp\\d+_[a-z_]{3,}|water_temperature_c|temperature_object_c|temp_soil_c|device_temperature|.*_id");
@@ -46,7 +47,10 @@ final class MainColumns {
     private static final List<Range> LIKELY = List.of(Ranges.PROGRAM.temperature(), Range.of("0", "105"), Range.of("300", "1200"));
     /** The weather in kelvin, from -43 to 57 °C. */
     private static final Range KELVINS = Range.of("230", "330");
-    private static final Pattern OF_WEATHER = Pattern.compile("(?:^|_)(?:environment|outside|outdoor|sea|weather)|^pgn$");
+    private static final Pattern OF_WEATHER = Pattern.compile("(?:^|_)(?:environment|outside|outdoor|sea|weather)");
+    /** Behind the quantity, these say that it is no measurement, where an unknown word may be a place. */
+    private static final Pattern SETTING = Pattern.compile("wait|time|timer|duration|control|ctrl|fan|relay|switch|state|on|off|sensors"
+            + "|sensitivity");
     /** The ranks of titles: a {@code t} beside a humidity, {@code Box temp}, {@code Temperatur} and {@code current_temp}. */
     private static final int LETTER = 0;
     private static final int PLACED = 1;
@@ -114,9 +118,13 @@ final class MainColumns {
         List<Offer> offers = new ArrayList<>();
         for (NamedField each : fields) {
             Offer offer = each.meaning().unit() != null ? byName(each, isRelay) : byTitle(id, each, fields, wanted);
-            if (offer != null && !(isTyre && offer.unit.quantity() == Quantity.PRESSURE) && !mayBeKelvin(id, offer, fields)) {
+            if (offer != null && !(isTyre && offer.unit.quantity() == Quantity.PRESSURE)) {
                 offers.add(offer);
             }
+        }
+        for (Offer doubted : offers.stream().filter(each -> mayBeKelvin(id, each, fields)).toList()) {
+            // A weaker one would have the column only until this one is cooler.
+            offers.removeIf(each -> each.equals(doubted) || each.unit.quantity() == Quantity.TEMPERATURE && doubted.beats(each));
         }
         return offers;
     }
@@ -128,13 +136,19 @@ final class MainColumns {
                 || chosen.containsKey(new Slot(id, Quantity.TEMPERATURE)) || !Numbers.isNumber(text) || Double.parseDouble(text) > 1e9
                 || !KELVINS.holds(BigDecimal.valueOf(Double.parseDouble(text)))
                 || !offer.unit.equals(Quantities.unit(offer.field, offer.unit, fields))
-                || fields.stream().map(NamedField::meaning).noneMatch(each -> OF_WEATHER.matcher(each.name()).find()
-                        || each.unit() != null && each.unit().quantity() == Quantity.HUMIDITY)) {
+                || fields.stream().noneMatch(each -> isOfWeather(each, offer)) || kept.hasMain(id, Quantity.TEMPERATURE)) {
             return false;
         }
         omissions.sayOnce(offer.name(), () -> offer.field.asSent() + " may be in kelvin, and is an extra field; map=" + offer.name()
                 + ":temperature_k or :temperature_c says which it is");
         return true;
+    }
+
+    private static boolean isOfWeather(NamedField field, Offer offer) {
+        Meaning meaning = field.meaning();
+        String about = field.field().name().equalsIgnoreCase("source") ? FieldNames.of(field.text()) : offer.name();
+        return OF_WEATHER.matcher(about).find() || meaning.name().equals("pgn")
+                || meaning.unit() != null && meaning.unit().quantity() == Quantity.HUMIDITY;
     }
 
     private static Offer byName(NamedField field, boolean isRelay) {
@@ -168,7 +182,8 @@ final class MainColumns {
         }
         Unit unit = Unit.of(isT ? Quantity.TEMPERATURE : Quantity.measuring(title.quantity()), title.unit());
         // Release 0.4.0 took a part of a title for the whole. Where that has filled a column, it goes on.
-        if (!isT && !title.isUnderstood() && (!kept.hasMain(id, unit.quantity()) || kept.inFile(id).contains(name))) {
+        if (!isT && !title.isUnderstood()
+                && (title.says(SETTING) || !kept.hasMain(id, unit.quantity()) || kept.inFile(id).contains(name))) {
             return null;
         }
         return new Offer(field, unit, Reason.TITLE,
@@ -195,7 +210,7 @@ final class MainColumns {
             return byTitle(slot, best, isNew, offers, fields, wanted);
         }
         if (before == null ? !wanted.names().isEmpty() : before.reason == Reason.TITLE && !before.name.isEmpty()) {
-            kept.choose(slot.sensor, slot.quantity.column, Map.of(), slot.quantity.column + " has a field of its own name");
+            displace(slot, slot.quantity == Quantity.TEMPERATURE && wanted.names().isEmpty());
         }
         if (best.reason == Reason.NAME) {
             if (before == null || before.reason != Reason.INNER_NAME && !before.name.isEmpty()) {
@@ -206,6 +221,20 @@ final class MainColumns {
             sayChosen(best);
         }
         return best;
+    }
+
+    /**
+     * A field with a plain name has taken the column of a title.
+     *
+     * @param keepsRules whether rules go on watching the titles, as rivals
+     */
+    private void displace(Slot slot, boolean keepsRules) {
+        String column = slot.quantity.column;
+        Map<String, String> left = title(slot).filter(title -> keepsRules)
+                .map(title -> new ChosenTitle(column, column, UnitOfMeasure.CELSIUS, true, title.rivals()).fields()).orElse(Map.of());
+        if (left.isEmpty() || !title(slot).orElseThrow().name().equals(column)) {
+            kept.choose(slot.sensor, column, left, column + " has a field of its own name");
+        }
     }
 
     private Offer byTitle(Slot slot, Offer best, boolean isNew, List<Offer> offers, List<NamedField> fields, FieldRules wanted) {
@@ -241,14 +270,19 @@ final class MainColumns {
     private void noteRivals(String id, List<Offer> offers, List<NamedField> fields, FieldRules wanted) {
         Slot slot = new Slot(id, Quantity.TEMPERATURE);
         Chosen main = chosen.get(slot);
-        boolean mayHave = main == null ? offers.stream().anyMatch(each -> each.reason == Reason.TITLE) : main.reason == Reason.TITLE
-                && !main.name.isEmpty();
-        ChosenTitle title = mayHave ? title(slot).filter(ChosenTitle::hasPlace).orElse(null) : null;
+        boolean hasTitle = main != null && main.reason == Reason.TITLE && !main.name.isEmpty();
+        boolean isOffered = offers.stream().anyMatch(each -> each.reason == Reason.TITLE);
+        if (isOffered && main != null && !hasTitle && title(slot).filter(old -> !KeptColumns.isInOptions(wanted, old.name())).isPresent()) {
+            displace(slot, true); // the plain name was the first after a start, when nothing had asked the logbook
+        }
+        ChosenTitle title = hasTitle || isOffered ? title(slot).filter(ChosenTitle::hasPlace).orElse(null) : null;
         if (title == null) {
             return;
         }
         Set<String> rivals = new TreeSet<>(title.rivals());
-        rivals.removeIf(name -> KeptColumns.isInOptions(wanted, name) || KeptColumns.isInOptions(wanted, name.replaceFirst("_c$", "")));
+        Predicate<String> isSettled = name -> KeptColumns.isInOptions(wanted, name)
+                || KeptColumns.isInOptions(wanted, name.replaceFirst("_c$", ""));
+        rivals.removeIf(isSettled);
         for (Offer each : offers) {
             Unit unit = each.unit.quantity() == slot.quantity ? Quantities.unit(each.field, each.unit, fields) : null;
             if (each.reason != Reason.TITLE || each.rank == LETTER || unit == null || each.name().equals(title.name())) {
@@ -256,10 +290,11 @@ final class MainColumns {
             }
             boolean isConverted = !each.unit.said() && !unit.isOurs();
             String column = isConverted ? FieldNames.of(each.name() + "_c") : each.name();
-            if (ColumnMeaning.of(column).isTemperature() && rivals.size() < MOST_RIVALS
+            if (ColumnMeaning.of(column).isTemperature() && rivals.size() < MOST_RIVALS && !isSettled.test(column)
                     && !(isConverted && kept.has(id, wanted, each.name())) && rivals.add(column)) {
                 omissions.say(each.field.asSent() + " has the same claim to temperature_c as " + title.name() + ", so rules watch both;"
-                        + " map=" + title.name() + ":temperature_" + title.unit().ending() + " chooses one");
+                        + " map=" + (title.name().equals(title.column()) ? each.name() + ":NAME ends that"
+                                : title.name() + ":temperature_" + title.unit().ending() + " chooses one"));
             }
         }
         if (!title.rivals().equals(List.copyOf(rivals))) {

@@ -77,6 +77,7 @@ final class NamedFields {
     private final SensorOptions options;
     private final boolean hasRules;
     private final NamedIds ids;
+    private final SignalKIds vessels;
     private final Omissions omissions;
     private final Quantities quantities;
     private final KeptColumns kept;
@@ -99,6 +100,7 @@ final class NamedFields {
         this.omissions = new Omissions(remarks.info());
         this.kept = new KeptColumns(former, options.choices());
         this.ids = new NamedIds(own, former.own(own), needsId, remarks.warn(), kept);
+        this.vessels = new SignalKIds(ids, kept);
         this.quantities = new Quantities(omissions, meanings, kept, new MainColumns(kept, omissions, this::linesOf));
     }
 
@@ -240,11 +242,13 @@ final class NamedFields {
         List<Reading> readings = new ArrayList<>(1);
         List<JsonPart> parts = message.parts(whole -> staysWhole(sender(named(whole, rules(own)))), now);
         boolean isOfOne = parts.stream().map(JsonPart::origin).filter(Objects::nonNull).distinct().count() == 1;
+        if (parts.size() > 1 && parts.get(0).vessel() != null) { // so that two sources in one delta are known to be two instruments
+            parts.forEach(part -> id(part, named(part.fields(), rules(own)), isOfOne));
+        }
         for (JsonPart part : parts) {
             List<NamedField> named = named(part.fields(), rules(own));
-            String device = part.origin() == null ? sender(named) : ids.ofPart(sender(named), forced != null, part.origin(), isOfOne);
-            String id = part.source() == null || part.source().isEmpty() ? device : ids.ofSource(device, part.source(), named);
-            if (part.source() != null) {
+            String id = id(part, named, isOfOne);
+            if (part.vessel() != null) {
                 omissions.sayOnce("Signal K", () -> Texts.shown(line) + " is read as Signal K, whose kelvins and ratios are converted;"
                         + " map= gives a value another column");
             }
@@ -254,6 +258,11 @@ final class NamedFields {
             }
         }
         return readings;
+    }
+
+    private String id(JsonPart part, List<NamedField> fields, boolean isOfOne) {
+        return part.vessel() != null ? vessels.of(sender(fields), forced != null, part, fields)
+                : part.origin() == null ? sender(fields) : ids.ofPart(sender(fields), forced != null, part.origin(), isOfOne);
     }
 
     private String sender(List<NamedField> fields) {

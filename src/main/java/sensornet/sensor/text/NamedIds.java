@@ -3,6 +3,7 @@ package sensornet.sensor.text;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -35,10 +36,8 @@ final class NamedIds {
     private static final Set<String> MAYBE = Set.of("room", "location", "probe", "sensor", "raum", "standort", "station", "node");
     /** Parts of an id that name nothing by themselves. */
     private static final Set<String> NUMBERS = Set.of("id", "rid", "channel");
-    /** Inside an object these may change with each message. */
-    private static final Set<String> VAGUE = Set.of("id", "address", "addr", "location", "standort");
     private static final Pattern WRAPPERS = Pattern.compile("(?i)(?:(?:context|data|fields|payload|body|params|values?|readings?|state"
-            + "|measurements?|message|object|attributes|properties|meta(?:data)?|header|(?:device|sensor|tag|node)(?:_?info)?|info)\\.)+");
+            + "|result|measurements?|message|object|attributes|properties|meta(?:data)?|header|(?:device|sensor|tag|node)(?:_?info)?|info)\\.)+");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     private final String own;
@@ -80,24 +79,34 @@ final class NamedIds {
         String inner = "";
         for (NamedField each : fields) {
             serial = serial == null && each.meaning().kind() == Meaning.Kind.SERIAL && !each.isNothing() ? each : serial;
-            inner = isInnerId(each) ? inner + '-' + each.text() : inner;
+            inner = isInnerId(each, fields) ? inner + '-' + each.text() : inner;
         }
         return serial == null && inner.isEmpty() || id.isEmpty() || !isShared(fields) ? id
                 : continued.ofDevice(of(id + (serial == null ? inner : '-' + serial.text())), id);
     }
 
     /** Whether it names the device inside an object that only wraps the message. The address of a network or a gateway does not. */
-    private static boolean isInnerId(NamedField field) {
-        if (!field.meaning().inner() || field.meaning().kind() != Meaning.Kind.QUANTITY || field.isNothing()
-                || !WRAPPERS.matcher(field.object()).matches()) {
+    private static boolean isInnerId(NamedField field, List<NamedField> fields) {
+        if (field.meaning().kind() != Meaning.Kind.QUANTITY || field.isNothing()
+                || !(field.meaning().inner() ? WRAPPERS.matcher(field.object()).matches() : field.meaning().name().equals("instance"))) {
             return false;
         }
         String name = JsonNames.plain(field.field().name());
-        if (VAGUE.contains(name)) {
-            return JsonPart.Origin.of(field.text()).isAddress();
-        }
-        return name.equals("instance") || (name.equals("name") || JsonNames.isId(field.field().name()) && !Meaning.ID_PARTS.contains(name))
-                && !(Numbers.isNumber(field.text()) && (MAYBE.contains(name) || name.equals("sn")));
+        return switch (name) {
+            case "instance" -> field.text().length() <= 3 && NUMBER.matcher(field.text()).matches();
+            case "address", "addr" -> JsonPart.Origin.of(field.text()).isAddress();
+            // These may also be of the message, or of what the device is doing.
+            case "id", "channel" -> field.text().length() == 1 && isBesideValue(field, fields);
+            case "name", "uid", "uniqueid" -> isBesideValue(field, fields);
+            case "location", "standort" -> false;
+            default -> JsonNames.isId(field.field().name()) && !Meaning.ID_PARTS.contains(name)
+                    && !(Numbers.isNumber(field.text()) && (MAYBE.contains(name) || name.equals("sn")));
+        };
+    }
+
+    private static boolean isBesideValue(NamedField field, List<NamedField> fields) {
+        return !field.object().toLowerCase(Locale.ROOT).endsWith("state.")
+                && fields.stream().anyMatch(each -> each.meaning().unit() != null && each.object().equals(field.object()));
     }
 
     /** Whether several devices can have the id that these fields make. */
@@ -123,14 +132,6 @@ final class NamedIds {
         boolean isSender = isAlone && kept.choice(id, "id").isEmpty() && !kept.record().recorded().test(id)
                 && kept.first(ownId, "device", id).equals(id);
         return kept.first(id, "id", isSender ? ownId : id);
-    }
-
-    /** Two instruments may give the same path. The first keeps the id, and each other one is a sensor of its own. */
-    String ofSource(String id, String source, List<NamedField> fields) {
-        String instrument = checked(source);
-        return fields.stream().filter(each -> each.meaning().kind() == Meaning.Kind.QUANTITY)
-                .allMatch(each -> kept.first(id, "source of " + each.meaning().name(), instrument).equals(instrument)) ? id
-                : of(id + '-' + source);
     }
 
     private String withoutSerial(List<NamedField> fields) {
@@ -266,7 +267,7 @@ final class NamedIds {
         return topic.indexOf('.') < 0 ? topic.replace('/', '.') : topic;
     }
 
-    private static String checked(String name) {
+    static String checked(String name) {
         return SensorIds.isValid(name) && Character.isLetterOrDigit(name.charAt(name.length() - 1)) ? name : checked(name, SensorIds.safe(name));
     }
 

@@ -41,6 +41,8 @@ final class Quantities {
     private static final Pattern QUOTED = Pattern.compile("[-+]?(?:0|[1-9]\\d{0,8})(?:\\.\\d{1,12})?");
     /** A number, and perhaps its unit, such as {@code 21.5 °C}. A comma before three digits may be one between thousands. */
     private static final Pattern WITH_UNIT = Pattern.compile("([-+]?\\d{1,9}(?:\\.\\d{1,12}|,\\d{1,2})?) ?([^\\d\\s.,].{0,9})?");
+    private static final Pattern SETTINGS = Pattern.compile("(?i)display|setting");
+    private static final Pattern LINK = Pattern.compile("(?i)linkquality|lqi");
     private static final Set<String> NO_NUMBERS = Set.of("null", "nan", "-nan", "none", "unavailable", "unknown", "n/a", "na", "-", "--");
 
     private final Omissions omissions;
@@ -157,7 +159,7 @@ final class Quantities {
         }
         for (NamedField each : fields) {
             boolean isOfAny = each.meaning().saysUnit();
-            if ((isOfAny ? value.object().startsWith(each.object()) : isUnitOf(unit.quantity(), each)) && !isOfDisplay(each, fields)) {
+            if (isOfAny ? value.object().startsWith(each.object()) : isUnitOf(unit.quantity(), each) && !isOfDisplay(each, value, fields)) {
                 String said = Unit.word(each.text());
                 Unit other = said.isEmpty() ? null : Unit.said(unit.quantity(), said);
                 if (other != null || !isOfAny && !said.isEmpty()) {
@@ -168,10 +170,13 @@ final class Quantities {
         return unit;
     }
 
-    /** Zigbee's values are always in °C, whatever a device is set to show. */
-    private static boolean isOfDisplay(NamedField unit, List<NamedField> fields) {
-        return unit.object().toLowerCase(Locale.ROOT).contains("display") || fields.stream().anyMatch(each -> each.field().name()
-                .equalsIgnoreCase("linkquality") || each.field().path().equals("topic") && each.text().contains("zigbee2mqtt"));
+    /** Zigbee's values are always in °C, whatever a device is set to show. Without its link quality, Zigbee2MQTT's spelling tells it. */
+    private static boolean isOfDisplay(NamedField unit, NamedField value, List<NamedField> fields) {
+        boolean isSpelled = unit.field().path().startsWith("temperature_unit") && unit.text().equals("fahrenheit");
+        return !value.object().startsWith(unit.object()) && SETTINGS.matcher(unit.object()).find()
+                || fields.stream().anyMatch(each -> LINK.matcher(each.field().name()).matches()
+                        || isSpelled && each.field().path().equals("battery")
+                        || each.field().path().equals("topic") && each.text().contains("zigbee2mqtt"));
     }
 
     private static boolean isUnitOf(Quantity quantity, NamedField field) {

@@ -7,17 +7,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import sensornet.catalog.LiveCatalog;
+import sensornet.feed.CommittedReading;
 import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.internal.choice.FirstChoices;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.sensor.Measuring;
 import sensornet.sensor.source.FormerIds;
+import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorOptions;
 
 class KeptColumnsTest {
+    private static final String UUID = "vessels.urn:mrn:signalk:uuid:c0d79334-4e25-4245-8892-54e8ccc8021";
+    private static final String MMSI = "vessels.urn:mrn:imo:mmsi:23000000";
+
     private final MemoryLogbooks group = new MemoryLogbooks(() -> 0);
     private final Logbook logbook = group.host("a");
 
@@ -50,5 +57,110 @@ class KeptColumnsTest {
 
         assertEquals("2", start(FormerIds.NONE, () -> true, "map=bed_temp_c:temperature_c").reading("Bed temp: 2 C").temperature());
         assertEquals(Map.of(), FirstChoices.titles(logbook));
+    }
+
+    private StdinParser start(String... options) {
+        return start(FormerIds.NONE, () -> true, options);
+    }
+
+    private static String sensor(StdinParser parser, String context, String source, String path) {
+        return parser.reading("{\"context\":\"" + context + "\",\"updates\":[{\"$source\":\"" + source + "\",\"values\":[{\"path\":\""
+                + path + "\",\"value\":270}]}]}").sensor();
+    }
+
+    private static String water(StdinParser parser, String context, String source) {
+        return sensor(parser, context, source, "environment.water.temperature");
+    }
+
+    @Test
+    void otherVesselsCostNoChoice() {
+        assertEquals("own-230000001-navigation", sensor(start(), MMSI + 1, "ais.AI", "navigation.headingTrue"));
+        assertEquals(List.of(), logbook.all(FirstChoices.KIND));
+    }
+
+    @Test
+    void theFirstVesselWithAUuidIsOursAlsoAfterARestart() {
+        assertEquals("own-water", water(start(), UUID + 1, "a"));
+        StdinParser again = start();
+        assertEquals("own-c0d79334-4e25-4245-8892-54e8ccc80212-water", water(again, UUID + 2, "a"));
+        assertEquals("own-water", water(again, UUID + 1, "a"));
+    }
+
+    @Test
+    void aVesselWithAnMmsiContinuesItsThermometerAndNoOtherDoes() {
+        StdinParser parser = start(new FormerIds(Set.of("own-water", "own-navigation")::contains, null), () -> true);
+        assertEquals("own-230000002-navigation", sensor(parser, MMSI + 2, "ais.AI", "navigation.headingTrue"));
+        assertEquals("own-water", water(parser, MMSI + 1, "a"));
+        assertEquals("own-230000002-water", water(parser, MMSI + 2, "a"));
+    }
+
+    @Test
+    void aSourceIsASensorOfItsOwnOnlyIfAnEarlierOneGoesOn() {
+        StdinParser parser = start();
+        assertEquals(List.of("own-water", "own-water", "own-water", "own-water", "own-water-c", "own-water"),
+                Stream.of("a", "b", "c", "b", "c", "b").map(source -> water(parser, "vessels.self", source)).toList());
+        StdinParser again = start(new FormerIds(id -> true, null, id -> Set.of(),
+                id -> id.endsWith("-c") ? Set.of(Quantity.TEMPERATURE) : Set.of()), () -> true);
+        assertEquals(List.of("own-water-c", "own-water"), Stream.of("c", "b").map(source -> water(again, "vessels.self", source)).toList());
+    }
+
+    @Test
+    void titlesAndIdsHaveALimitEach() {
+        FirstChoices choices = new FirstChoices();
+        choices.follow(logbook, () -> true);
+        for (String subject : List.of("id", "temperature_c")) {
+            for (int i = 0; i < 2010; i++) {
+                choices.put("s" + i, subject, Map.of("first", "x"), "chosen");
+            }
+        }
+        assertEquals(List.of(1000L, 2000L), Stream.of(" id", " temperature_c")
+                .map(subject -> logbook.all(FirstChoices.KIND).stream().filter(event -> event.key().endsWith(subject)).count()).toList());
+    }
+
+    @Test
+    void aTitleThatLosesItsColumnToAPlainNameIsStillWatched() {
+        for (String id : List.of("running", "restarted")) {
+            StdinParser first = start();
+            first.reading("{\"name\":\"" + id + "\",\"freezer_temp\":-19}");
+            StdinParser parser = id.equals("running") ? first : start();
+            parser.reading("{\"name\":\"" + id + "\",\"temp\":-22}");
+            for (StdinParser each : List.of(parser, start())) {
+                assertEquals(Map.of("freezer_temp", "-3"), each.reading("{\"name\":\"" + id + "\",\"freezer_temp\":-3}").further());
+                LiveCatalog catalog = LiveCatalog.following(logbook, stopped -> { });
+                assertEquals(List.of("freezer_temp"), catalog.rivals(id, "temperature_c"), id);
+                assertEquals(Map.of(), catalog.get().titles(List.of(id)), "temp is not found as freezer_temp");
+            }
+        }
+    }
+
+    @Test
+    void aPartOfATitleThatHasAColumnIsNoRival() {
+        start(new FormerIds(id -> true, null, id -> Set.of("temp_lid"), id -> Set.of(Quantity.TEMPERATURE)), () -> true)
+                .reading("{\"freezer_temp\":-19,\"temp_lid\":30}");
+        assertEquals(List.of(), FirstChoices.titles(logbook).get("own").get(0).rivals());
+    }
+
+    @Test
+    void aRivalIsWrittenOnce() {
+        StdinParser parser = start();
+        parser.reading("Box temp: 16 C");
+        parser.reading("Bed temp: 2 C");
+        Object written = logbook.all(FirstChoices.KIND);
+        parser.reading("Bed temp: 3 C");
+        assertEquals(written, logbook.all(FirstChoices.KIND));
+    }
+
+    @Test
+    void aRivalInAnOptionIsNotToldWithEachMessage() {
+        assertEquals(List.of(), Fed.follow("Box temp: 16.5 C\n" + "{\"bed_temp_c\":2}\n".repeat(3), "drop=bed_temp").said().stream()
+                .filter(line -> line.contains("same claim")).toList());
+    }
+
+    @Test
+    void aRuleOnTheNameOfATitleJudgesItsUnit() {
+        String celsius = start().reading("{\"freezer_temp_f\":5}").temperature();
+        CommittedReading reading = new CommittedReading(1, "own", "2026-03-01T06:00:00Z",
+                List.of(new CommittedReading.Value("temperature_c", celsius)), "a/1", 1);
+        assertEquals(5, LiveCatalog.following(logbook, stopped -> { }).value(reading, "freezer_temp_f"));
     }
 }
