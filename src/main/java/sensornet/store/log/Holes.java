@@ -71,7 +71,7 @@ final class Holes {
             holes.close(soundEnd, committed);
         }
         holes.passBack(after);
-        holes.end = holes.damagedAt >= 0 ? holes.damagedAt : lines.nextOffset();
+        holes.end = soundEnd;
         return holes;
     }
 

@@ -139,6 +139,14 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
+    void aDamagedLastRunBeforeATornLineComesBack() throws IOException {
+        record(19, UNSEALED);
+        f.disk.put(Journal.NAME, (f.text(Journal.NAME) + "torn").getBytes(StandardCharsets.US_ASCII));
+        harm(Harm.BIT, Journal.NAME, f.text(Journal.NAME).lastIndexOf("|2026"), new Random(1));
+        assertEquals(sound.hash(), f.reopen().log().hash());
+    }
+
+    @Test
     void missingFilesComeBack() throws IOException {
         record(3, 3_000);
         List<SealedFiles.Part> parts = parts();
