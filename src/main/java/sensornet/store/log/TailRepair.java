@@ -83,7 +83,7 @@ final class TailRepair {
                 followsRow = found[i] != null;
             }
             next = rows.following();
-            followsRow &= next == behind;
+            followsRow = followsRow && next == behind;
         }
         return believed.toArray(byte[][]::new);
     }
