@@ -80,7 +80,9 @@ class FirstChoicesIT {
         send(again, "frame", "Box temp: 16 C");
         send(again, "frame", "Bed temp: -2.5 C");
         awaitAlarms(again, "frame");
-        assertFalse(HttpIT.get(again.peer(), "/readings?sensor=frame&quantity=temperature_c").contains("2.5"), "the column is the box's");
+        String column = HttpIT.get(again.peer(), "/readings?sensor=frame&quantity=temperature_c");
+        assertTrue(column.contains("16.5"), column);
+        assertFalse(column.matches("(?s).*\\D2\\.5.*"), "the column is the box's: " + column); // not the seconds of a time, as in 12.5
         again.peer().awaitLogged("has the same claim to temperature_c");
         List<String> said = Stream.of("frame above 40", "frame box_temp_c above 50").map(rule -> Jar.run("alarm", "add", rule, "--peer",
                 again.peer().httpAddress(), "--data-dir", again.peer().dataDir().toString()).out()).toList();
