@@ -2,23 +2,53 @@ package sensornet.alarm;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.quantity.WatchedColumns;
 import sensornet.internal.rules.RuleSuggestion;
 
-/** Searches one sensor's temperatures of the last month for the tightest rule that would not have rung. */
+/**
+ * Proposes a rule from one sensor's temperatures of the last month. The limit keeps a margin outside the usual band, and the delay outlasts
+ * the usual peaks beyond it. The tightest rule that fits the past would ring at the first day that differs.
+ */
 final class LimitSearch {
     private static final long PAST_MS = 30 * Spans.DAY;
     /** Less does not show the defrosting and the doors of a usual day. */
     private static final long LEAST_MS = 2 * Spans.DAY - Spans.HOUR;
     private static final int LEAST_SLOTS = 48;
-    private static final List<Long> DELAYS_MIN = List.of(10L, 20L, 30L, 60L);
+    /** Less may lack a weekend, a delivery or a rare defrost. */
+    private static final long TRUSTED_MS = 7 * Spans.DAY - Spans.HOUR;
+    /** A gap counts as history up to this length. */
+    private static final long GAP_MS = 6 * Spans.HOUR;
+    private static final List<Long> DELAYS_MIN = List.of(30L, 45L, 60L, 90L, 120L);
+    /** A usual peak may take this share of the delay, since the next one may be longer. */
+    private static final double PEAK_SHARE = 0.75;
+    /** What lasts longer is no peak that the longest delay could wait for. */
+    private static final long LONGEST_PEAK_MIN = 90;
+    /** Added to the least delay after a short history, which may lack a defrost. Real ones took up to 62 minutes. */
+    private static final long UNSEEN_PEAK_MIN = 30;
     private static final long MOST_DEGREES = 1_000_000;
+
+    /** What a sensor's median says about its place. A fridge has little room for a margin, and a room drifts with the weather. */
+    private enum Place {
+        DEEP_FREEZER(-50, 8, 60), FREEZER(-5, 3, 60), FRIDGE(10, 2, 30), ROOM(34, 5, 30), INCUBATOR(Double.POSITIVE_INFINITY, 2, 30);
+
+        final double belowC;
+        final double marginC;
+        final long leastDelayMin;
+
+        Place(double belowC, double marginC, long leastDelayMin) {
+            this.belowC = belowC;
+            this.marginC = marginC;
+            this.leastDelayMin = leastDelayMin;
+        }
+    }
 
     /** The readings of one minute, which bounds memory. Taking its worst for all of it can only widen a limit. */
     private record Slot(long from, long to, double min, double max, double last) {
@@ -65,24 +95,45 @@ final class LimitSearch {
         if (all.isEmpty()) {
             return new RuleSuggestion(id, name, null, name + " has no temperature: write its rule yourself.");
         }
-        LongSummaryStatistics times = all.stream().mapToLong(Slot::from).summaryStatistics();
-        long span = times.getMax() - times.getMin();
-        if (span < LEAST_MS || all.size() < LEAST_SLOTS) {
+        long[] times = all.stream().mapToLong(Slot::from).sorted().toArray();
+        if (times[times.length - 1] - times[0] < LEAST_MS || all.size() < LEAST_SLOTS) {
             return new RuleSuggestion(id, name, null, name + " has too little history: it needs 2 days and " + LEAST_SLOTS
                     + " readings. Ask again later, or import its logger's file.");
         }
-        long min = (long) Math.floor(all.stream().mapToDouble(Slot::min).min().orElseThrow());
-        long max = (long) Math.ceil(all.stream().mapToDouble(Slot::max).max().orElseThrow());
-        List<Long> highs = DELAYS_MIN.stream().map(each -> least(min, max, high -> isQuiet(min, high, each))).toList();
-        long high = Collections.min(highs);
-        long delay = DELAYS_MIN.get(highs.indexOf(high));
-        long low = -least(-high, -min, negated -> isQuiet(-negated, high, delay));
-        String unit = scale == TemperatureScale.F ? "F" : "";
+        return propose(IntStream.range(1, times.length).mapToLong(i -> Math.min(GAP_MS, times[i] - times[i - 1])).sum(),
+                (long) Math.floor(all.stream().mapToDouble(Slot::min).min().orElseThrow()),
+                (long) Math.ceil(all.stream().mapToDouble(Slot::max).max().orElseThrow()));
+    }
+
+    private RuleSuggestion propose(long historyMs, long min, long max) {
+        // Of one probe, since two may sit in different places. Quartiles, since defrosts, doors and a thaw hardly move them.
+        double[] sorted = Collections.max(series, Comparator.comparingInt(List::size)).stream().mapToDouble(Slot::last).sorted().toArray();
+        double lower = sorted[sorted.length / 4];
+        double upper = sorted[sorted.length * 3 / 4];
+        Place place = Stream.of(Place.values()).filter(each -> sorted[sorted.length / 2] < meaning.shown(each.belowC, scale))
+                .findFirst().orElseThrow();
+        // An appliance that stays out of its band about once a week or less had a trouble. To learn that would hide the next one.
+        long troubles = place == Place.ROOM ? 0 : 1 + historyMs / TRUSTED_MS;
+        long top = least((long) Math.ceil(upper), max, high -> excursions(min, high, LONGEST_PEAK_MIN) <= troubles);
+        long bottom = -least((long) -Math.floor(lower), -min, negated -> excursions(-negated, max, LONGEST_PEAK_MIN) <= troubles);
+        long freezing = Math.round(meaning.shown(0, scale));
+        long margin = Math.round(Math.max(meaning.shown(place.marginC, scale) - freezing, upper - lower));
+        long high = top + margin;
         // What is never frozen must not freeze either.
-        String limits = low >= meaning.shown(0, scale) ? "outside " + low + unit + ".." + high + unit : "above " + high + unit;
+        boolean hasLow = bottom >= freezing;
+        long low = hasLow ? Math.max(freezing, bottom - margin) : min;
+        boolean isTrusted = historyMs >= TRUSTED_MS;
+        long leastDelay = place.leastDelayMin + (isTrusted ? 0 : UNSEEN_PEAK_MIN);
+        long lasting = excursions(low, high, LONGEST_PEAK_MIN);
+        long delay = DELAYS_MIN.stream().filter(each -> each >= leastDelay && excursions(low, high, (long) (each * PEAK_SHARE)) <= lasting)
+                .findFirst().orElse(Collections.max(DELAYS_MIN));
+        String unit = scale == TemperatureScale.F ? "F" : "";
+        String limits = (hasLow ? "outside " + low + unit + ".." : "above ") + high + unit;
         return new RuleSuggestion(id, name, new Selector(name.contains("*") ? id : name) + " " + limits + " for " + delay + "m",
-                name + " was between " + min + " and " + max + " " + meaning.symbol(scale) + " for " + Spans.words(span)
-                        + ", and this rule would not have rung.");
+                name + " was between " + min + " and " + max + " " + meaning.symbol(scale) + " for " + Spans.words(historyMs)
+                        + (excursions(low, high, delay) == 0 ? ", and this rule would not have rung."
+                                : ". This rule would have rung, since not all of that looks healthy: alarm try shows when.")
+                        + (isTrusted ? "" : " That history is too short to trust: ask again when it has a week."));
     }
 
     /** The least number for which it holds. It does for {@code most}. */
@@ -100,22 +151,21 @@ final class LimitSearch {
         return high;
     }
 
-    /** A series that ends bad would ring as soon as the rule is added. */
-    private boolean isQuiet(double low, double high, long delayMin) {
+    /** How often the history broke such a rule. */
+    private long excursions(double low, double high, long delayMin) {
         Condition.Limits limits = new Condition.Limits(low, high, low, high);
+        Rule rule = new Rule("", new Selector(id), Rule.TEMPERATURE, limits, delayMin * Spans.MINUTE, null, null);
+        long count = 0;
         for (List<Slot> slots : series) {
-            Streak streak = new Streak(new Rule("", new Selector(id), Rule.TEMPERATURE, limits, delayMin * Spans.MINUTE, null, null));
+            Streak streak = new Streak(rule);
             for (Slot slot : slots) {
-                if (streak.take(sample(slot.from(), limits.worse(slot.min(), slot.max()))) != null
-                        || slot.to() > slot.from() && streak.take(sample(slot.to(), slot.last())) != null) {
-                    return false;
-                }
+                count += streak.take(sample(slot.from(), limits.worse(slot.min(), slot.max()))) == null ? 0 : 1;
+                count += slot.to() == slot.from() || streak.take(sample(slot.to(), slot.last())) == null ? 0 : 1;
             }
-            if (streak.present() != null) {
-                return false;
-            }
+            Excursion open = streak.present();
+            count += open != null && open.last().time() - open.since() >= open.neededMs() ? 1 : 0;
         }
-        return true;
+        return count;
     }
 
     private static Sample sample(long time, double value) {

@@ -48,7 +48,7 @@ public final class AlarmCommand implements Subcommand {
         add(spec, changing("edit", "Changes a rule. An open alarm goes on if it breaks the new one too.")
                 .addPositional(parameter(0, "RULE|N", "The rule in quotes, or its number in the list."))
                 .addPositional(parameter(1, "NEW_RULE", "In quotes.")));
-        add(spec, reading("suggest", "Prints the tightest round rules that would not have rung in the last month. Changes nothing.")
+        add(spec, reading("suggest", "Prints rules with a margin around the last month's usual temperatures. Changes nothing.")
                 .addPositional(PositionalParamSpec.builder().index("0").arity("0..1").type(String.class).paramLabel("SENSOR")
                         .description("An id, a name or a pattern with *. Default: all.").build()));
         add(spec, changing("remove", "Removes a rule, and ends its alarms."), "RULE|N", "The rule, or its number in the list.");
