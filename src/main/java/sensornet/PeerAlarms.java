@@ -242,13 +242,14 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     }
 
     /** Takes only exact ids of open alarms that nobody has acknowledged, and returns those. Waits for no confirmation. */
-    List<String> acknowledgeExactly(List<String> ids, String author) {
+    List<String> acknowledgeExactly(Map<String, Double> shown, String author) {
         synchronized (watcher) {
             List<String> open = watcher.board(thread.now()).alarms().stream().filter(alarm -> alarm.acknowledgement() == null)
-                    .map(alarm -> alarm.alarm().id()).filter(ids::contains).toList();
+                    .map(alarm -> alarm.alarm().id()).filter(shown::containsKey).toList();
             for (String id : open) {
                 try {
-                    new AlarmDesk(watcher).acknowledge(id, "", thread.now()).edits().forEach(edit -> logbook.append(author, edit));
+                    new AlarmDesk(watcher).acknowledge(id, "", shown.get(id), thread.now()).edits()
+                            .forEach(edit -> logbook.append(author, edit));
                 } catch (RuleException e) {
                     LOG.info("An acknowledgement by {} came too late: {}", author, e.getMessage());
                 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import sensornet.alarm.Rule;
 import sensornet.base.Counters;
@@ -62,8 +63,8 @@ final class PeerSite implements WatchedSite {
     }
 
     @Override
-    public List<String> acknowledge(List<String> ids, String by) {
-        return alarms.get().acknowledgeExactly(ids, by);
+    public List<String> acknowledge(Map<String, Double> shown, String by) {
+        return alarms.get().acknowledgeExactly(shown, by);
     }
 
     @Override
@@ -71,7 +72,7 @@ final class PeerSite implements WatchedSite {
         FindingList found = findings.get();
         List<String> lines = new ArrayList<>();
         lines.add(found.verdict() + (found.of(Finding.Severity.ALARM).isEmpty() ? " No alarm is open." : ""));
-        found.of(Finding.Severity.ALARM).forEach(alarm -> lines.add("ALARM: " + alarm.text()));
+        found.of(Finding.Severity.ALARM).stream().map(alarm -> "ALARM: " + alarm.text()).distinct().forEach(lines::add);
         found.of(Finding.Severity.TROUBLE).forEach(trouble -> lines.add(trouble.line()));
         Catalog names = catalog.get();
         TemperatureScale scale = GroupSettings.of(logbook).fahrenheit() ? TemperatureScale.F : TemperatureScale.C;

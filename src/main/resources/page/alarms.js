@@ -25,13 +25,25 @@ export async function refresh() {
 export const alarmsOf = id => board.alarms.filter(alarm => canonical(alarm.sensor) === canonical(id));
 export const alarmed = () => [...new Set(board.alarms.map(alarm => alarm.sensor).filter(id => id))];
 
+/** The value in the sentence of an alarm. */
+function shownValue(alarm) {
+  const sensor = sensorOf(alarm.sensor);
+  return (sensor ? rawValuesOf(sensor).find(([q]) => q === alarm.quantity)?.[1] : null) ?? alarm.value;
+}
+
+/** What an acknowledgement covers, however long its dialog stays open. If the tile's value is good, another probe may be the bad one. */
+function seenValue(alarm) {
+  const rule = board.rules.find(one => one.rule === alarm.rule), shown = shownValue(alarm);
+  return alarm.kind === 'limit' && rule && sideOf(rule, shown) ? shown : alarm.value;
+}
+
 /** The peer's own sentence has the value at the time of the alarm, in the group's unit, and its host's time zone. This one agrees with the tile. */
 function sentence(alarm) {
   const rule = board.rules.find(one => one.rule === alarm.rule), name = subject(alarm), quantity = alarm.quantity;
   if (alarm.sensor && ['silent', 'quiet'].includes(alarm.kind) && !rule?.quantity?.length) return `${name} has been silent since ${at(alarm.since)}.`;
   const sensor = sensorOf(alarm.sensor);
   if (alarm.kind !== 'limit' || !rule || !sensor) return alarm.text.replace(/\.?$/, '.');
-  const present = rawValuesOf(sensor).find(([q]) => q === quantity)?.[1] ?? alarm.value;
+  const present = shownValue(alarm);
   const side = v => sideOf(rule, v);
   const passed = side(present) || side(alarm.value) || 'above';
   const words = wordsOf(alarm.sensor, quantity, present);
@@ -92,17 +104,18 @@ function row(alarm) {
 const commentField = () => field('Comment (optional)', make('input', {name: 'comment', maxlength: 500, autocomplete: 'off', placeholder: 'What did you find, or do?'}));
 
 export function acknowledge(alarm) {
+  const value = seenValue(alarm);
   form({title: 'Acknowledge', about: alarm.ending ?? sentence(alarm) + ' Reminders stop. The all-clear still comes.', fields: [commentField()], action: 'Acknowledge',
-    send: ({comment}) => commit('alarms/ack', {sensor: alarm.alarm, comment})});
+    send: ({comment}) => commit('alarms/ack', {sensor: alarm.alarm, comment, value})});
 }
 
 /** One by one, since a pattern would also cover an alarm that comes while the dialog is open. */
 function acknowledgeAll() {
-  const seen = board.alarms.filter(alarm => alarm.state === 'raised'), total = seen.length;
+  const seen = board.alarms.filter(alarm => alarm.state === 'raised').map(alarm => ({...alarm, value: seenValue(alarm)})), total = seen.length;
   form({title: `Acknowledge ${total} alarms`, about: names([...new Set(seen.map(subject))], 12) + '.', fields: [commentField()], action: 'Acknowledge all',
     async send({comment}) {
       const left = seen.filter(({alarm}) => !board.alarms.some(one => one.alarm === alarm && one.state !== 'raised'));
-      for (const {alarm} of left) await tell('alarms/ack', {sensor: alarm, comment});
+      for (const {alarm, value} of left) await tell('alarms/ack', {sensor: alarm, comment, value});
       done(`Acknowledged ${total} alarms.`);
     }});
 }

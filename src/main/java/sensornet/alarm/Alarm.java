@@ -94,7 +94,8 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
         return event.field(field).matches("-?\\d{1,15}") ? Long.parseLong(event.field(field)) : 0;
     }
 
-    private static double number(LogbookEvent event, String field) {
+    /** NaN if the field is no finite number. */
+    static double number(LogbookEvent event, String field) {
         try {
             double number = Double.parseDouble(event.field(field));
             return Double.isFinite(number) ? number : Double.NaN;

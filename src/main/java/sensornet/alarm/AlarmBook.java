@@ -91,6 +91,11 @@ final class AlarmBook {
                         names));
     }
 
+    /** The event of an open alarm's newest message. Its field {@code value} is what that said; release 0.4.0 gave a reminder none. */
+    Stamped<?> lastMessage(Stamped<Alarm> open) {
+        return reminders.has(open.value().id()) ? reminders.get(open.value().id()) : open;
+    }
+
     /** Differs when the same rule is added again, or in another group. */
     String identity(Rule rule) {
         return rules.get(rule.text()).event().id().toString();

@@ -3,13 +3,14 @@ package sensornet.alarm;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.text.UserText;
 import sensornet.logbook.Edit;
@@ -61,11 +62,17 @@ public final class AlarmDesk {
     }
 
     /**
-     * If no such alarm is open, its id or a comment acknowledges the last one that has ended unseen.
+     * Covers what the newest message of each alarm said. If no such alarm is open, its id or a comment acknowledges the last one
+     * that has ended unseen.
      *
      * @param subject a sensor, a host, a pattern, {@code group}, or the id of an alarm
      */
     public Accepted acknowledge(String subject, String typedComment, Now now) throws RuleException {
+        return acknowledge(subject, typedComment, Double.NaN, now);
+    }
+
+    /** No API. The same for a person who has seen that value, on the page or in an older message; NaN if that is not known. */
+    public Accepted acknowledge(String subject, String typedComment, double shown, Now now) throws RuleException {
         String comment = UserText.line(typedComment);
         if (comment.length() > MAX_COMMENT) {
             throw new RuleException("the comment has " + comment.length() + " characters: shorten it to " + MAX_COMMENT);
@@ -88,16 +95,36 @@ public final class AlarmDesk {
             chosen = List.of(ended);
         }
         List<Edit> edits = new ArrayList<>();
+        Set<String> answers = new LinkedHashSet<>();
         for (Alarm alarm : chosen) {
+            String answer = "Acknowledged: " + alarm.text();
             if (!comment.isEmpty() || !book.acks.has(alarm.id()) // the first comment stays
                     || book.snoozes(alarm, names).findAny().isPresent()) {
                 Map<String, String> fields = alarm.fields();
                 fields.put("comment", comment);
-                fields.put(Edit.SUMMARY, "Acknowledged: " + alarm.text() + (comment.isEmpty() ? "" : " (" + comment + ")"));
+                fields.put(Edit.SUMMARY, answer + (comment.isEmpty() ? "" : " (" + comment + ")"));
+                answer += cover(alarm, shown, fields);
                 edits.add(book.acks.put(alarm.id(), fields));
             }
+            answers.add(answer);
         }
-        return new Accepted(edits, chosen.stream().map(alarm -> "Acknowledged: " + alarm.text()).collect(Collectors.joining("\n")));
+        return new Accepted(edits, String.join("\n", answers));
+    }
+
+    /** Puts the value that the person saw into the fields of an acknowledgement. Returns what the answer has to add. */
+    private String cover(Alarm present, double shown, Map<String, String> fields) {
+        Stamped<Alarm> open = book.raised.get(present.id());
+        Stamped<Rule> rule = book.rules.get(present.source().rule());
+        if (open == null || rule == null || present.source().kind() != Alarm.Kind.LIMIT) {
+            return "";
+        }
+        Stamped<?> last = book.acks.has(present.id()) ? book.acks.get(present.id()) : book.lastMessage(open);
+        double value = present.evidence().value();
+        double seen = DoubleStream.of(shown, Alarm.number(last.event(), "value"), open.value().evidence().value()).filter(Double::isFinite)
+                .findFirst().orElse(value);
+        fields.putAll(Map.of("value", Double.toString(seen), Worsening.PRESENT, Double.toString(value)));
+        return !rule.value().isWorseBy(Renewals.steps(open), value, seen) ? "" : ". You were told that it is "
+                + Sentences.at(seen, rule.value().quantity(), watcher.scale()) + ", so a new alarm follows";
     }
 
     /**

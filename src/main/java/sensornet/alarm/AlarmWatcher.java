@@ -179,7 +179,9 @@ public final class AlarmWatcher {
         refresh(now);
         boolean hasChannel = !channels.get().isEmpty();
         Assessment result = new Assessment(book, lookback.names(), zone, scale(), now);
-        new ValueCheck(tracker, result).run();
+        Renewals renewals = new Renewals(tracker, lookback, result);
+        new ValueCheck(tracker, renewals, result).run();
+        renewals.finish();
         SilenceCheck silence = new SilenceCheck(tracker, presence, result);
         silence.run();
         HostCheck hosts = new HostCheck(presence, result, hasChannel);

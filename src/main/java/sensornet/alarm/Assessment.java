@@ -22,13 +22,11 @@ final class Assessment {
     static final int MAX_OPEN_PER_RULE = 1_000;
     static final long FLAPPING_MS = 10 * Spans.MINUTE;
 
-    /** A temperature that is so many °C further out is news, after an acknowledgement and while its sensor flaps. */
-    static final long MUCH_WORSE = 5;
 
     /**
      * An alarm that takes the place of the open ones of its topic.
      *
-     * @param step by how much it must get worse to be renewed in turn; 0 for {@link #MUCH_WORSE}
+     * @param step how much worse it must get to be renewed in turn, as {@link Renewals#steps} reads it; 0 for one step
      */
     record Renewal(Alarm alarm, long step) {
     }
@@ -54,6 +52,8 @@ final class Assessment {
     final SensorNames names;
     final TemperatureScale scale;
     final Map<Topic, Alarm> findings = new LinkedHashMap<>();
+    /** By id: the open alarms that have a newer value, but no finding. */
+    final Map<String, Alarm> unsettled = new HashMap<>();
     final Map<Topic, Renewal> renewals = new LinkedHashMap<>();
     /** The sensors that have lost one of two live probes, and whose owner knows it. */
     final List<WatchedSensor> retiredTwins = new ArrayList<>();
@@ -191,6 +191,14 @@ final class Assessment {
                 && !names.selects(rule.value().subject(), source.sensor());
     }
 
+    /** An open alarm with its newest value and sentence. */
+    Alarm present(Stamped<Alarm> open) {
+        Alarm alarm = open.value();
+        Alarm newest = findings.getOrDefault(topic(alarm), unsettled.get(alarm.id()));
+        return new Alarm(alarm.id(), alarm.source(), alarm.since(), now.steady() - since(open),
+                (newest == null ? alarm : newest).evidence(), newest == null ? Sentences.inThePast(alarm.text()) : newest.text());
+    }
+
     /** When an open alarm began, in steady time. */
     long since(Stamped<Alarm> alarm) {
         return alarm.at(now) - alarm.value().lastedMs();
@@ -258,7 +266,7 @@ final class Assessment {
 
     private boolean isMuchWorse(Alarm.Evidence evidence, Alarm before) {
         Stamped<Rule> rule = book.rules.get(before.source().rule());
-        return rule != null && rule.value().isWorseBy(MUCH_WORSE, evidence.worst(), before.evidence().worst());
+        return rule != null && rule.value().isWorseBy(1, evidence.worst(), before.evidence().worst());
     }
 
     /** The steady time before which the topic gets no further all-clear. */

@@ -64,9 +64,7 @@ final class BoardBuilder {
         for (Stamped<Alarm> open : book.raised.all()) {
             Alarm alarm = open.value();
             if (!result.endings.containsKey(alarm.id()) && !book.cleared.has(alarm.id())) {
-                Alarm newest = result.findings.getOrDefault(result.topic(alarm), alarm);
-                alarms.add(listed(new Alarm(alarm.id(), alarm.source(), alarm.since(), now.steady() - result.since(open), newest.evidence(),
-                        newest.text()), Now.LONG_AGO));
+                alarms.add(listed(result.present(open), Now.LONG_AGO));
             }
         }
         result.renewals.values().forEach(renewal -> alarms.add(listed(renewal.alarm(), Now.LONG_AGO)));

@@ -103,7 +103,7 @@ final class Decisions {
             edits.add(book.raised.forget(open.event().key()));
         } else if (ending == null) {
             if (result.open(topic).get(0) == open) {
-                remind(open, result.findings.get(topic));
+                remind(open);
             }
         } else if (!ending.isRecovery() || result.isDue(result.allClearHeldUntil(topic)) && !allClear.waits(open.value().source())) {
             clear(ending.alarm(), ending.isRecovery(),
@@ -111,25 +111,25 @@ final class Decisions {
         }
     }
 
-    /** @param finding null if the newest reading is not bad, but has not cleared it either */
-    private void remind(Stamped<Alarm> open, Alarm finding) {
+    private void remind(Stamped<Alarm> open) {
         Alarm alarm = open.value();
         if (result.acknowledgement(result.topic(alarm)) != null || !result.isInForce(alarm)) {
             return;
         }
         Stamped<Long> last = book.reminders.get(alarm.id());
-        Stamped<?> told = last == null ? open : last;
+        Stamped<?> told = book.lastMessage(open);
         long snoozed = result.snoozedUntil(alarm);
         // The end of an older excursion has just switched a siren off.
         boolean wasDrowned = result.cleared(result.topic(alarm))
                 .anyMatch(other -> !other.event().field("late").isEmpty() && other.event().clock() > told.event().clock());
         if (result.isDue(snoozed > told.at(now) ? snoozed : told.at(now) + (wasDrowned ? 0 : REMINDER_MS))) {
             long number = last == null ? 1 : last.value() + 1;
-            String text = finding != null ? "Reminder: " + finding.text() : "Not cleared yet, after "
-                    + result.lasted(open, now.steady()) + ": " + alarm.text().replaceFirst(" is at ", " was at ");
-            tell(new Alarm(alarm.id(), alarm.source(), alarm.since(), 0, (finding == null ? alarm : finding).evidence(), text),
-                    Notice.State.REMINDER, number, false, false);
-            edits.add(book.reminders.put(alarm.id(), Map.of("number", Long.toString(number), Edit.SUMMARY, text)));
+            Alarm present = result.present(open);
+            String text = (result.findings.containsKey(result.topic(alarm)) ? "Reminder: "
+                    : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ") + present.text();
+            tell(present.withText(text), Notice.State.REMINDER, number, false, false);
+            edits.add(book.reminders.put(alarm.id(), Map.of("number", Long.toString(number), Edit.SUMMARY, text,
+                    "value", Double.toString(present.evidence().value()))));
         }
     }
 

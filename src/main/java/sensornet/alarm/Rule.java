@@ -19,6 +19,9 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     public static final String ANY = "";
     public static final String TEMPERATURE = "temperature_c";
     private static final long LONGEST_CLEARING_MS = 5 * 60_000;
+    /** The bounds of a temperature's step in °C: 5 suits a freezer, and 2 a fridge. */
+    private static final double MOST_DEGREES = 5;
+    private static final double LEAST_DEGREES = 2;
 
     public boolean isAboutHosts() {
         return condition instanceof Condition.Missing;
@@ -55,11 +58,35 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return new Alarm.Source(kind, text, sensor, sensor.isEmpty() ? "" : quantity, host, channel == null ? "" : channel);
     }
 
-    /** Whether a temperature is further out than another by so many °C. */
-    boolean isWorseBy(double degrees, double value, double other) {
+    /** Whether a value is further out than another by so many steps. A value within the limits counts as the limit itself. */
+    boolean isWorseBy(long steps, double value, double other) {
+        if (!(condition instanceof Condition.Limits limits) || limits.isBad(0) != limits.isBad(1) && (value == 0 || value == 1)
+                && (other == 0 || other == 1)) { // a door is open or not
+            return false;
+        }
+        double further = limits.excess(value) - Math.max(0, limits.excess(other));
+        return further > 0 && further >= steps * step(limits, value, other) * (1 - 1e-9);
+    }
+
+    /** What is a clear change under this rule, in the unit of its quantity. Without a second limit, the size of the first has to tell. */
+    private double step(Condition.Limits limits, double value, double other) {
         ColumnMeaning meaning = ColumnMeaning.of(quantity);
-        return condition instanceof Condition.Limits limits && meaning.isTemperature() && limits.excess(value) > limits.excess(other)
-                && Math.abs(meaning.toCelsius(limits.excess(value)) - meaning.toCelsius(limits.excess(other))) > degrees - 1e-9;
+        double limit = value > limits.high() ? limits.high() : limits.low();
+        double third = (limits.high() - limits.low()) / 3;
+        boolean hasRange = Double.isFinite(third) && third > 0;
+        if (meaning.isTemperature() || meaning.isCelsius()) {
+            double degree = 1 / (meaning.toCelsius(1) - meaning.toCelsius(0));
+            return Math.min(MOST_DEGREES * degree,
+                    hasRange ? third : Math.max(LEAST_DEGREES, Math.abs(meaning.toCelsius(limit)) / 3) * degree);
+        }
+        double size = Math.max(Math.abs(limit), limits.isBad(other) ? Math.abs(other) : 0);
+        double room = value > limits.high() ? 100 - limit : limit;
+        return hasRange ? third : switch (meaning.unit()) {
+            case PERCENT -> room > 0 ? Math.min(size / 5, room / 3) : size / 5;
+            case VOLT, MILLIVOLT, KILOVOLT -> size / 20; // these are never far from their usual value
+            case HECTOPASCAL, MILLIBAR, HERTZ -> size / 100;
+            default -> (size > 0 ? size : Math.abs(value)) / 5;
+        };
     }
 
     /** Whether both say the same, however they are spelled. */

@@ -119,6 +119,11 @@ public final class Sentences {
         return " was " + passed(rule, worst, scale) + when + worst(rule, worst, scale);
     }
 
+    /** The sentence of an alarm whose value is not the newest any more. */
+    static String inThePast(String text) {
+        return text.replaceFirst(" is at ", " was at ");
+    }
+
     /** What follows the sensor when its alarm clears. */
     static String recovery(Rule rule, double value, double worst, String lasted, TemperatureScale scale) {
         String at = at(value, rule, scale);

@@ -27,7 +27,7 @@ final class ToldSpans {
         boolean covers(Rule rule, Excursion excursion) {
             boolean wentOn = !Double.isNaN(worst) && excursion.isIntermittent() && excursion.last().time() - to >= rule.forMs();
             return from <= excursion.last().time() && excursion.first().time() <= to && !wentOn
-                    && !rule.isWorseBy(Assessment.MUCH_WORSE, excursion.worst(), worst);
+                    && !rule.isWorseBy(1, excursion.worst(), worst);
         }
     }
 

@@ -1,7 +1,9 @@
 package sensornet.alarm;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import sensornet.internal.series.UsualInterval;
 
@@ -18,6 +20,8 @@ final class Track {
     final Doubts doubts = new Doubts();
     final Rush rush = new Rush();
     final Trend trend = new Trend();
+    /** By the id of an acknowledged alarm. */
+    final Map<String, Worsening> worsenings = new HashMap<>(0);
     RuleSet rules;
     /** Null until the sensor gives a value. */
     Sample newest;
@@ -55,6 +59,7 @@ final class Track {
         }
         newest = sample;
         trend.take(sample);
+        worsenings.forEach((alarm, course) -> course.take(sample));
     }
 
     /** From when its silence counts; null if no value is expected of it. */

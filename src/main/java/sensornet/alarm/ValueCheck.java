@@ -17,10 +17,12 @@ final class ValueCheck {
     }
 
     private final Tracker tracker;
+    private final Renewals renewals;
     private final Assessment result;
     private final Now now;
 
-    ValueCheck(Tracker tracker, Assessment result) {
+    ValueCheck(Tracker tracker, Renewals renewals, Assessment result) {
+        this.renewals = renewals;
         this.tracker = tracker;
         this.result = result;
         this.now = result.now;
@@ -70,55 +72,17 @@ final class ValueCheck {
         Breach worst = Collections.max(breaches, Comparator.comparingDouble(breach ->
                 breach.streak().rule.condition() instanceof Condition.Limits limits ? limits.excess(breach.value()) : 0));
         List<Stamped<Alarm>> open = result.open(topic);
-        result.found(alarm(worst, open.isEmpty() ? worst.excursion().since() : result.since(open.get(0)), ""));
-        if (!open.isEmpty() && result.isDue(result.snoozedUntil(open.get(0).value()))) {
-            breaches.stream().filter(breach -> breach.due() <= now.steady() && !result.endings.containsKey(open.get(0).value().id()))
-                    .forEach(breach -> renewIfNew(topic, breach, breach == worst, breaches));
-        }
+        result.found(alarm(worst, open.isEmpty() ? worst.excursion().since() : result.since(open.get(0))));
+        renewals.review(topic, worst.streak().rule, breaches.stream().map(one -> new Renewals.Probe(one.track(), one.excursion(),
+                one.streak().beforeRelapse(), one.due() <= now.steady(), since -> alarm(one, since))).toList());
     }
 
-    /** An acknowledgement covers only what the person saw. */
-    private void renewIfNew(Topic topic, Breach breach, boolean isWorst, List<Breach> all) {
-        Stamped<Alarm> open = result.open(topic).get(0);
-        Stamped<Alarm> ack = result.acknowledgement(topic);
-        Stamped<Alarm> seen = ack != null ? ack : open;
-        Alarm.Evidence before = seen.value().evidence();
-        Excursion excursion = breach.excursion();
-        Rule rule = breach.streak().rule;
-        long step = Math.max(Assessment.MUCH_WORSE, Alarm.whole(open.event(), "step"));
-        if (seen.compare(excursion.last(), before.newest()) <= 0) {
-            return;
-        }
-        if (rule.condition() instanceof Condition.Limits limits && limits.isBad(before.value())
-                && all.stream().allMatch(each -> each.value() > limits.high() != before.value() > limits.high())
-                && (ack != null || result.isDue(open.at(now) + Assessment.FLAPPING_MS))) {
-            long since = excursion.first().time() > before.newest().time() ? excursion.since() : excursion.last().heard();
-            result.renew(alarm(breach, since, ""), "it has passed the other limit", 0);
-        } else if (ack != null && hasRelapsed(breach.streak(), ack)) {
-            result.renew(alarm(breach, excursion.since(), ""), "it had recovered, and is bad again", 0);
-        } else if (ack != null && excursion.since() > ack.at(now) && all.stream().anyMatch(other -> other != breach
-                && other.excursion().since() < excursion.since() && other.track().newest.heard() >= excursion.since())) {
-            result.renew(alarm(breach, excursion.since(), ""), "another of its probes is bad too", 0);
-        } else if (ack != null && isWorst) {
-            boolean isWorse = rule.isWorseBy(step, breach.value(), before.value());
-            if (isWorse || rule.isWorseBy(step, excursion.worst(), before.worst())) { // the peak may lie inside an upload
-                String remark = "; it was acknowledged at " + result.amount(before.value(), rule.quantity())
-                        + (isWorse ? "" : ", and has reached " + result.amount(excursion.worst(), rule.quantity()));
-                result.renew(alarm(breach, result.since(open), remark), "it has got worse", 2 * step);
-            }
-        }
-    }
-
-    private static boolean hasRelapsed(Streak streak, Stamped<Alarm> ack) {
-        return streak.beforeRelapse() != null && ack.compare(streak.beforeRelapse(), ack.value().evidence().newest()) > 0;
-    }
-
-    private Alarm alarm(Breach breach, long since, String remark) {
+    private Alarm alarm(Breach breach, long since) {
         Rule rule = breach.streak().rule;
         Track track = breach.track();
         Sample first = breach.excursion().first();
         String text = track.subject() + Sentences.breach(rule, breach.excursion(), track.newest.value(), result.scale) + " since "
-                + result.clock(since) + Sentences.trend(rule, track.trend.perHour(track.newest), result.scale) + remark;
+                + result.clock(since) + Sentences.trend(rule, track.trend.perHour(track.newest), result.scale);
         return result.alarm(rule.source(track.owner.id, ""), result.book.identity(rule) + " " + first.time() + " " + first.sequence(),
                 since, breach.excursion().evidence(), text);
     }
@@ -165,7 +129,7 @@ final class ValueCheck {
         }
         Stamped<Alarm> ack = result.acknowledgement(result.topic(open.value()));
         Sample covered = newest;
-        if (ack != null && hasRelapsed(streak, ack)) { // a whole further excursion, which is told by itself
+        if (ack != null && Renewals.hasRelapsed(streak.beforeRelapse(), ack)) { // a whole further excursion, which is told by itself
             covered = streak.beforeRelapse();
             track.doubts.add(covered.time(), newest.time(), now.steady(), 0);
         }

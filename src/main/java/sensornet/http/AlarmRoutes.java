@@ -43,7 +43,8 @@ public final class AlarmRoutes {
         front.serveChange("/alarms/ack", request -> {
             String subject = request.text("sensor");
             String comment = request.text("comment", "");
-            return routes.change(request, (desk, now) -> desk.acknowledge(subject, comment, now));
+            double shown = shown(request.text("value", "NaN"));
+            return routes.change(request, (desk, now) -> desk.acknowledge(subject, comment, shown, now));
         });
         front.serveChange("/alarms/snooze", request -> {
             String subject = request.text("sensor");
@@ -56,6 +57,14 @@ public final class AlarmRoutes {
             boolean undo = request.flag("undo");
             return routes.change(request, (desk, now) -> desk.retire(host, undo, now));
         });
+    }
+
+    private static double shown(String value) throws ChangeRefused {
+        try {
+            return Double.parseDouble(value);
+        } catch (NumberFormatException e) {
+            throw new ChangeRefused(400, "the member value must be a number: give the value that was seen, or leave it out");
+        }
     }
 
     private String put(ChangeRequest request, String old, String rule) throws IOException {

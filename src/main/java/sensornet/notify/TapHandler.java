@@ -3,6 +3,7 @@ package sensornet.notify;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,17 +65,26 @@ final class TapHandler {
     }
 
     private boolean wasSent(String alarm, State state) {
-        return logbook.get(Notice.KIND, new Notice(alarm, state, 0, "", "", "", null, 0, "", "").key()).isPresent();
+        return message(alarm, state).isPresent();
     }
 
-    /** A snooze may have lifted the acknowledgement, and a replay of the old tap must not bring it back. */
+    private Optional<Notice> message(String alarm, State state) {
+        return logbook.get(Notice.KIND, new Notice(alarm, state, 0, "", "", "", null, 0, "", "").key()).flatMap(Notice::of);
+    }
+
+    /**
+     * A button that gives no value covers that of the alarm's first message. A snooze may have lifted the acknowledgement, and a replay of
+     * the old tap must not bring it back.
+     */
     private boolean acknowledge(ButtonTap tap, String by) {
-        List<String> ids = tap.ids().stream().distinct()
-                .filter(id -> wasSent(id, State.RAISED) && !wasSent(id, State.CLEARED) && tap.timeMs() > lastTap(id)).toList();
-        if (ids.isEmpty()) {
+        Map<String, Double> shown = new HashMap<>();
+        tap.ids().stream().filter(id -> !wasSent(id, State.CLEARED) && tap.timeMs() > lastTap(id))
+                .flatMap(id -> message(id, State.RAISED).stream()).forEach(first -> shown.put(first.alarm(),
+                        tap.shown(first.alarm()).orElse(first.value() == null ? Double.NaN : first.value().doubleValue())));
+        if (shown.isEmpty()) {
             return false;
         }
-        List<String> acknowledged = site.acknowledge(ids, by);
+        List<String> acknowledged = site.acknowledge(shown, by);
         if (!acknowledged.isEmpty()) {
             logbook.append("", acknowledged.stream().map(id -> mark(id, id, tap)).toList(), outcome -> { });
         }

@@ -12,6 +12,8 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A7 and A8: what an acknowledgement covers, and when all is clear. */
 class AcknowledgedAlarmTest extends FreezerScenario {
@@ -46,6 +48,106 @@ class AcknowledgedAlarmTest extends FreezerScenario {
         ringsAnewAt(1);
         acknowledge();
         ringsAnewAt(-31);
+    }
+
+    private void lastSays(String text) {
+        assertTrue(last().text().contains(text), last().text());
+    }
+
+    @Test
+    void theCommandCoversTheNewestMessageAndAnswersWithThePresentValue() throws RuleException {
+        goesTo(6);
+        assertEquals("Acknowledged: freezer is at 6 °C, above -15 °C since 03:00. You were told that it is at -14 °C, so a new alarm"
+                + " follows", g.ask((desk, now) -> desk.acknowledge("freezer", "", now)));
+        heard("cleared", "raised");
+        lastSays("is at 6 °C, above -15 °C since 03:00; it was acknowledged at -14 °C");
+        goesTo(20);
+        after(HOUR - 10 * SECOND, "reminder");
+        acknowledge();
+        after(5 * HOUR);
+    }
+
+    @Test
+    void aPageOrAButtonCoversTheValueThatItShowed() throws RuleException {
+        goesTo(6);
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", 5.5, now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "a comment keeps that", now));
+        after(2 * HOUR);
+        ringsAnewAt(11);
+        goesTo(-31);
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", 11, now));
+        heard("cleared", "raised");
+        lastSays("below -30 °C");
+    }
+
+    @Test
+    void theAnswerHasThePresentValueWhileTheAllClearWaits() throws RuleException {
+        g.add("freezer above -15 until -18");
+        heard("raised");
+        goesTo(-16, "cleared");
+        assertEquals("Acknowledged: freezer was at -14 °C, above -15 °C since 03:00; now it is at -16 °C",
+                g.ask((desk, now) -> desk.acknowledge("freezer", "", now)));
+        goesTo(-9, "raised", "cleared", "raised");
+    }
+
+    @Test
+    void worseCountsFromTheBestValueSinceAlsoAfterATakeoverAndARestart() throws RuleException {
+        goesTo(4);
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", 4, now));
+        goesTo(-14.5);
+        goesTo(-11);
+        g.kill("a");
+        goesTo(-10);
+        restartAll();
+        heard();
+        ringsAnewAt(-9);
+        lastSays("it was acknowledged at 4 °C, and had been back at -14.5 °C");
+    }
+
+    @Test
+    void defrostPeaksRingTwiceAtMostAndAThawAfterThemStillRings() throws RuleException {
+        acknowledge();
+        for (int peak = 0; peak < 8; peak++) {
+            g.run(2 * HOUR);
+            g.reports("freezer", -2);
+            g.run(MINUTE);
+            acknowledge();
+            g.run(HOUR);
+            g.reports("freezer", -14);
+        }
+        heard("cleared", "raised", "cleared", "raised");
+        goesTo(-2);
+        after(4 * HOUR, "cleared", "raised");
+    }
+
+    @Test
+    void aPeakThatIsShorterThanForIsNoNewsUnlessItPassesWhatWasSeen() throws RuleException {
+        g.reports("vat", 4);
+        g.add("vat above -15 for 20m");
+        after(20 * MINUTE, "raised");
+        g.ask((desk, now) -> desk.acknowledge("*", "", now));
+        for (double value : List.of(-14.0, 3.0, -14.0)) {
+            g.reports("vat", value);
+            after(15 * MINUTE);
+        }
+        g.reports("vat", 3);
+        after(20 * MINUTE, "cleared", "raised");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"temperature_c, outside 2..8, 1.8, 0.5, -3", "temperature_c, below 2, 1.8, 0.5, -3", "level_cm, above 20, 22, 24, 40",
+        "level_pct, above 90, 91, 93, 100", "level_cm, above 0, 2, 2.2, 5", "co2_ppm, above 1400, 1450, 1600, 2000",
+        "battery_v, below 11.8, 11.7, 11.4, 10.5", "pressure_hpa, below 980, 979, 975, 960", "ph, outside 6.5..7.5, 7.6, 7.8, 8.2"})
+    void aStepFitsTheRule(String quantity, String condition, double seen, double near, double worse) throws RuleException {
+        g.reports("c", "vat", quantity, seen);
+        g.add("vat " + quantity + " " + condition);
+        g.ask((desk, now) -> desk.acknowledge("vat", "", now));
+        g.run(10 * SECOND);
+        g.reports("c", "vat", quantity, near);
+        heard("raised");
+        g.run(10 * SECOND);
+        g.reports("c", "vat", quantity, worse);
+        heard("cleared", "raised");
     }
 
     @Test

@@ -91,7 +91,7 @@ class ValueAlarmTest extends FreezerScenario {
         g.kill("a", "b", "c");
         g.start("a", "b", "c");
         g.run(40 * MINUTE);
-        hears("reminder: Not cleared yet, after 1 h: tank (level) was at 19 %, below 20 % since 03:00");
+        hears("reminder: Not cleared yet, after 1 h: tank (level) was at 19 %, below 20 % since 03:00; now it is at 29 %");
         g.reports("c", "tank", "level_pct", 30);
         heard("cleared");
     }

@@ -1,11 +1,13 @@
 package sensornet.internal.message;
 
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A person's answer to a message. Whoever knows the topic can make one up.
  *
- * @param ids of alarms, or the key of a summary
+ * @param ids of alarms, each perhaps followed by a {@link #word}; or the key of a summary
  * @param device empty if the service does not name it
  * @param timeMs by the service's clock
  * @param isFresh false for an old one that the service replays
@@ -32,6 +34,17 @@ public record ButtonTap(Button button, List<String> ids, String device, long tim
 
     public ButtonTap {
         ids = List.copyOf(ids);
+    }
+
+    /** The value that a reminder gave, to follow the id of its alarm. Release 0.4.0 takes it for an id that it does not know. */
+    public static String word(double value) {
+        return "-" + HexFormat.of().toHexDigits(Float.floatToIntBits((float) value));
+    }
+
+    /** Empty if the button gave no value for that alarm. */
+    public Optional<Double> shown(String alarm) {
+        return ids.stream().dropWhile(id -> !id.equals(alarm)).skip(1).findFirst().filter(next -> next.matches("-[0-9a-f]{8}"))
+                .map(next -> Double.valueOf(Float.toString(Float.intBitsToFloat(HexFormat.fromHexDigits(next, 1, next.length())))));
     }
 
     /** Reads {@link Button#body} back. */

@@ -13,6 +13,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 import sensornet.internal.message.ButtonTap;
@@ -53,7 +54,7 @@ final class Bulletin {
         }
     }
 
-    /** @param alarms those that the line stands for and that can be acknowledged */
+    /** @param alarms those that the line stands for and that can be acknowledged, as a {@link ButtonTap} has them */
     private record Line(News news, String text, List<String> alarms, SensorLabel label) {
     }
 
@@ -81,10 +82,11 @@ final class Bulletin {
     /** A summary can acknowledge the alarms of the sensors that its sentences are about. In its list, a colon follows a name. */
     Bulletin(Memo memo, Supplier<Map<String, SensorLabel>> ringing) {
         this.ringing = ringing;
-        Map<String, SensorLabel> open = memo.isSummary() ? ringing.get() : Map.of();
+        Map<String, SensorLabel> open = new LinkedHashMap<>(memo.isSummary() ? ringing.get() : Map.of());
         for (String line : memo.text().split("\n", -1)) {
             List<String> named = open.keySet().stream().filter(id -> line.contains(" " + open.get(id).name() + " ")).toList();
             lines.add(new Line(memo.isSummary() ? News.SUMMARY : News.MEMO, line, named, SensorLabel.NONE));
+            named.forEach(open::remove);
         }
         key = memo.key();
         heading = List.of(memo.title());
@@ -109,8 +111,14 @@ final class Bulletin {
             List<Notice> newest = last(open);
             State state = newest.get(0).state();
             lines.add(new Line(state == State.TEST ? News.TEST : state == State.RAISED ? News.RAISED : News.REMINDER, last(newest).text(),
-                    open.stream().map(alarm -> alarm.get(0).alarm()).toList(), label));
+                    open.stream().flatMap(alarm -> tapped(alarm.get(0).alarm(), last(newest))).toList(), label));
         }
+    }
+
+    /** The words by which a button acknowledges the alarm as that message shows it. */
+    private static Stream<String> tapped(String alarm, Notice shown) {
+        return shown.state() == State.REMINDER && shown.value() != null ? Stream.of(alarm, ButtonTap.word(shown.value().doubleValue()))
+                : Stream.of(alarm);
     }
 
     private static <T> T last(List<T> list) {
@@ -216,7 +224,7 @@ final class Bulletin {
             text.add(MessageText.more(lines.size() - shown, last(lines).text));
         }
         return new Excerpt(String.join("\n", text),
-                lines.stream().limit(shown).flatMap(line -> line.alarms.stream()).distinct().limit(ButtonTap.MAX_IDS).toList());
+                lines.stream().limit(shown).flatMap(line -> line.alarms.stream()).limit(ButtonTap.MAX_IDS).toList());
     }
 
     /** The greatest number up to {@code limit} that fits, and at least 1. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
@@ -18,6 +19,7 @@ import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
 /** Sends each memo once to each of its channels, and tells everybody who heard of an alarm who has acknowledged it. */
@@ -32,10 +34,24 @@ final class MemoDuty implements Duty {
     /** One tap may acknowledge many alarms, whose events arrive one by one. */
     private static final long GATHER_MS = 300;
 
+    /**
+     * A quiet line about an open alarm, for those who were told of it.
+     *
+     * @param version what the mark of a channel says once it has got the line
+     */
+    private record Word(String version, String line) {
+        /** Its sentence has the value at that moment. The comment moves to the front, where a phone does not cut it. */
+        static Word ofAcknowledgement(LogbookEvent event) {
+            String comment = event.field("comment").isEmpty() ? "" : " (" + event.field("comment") + ")";
+            String by = "acknowledged by " + event.author() + comment;
+            return new Word(by, "Alarm " + by + ": "
+                    + event.field(Edit.SUMMARY).replaceFirst("^Acknowledged: ", "").replaceFirst(Pattern.quote(comment) + "$", ""));
+        }
+    }
+
     private final KindReader<Memo> memoReader = new KindReader<>(Memo.KIND, Memo::of);
-    private final KindReader<String> ackReader = new KindReader<>(ACKNOWLEDGED, event -> Optional.of("acknowledged by " + event.author()
-            + (event.field("comment").isEmpty() ? "" : " (" + event.field("comment") + ")")));
-    private Map<String, Seen<String>> acks = Map.of();
+    private final KindReader<Word> ackReader = new KindReader<>(ACKNOWLEDGED, event -> Optional.of(Word.ofAcknowledgement(event)));
+    private Map<String, Seen<Word>> acks = Map.of();
     private List<Seen<Memo>> memos = List.of();
     /** By channel: what to record when the memo under way has arrived. */
     private final Map<String, List<Edit>> records = new HashMap<>();
@@ -93,10 +109,10 @@ final class MemoDuty implements Duty {
 
     private List<AlarmMessages> acknowledged(ChannelState channel, DeliveryState state, long now) {
         return acks.isEmpty() || !channel.traits.isReadByPeople() ? List.of() : state.alarms.stream().filter(alarm -> {
-            Seen<String> ack = acks.get(alarm.id());
+            Seen<Word> ack = acks.get(alarm.id());
             Seen<DoneMark> mark = state.marks.get(markKey(channel, alarm.id()));
             return ack != null && now < ack.since() + ACKNOWLEDGED_MS && !alarm.isOver() && channel.wasTold(alarm)
-                    && (mark == null || !mark.value().value().equals(ack.value()));
+                    && (mark == null || !mark.value().value().equals(ack.value().version()));
         }).toList();
     }
 
@@ -127,8 +143,8 @@ final class MemoDuty implements Duty {
 
     private Errand announce(ChannelState channel, List<AlarmMessages> alarms) {
         records.put(channel.spec.id(), alarms.stream().map(AlarmMessages::id)
-                .map(id -> new DoneMark(id, acks.get(id).value()).edit(markKey(channel, id))).toList());
-        String text = alarms.stream().map(alarm -> "Alarm " + acks.get(alarm.id()).value() + ": " + alarm.first().value().text())
+                .map(id -> new DoneMark(id, acks.get(id).value().version()).edit(markKey(channel, id))).toList());
+        String text = alarms.stream().map(alarm -> acks.get(alarm.id()).value().line()).distinct()
                 .collect(Collectors.joining("\n"));
         return new Errand.Tell(Memo.brief(Notice.digest(alarms.get(0).id() + text), "", "Acknowledged", text, channel.spec.id()));
     }

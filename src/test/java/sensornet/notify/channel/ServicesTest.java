@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static sensornet.notify.Notices.cleared;
 import static sensornet.notify.Notices.late;
+import static sensornet.notify.Notices.notice;
 import static sensornet.notify.Notices.raised;
 import static sensornet.notify.Notices.saying;
 import static sensornet.notify.Notices.sender;
@@ -19,8 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.alarm.Notice;
+import sensornet.alarm.Notice.State;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Errand;
@@ -84,6 +88,14 @@ class ServicesTest {
                 .request(IntStream.range(0, 9).mapToObj(i -> saying("a" + i, "x".repeat(220))).toList(), "");
         String buttons = call.headers.get("X-Actions");
         assertTrue(buttons.matches(".*\"http://box/\\w{58}-reply\".*\"ack a0 a1 a2 a3\".*") && !buttons.contains("secret"), buttons);
+    }
+
+    @Test
+    void theButtonOfAReminderGivesItsValueBack() {
+        Bulletin bulletin = new Bulletin(List.of(raised("aa"), notice("bb", State.REMINDER, 1), notice("cc", State.REMINDER, 1)));
+        ButtonTap tap = ButtonTap.parse(ButtonTap.Button.ACKNOWLEDGE.body(bulletin.excerpt(1_000).alarms()), 0, true);
+        assertEquals(List.of(Optional.empty(), Optional.of(-12.5), Optional.of(-12.5)),
+                Stream.of("aa", "bb", "cc").map(tap::shown).toList());
     }
 
     @Test

@@ -75,11 +75,12 @@ class ErrandsTest {
         group.hand(raised("f"));
         group.run(MINUTE);
         group.hushed.add("f");
-        group.any().logbook.append("anna", Edit.put("alarm.ack", "f", Map.of("comment", "on my way")));
+        group.any().logbook.append("anna", Edit.put("alarm.ack", "f",
+                Map.of("comment", "on my way", Edit.SUMMARY, "Acknowledged: f is at 6 (on my way)")));
         group.run(MINUTE);
         group.kill("c");
         group.run(HOUR);
-        assertEquals(List.of("phone Alarm acknowledged by anna (on my way): f raised"), memos());
+        assertEquals(List.of("phone Alarm acknowledged by anna (on my way): f is at 6"), memos());
         group.hand(cleared("f"));
         group.run(HOUR);
         assertEquals(List.of(), group.any().logbook.all(DoneMark.KIND));
