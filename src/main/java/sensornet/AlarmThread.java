@@ -121,6 +121,12 @@ final class AlarmThread implements Follower, AutoCloseable {
         }
     }
 
+    /** Readings follow whose numbers the watcher has passed, as after a merge. This also waits for a step that still sees undone rows. */
+    @Override
+    public void undone(String sensor, boolean withValue) {
+        rewoundTo(0);
+    }
+
     @Override
     public void expiredUpTo(long sequence) {
         // An alarm does not end because its readings have expired.

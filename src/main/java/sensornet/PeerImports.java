@@ -1,14 +1,17 @@
 package sensornet;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import sensornet.catalog.Catalog;
 import sensornet.feed.ImportedRows;
 import sensornet.feed.RecordFeed;
 import sensornet.imports.send.ImportDesk;
 import sensornet.imports.send.ImportedSpans;
+import sensornet.internal.series.UndoneImports;
 import sensornet.internal.undo.UndoableImports;
 import sensornet.internal.undo.UndoneRows;
 import sensornet.logbook.Logbook;
@@ -19,7 +22,7 @@ import sensornet.submit.ProtocolOutbox;
 import sensornet.submit.Submitter;
 
 /** Wires what a peer needs to take imported rows, and to know those that other peers took. Make it before the feed starts. */
-final class PeerImports {
+final class PeerImports implements UndoneImports.Source {
     /** A change has to be answered within 30 seconds. */
     private static final Duration PATIENCE = Duration.ofSeconds(25);
 
@@ -27,6 +30,7 @@ final class PeerImports {
     private final Submitter submitter;
     private final ImportedSpans spans;
     private final UndoableImports imports;
+    private final UndoneRows undone;
 
     /** @param delivered the last sequence number in the CSV files */
     PeerImports(PeerProtocol protocol, LongSupplier delivered, SensorLimit limit, RecordFeed feed, Logbook logbook,
@@ -37,6 +41,20 @@ final class PeerImports {
                 protocol.group().settings().options().keepForMs(), PATIENCE);
         imports = new UndoableImports(desk, protocol, logbook, undone);
         feed.imported(this::noteIfImported);
+        this.undone = undone;
+        undone.onChange(feed::wake);
+        feed.undone(this);
+    }
+
+    @Override
+    public UndoneImports now() {
+        return undone.now();
+    }
+
+    @Override
+    public void release(UndoneImports known) {
+        spans.leaveOut(known.bySensor().values().stream().flatMap(List::stream).map(UndoneImports.Rows::importId)
+                .collect(Collectors.toSet()));
     }
 
     private boolean noteIfImported(String sensor, long millis) {

@@ -3,6 +3,7 @@ package sensornet.client;
 import java.io.IOException;
 import java.util.List;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.revision.Revision;
 import sensornet.journal.Positions;
 import sensornet.payload.Ids;
 
@@ -23,6 +24,8 @@ public final class ReadingFeed {
     public static final String VIEW = "#view ";
     /** A line that says of the next reading that it was imported, and is not its sensor's present value although it is newer. */
     public static final String IMPORTED = "#imported";
+    /** A line that says of the next reading that its import was undone. */
+    public static final String UNDONE = "#undone";
     private static final int MOST_DIGITS = 18;
 
     /** Takes everything that comes, in its order. */
@@ -37,6 +40,15 @@ public final class ReadingFeed {
         /** The same for one that the peer has marked as {@link #IMPORTED}. */
         default void imported(CommittedReading reading, String position) throws IOException {
             reading(reading, position);
+        }
+
+        /** The same for one that the peer has marked as {@link #UNDONE}. */
+        default void undone(CommittedReading reading, String position) throws IOException {
+            imported(reading, position);
+        }
+
+        /** No API. Comes first in each answer, and after each undo. Only if the feed was asked for positions. */
+        default void revised(Revision revision) throws IOException {
         }
 
         /**
@@ -71,7 +83,8 @@ public final class ReadingFeed {
     private RowInput input = new RowInput();
     /** The highest number that the sink has had since the record last changed. */
     private long highest;
-    private boolean isImported;
+    /** What the peer has said last of the next reading; empty if nothing. */
+    private String mark = "";
 
     /**
      * @param progress where to continue. Its monitor is held while a reading is handed over and noted, so that the two
@@ -136,12 +149,14 @@ public final class ReadingFeed {
 
     private void read(AnswerLines lines, String peer, Taker taker) throws IOException {
         int rows = 0;
-        isImported = false;
+        mark = "";
         for (String line = lines.next(); line != null; line = lines.next()) {
             if (line.startsWith(REACHED)) {
                 reached(line.substring(REACHED.length()), peer);
-            } else if (line.equals(IMPORTED)) {
-                isImported = true;
+            } else if (line.equals(IMPORTED) || line.equals(UNDONE)) {
+                mark = line;
+            } else if (line.startsWith(Revision.BEGIN)) {
+                sink.revised(Revision.parse(line).orElseThrow(() -> new IOException(peer + " gives an undo that no peer has made")));
             } else if (line.startsWith(VIEW)) {
                 sink.view(line.substring(VIEW.length()));
             } else if (line.startsWith(FROM) && taker != noting) {
@@ -172,7 +187,7 @@ public final class ReadingFeed {
         if (taker.take(row.reading(), row.position()) && !row.position().isEmpty()) {
             reached(row.position(), peer);
         }
-        isImported = false;
+        mark = "";
     }
 
     private void reached(String position, String peer) throws IOException {
@@ -218,10 +233,10 @@ public final class ReadingFeed {
                     sink.changed(reading.sequence() - 1);
                 }
                 highest = reading.sequence();
-                if (isImported) {
-                    sink.imported(reading, position);
-                } else {
-                    sink.reading(reading, position);
+                switch (mark) {
+                    case UNDONE -> sink.undone(reading, position);
+                    case IMPORTED -> sink.imported(reading, position);
+                    default -> sink.reading(reading, position);
                 }
             }
             progress.note(reading.origin(), reading.counter());

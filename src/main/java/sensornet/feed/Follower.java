@@ -20,6 +20,15 @@ public interface Follower {
     /** The readings up to that number have expired. */
     void expiredUpTo(long sequence);
 
+    /**
+     * An import into that sensor was undone, and its rows never come again. Next come, without their origin, the readings that were
+     * taken for imported ones because of it.
+     *
+     * @param withValue whether the sensor's value may be among the rows. Then the readings that lead up to its true one come too
+     */
+    default void undone(String sensor, boolean withValue) {
+    }
+
     /** Everything that was committed a moment ago has been handed over. The first call ends the start. */
     default void caughtUp() {
     }

@@ -1,6 +1,6 @@
 package sensornet.feed;
 
-/** Knows which rows were imported from files. They are never live, whatever their times say. */
+/** Knows which rows were imported from files. They are never live, whatever their times say. An undone import does not count. */
 @FunctionalInterface
 public interface ImportedRows {
     ImportedRows NONE = (sensor, millis) -> false;

@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
+import sensornet.internal.series.UndoneImports;
 import sensornet.journal.Positions;
 
 /**
@@ -91,6 +92,16 @@ public final class RecordFeed implements AutoCloseable {
         dispatcher.imported(rows);
     }
 
+    /** No API. Call it before {@link #start}, and {@link #wake} after each undo. */
+    public void undone(UndoneImports.Source source) {
+        dispatcher.undone(source);
+    }
+
+    /** No API. What the followers know to be undone. {@link #changes} grows when it becomes another object. */
+    public UndoneImports undone() {
+        return dispatcher.undone();
+    }
+
     public PastReadings past() {
         return past;
     }
@@ -137,7 +148,7 @@ public final class RecordFeed implements AutoCloseable {
     }
 
     /**
-     * Waits until the followers know what is committed now: for a moment at most, longer during the start, and not in a flood. If the feed
+     * Waits until the followers know what is committed and undone now: for a moment at most, longer during the start, and not in a flood. If the feed
      * has no thread, the caller's thread tells them. Not for a follower.
      */
     public void catchUp() {
@@ -148,7 +159,7 @@ public final class RecordFeed implements AutoCloseable {
         long wanted = delivered();
         long began = System.nanoTime();
         try {
-            for (long seen = passes.count(); told < wanted && !skipping; seen = passes.count()) {
+            for (long seen = passes.count(); (told < wanted || dispatcher.needsRevision()) && !skipping; seen = passes.count()) {
                 long left = (told < 0 ? START_WAIT_MS : PASS_WAIT_MS) - millisSince(began);
                 if (left <= 0 || !passes.await(seen, left)) {
                     return;
@@ -223,6 +234,10 @@ public final class RecordFeed implements AutoCloseable {
             dispatcher.rewoundTo(end);
         }
         long next = replay.next();
+        if (dispatcher.needsRevision()) {
+            dispatcher.revise(new Positions(views.get().marks()), next - 1);
+            commits.raise();
+        }
         skipping = !allows(end - next + 1);
         if (skipping) {
             dispatcher.skip(next - 1);

@@ -7,21 +7,28 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import sensornet.client.ReadingFeed;
 import sensornet.export.RowFilter;
 import sensornet.export.RowFormat;
 import sensornet.export.RowOutput;
 import sensornet.export.RowOutput.Provenance;
 import sensornet.feed.CommittedReading;
+import sensornet.feed.CommittedReading.Value;
 import sensornet.feed.RecordFeed;
 import sensornet.feed.Replay;
+import sensornet.internal.revision.Revision;
+import sensornet.internal.series.UndoneImports;
 import sensornet.journal.Positions;
 import sensornet.model.ViewId;
 import sensornet.query.SensorHistory;
@@ -135,8 +142,7 @@ final class ReadingsHandler implements HttpHandler {
         RowOutput rows = new RowOutput(wanted.format, provenance(exchange, wanted), first == 1 || first < replay.first() || wanted.identity,
                 () -> further(wanted.filter), text -> line(out, text));
         // Only a bridge asks like this. Those of earlier releases skip the remarks.
-        pump(replay, first, wanted, rows, out, provenance(exchange, wanted) == Provenance.BY_PLACE && !wanted.batches
-                && wanted.format == RowFormat.CSV);
+        pump(replay, first, wanted, rows, out, provenance(exchange, wanted) == Provenance.BY_PLACE && wanted.format == RowFormat.CSV);
         out.close();
     }
 
@@ -185,8 +191,16 @@ final class ReadingsHandler implements HttpHandler {
         ViewId view = null;
         long cuts = replay.cuts();
         Stretches stretches = search(replay, wanted.filter);
+        UndoneImports undone = UndoneImports.NONE;
+        feed.catchUp(); // who asks after an undo is told of it
         while (left > 0) {
             long changes = feed.changes();
+            UndoneImports before = undone;
+            undone = marksImports ? feed.undone() : before;
+            if (!wanted.batches && undone != before && !undone.equals(before)) {
+                revise(out, undone);
+                buffered = true;
+            }
             long common = replay.settle();
             stretches = replay.cuts() == cuts ? stretches : Stretches.ALL; // after a cut, the numbers are those of other readings
             if (common >= 0) {
@@ -222,8 +236,12 @@ final class ReadingsHandler implements HttpHandler {
                         view = its;
                         line(out, ReadingFeed.VIEW + view.epoch() + "/" + view.leader().id());
                     }
-                    if (marksImports && sensors.passesOver(item)) {
+                    boolean isUndone = undone.contains(item.sensor(), item::millis, item.origin(), item.counter());
+                    if (marksImports && !wanted.batches && (isUndone || sensors.passesOver(item))) {
                         line(out, ReadingFeed.IMPORTED);
+                    }
+                    if (isUndone) {
+                        line(out, ReadingFeed.UNDONE);
                     }
                     rows.row(some, wanted.identity && !wanted.batches ? replay.positionOf(item) : "");
                     left--;
@@ -247,6 +265,23 @@ final class ReadingsHandler implements HttpHandler {
             }
         }
         rows.end();
+    }
+
+    /** A bridge may hold an undone row as a state, also from before its own start. */
+    private void revise(OutputStream out, UndoneImports undone) throws IOException {
+        Map<String, Last> present = sensors.sensors().stream().collect(Collectors.toMap(Last::id, last -> last));
+        for (Map.Entry<String, List<UndoneImports.Rows>> each : undone.bySensor().entrySet()) {
+            line(out, new Revision(each.getKey(), each.getValue().stream().mapToLong(UndoneImports.Rows::from).min().orElseThrow(),
+                    each.getValue().stream().mapToLong(UndoneImports.Rows::to).max().orElseThrow(),
+                    Optional.ofNullable(present.get(each.getKey())).map(ReadingsHandler::reading)).line());
+        }
+    }
+
+    private static CommittedReading reading(Last last) {
+        List<Value> values = new ArrayList<>();
+        last.forEach((name, digits) -> values.add(new Value(name, digits)));
+        return new CommittedReading(last.sequence(), last.id(), last.timestamp(),
+                values.stream().filter(value -> !value.digits().isEmpty()).toList(), "", 0);
     }
 
     private static void note(OutputStream out, Wanted wanted, String what, long seq, String text) throws IOException {

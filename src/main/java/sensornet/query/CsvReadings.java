@@ -73,7 +73,7 @@ public final class CsvReadings implements PastReadings {
     public List<CommittedReading> after(String sensor, long sequence, int most) throws IOException {
         List<CommittedReading> readings = new ArrayList<>();
         try (SensorFile file = new SensorFile(file(sensor))) {
-            RowMask mask = mask(sensor);
+            RowMask mask = history.mask(sensor);
             for (StoredRow row : file.newestRows(most, sequence)) {
                 if (mask.hides(row.sequence(), row.millis())) {
                     continue;
@@ -89,10 +89,6 @@ public final class CsvReadings implements PastReadings {
             throw e.getCause();
         }
         return readings;
-    }
-
-    RowMask mask(String sensor) {
-        return history.mask(sensor);
     }
 
     private static CommittedReading reading(String sensor, long sequence, List<String> quantities, IntFunction<String> fields) {
@@ -119,7 +115,7 @@ public final class CsvReadings implements PastReadings {
     public List<CommittedReading> recent(String sensor, int most, long now) throws IOException {
         try {
             List<CommittedReading> rows = after(sensor, 0, most);
-            if (rows.isEmpty() && mask(sensor) == RowMask.NONE) {
+            if (rows.isEmpty() && history.mask(sensor) == RowMask.NONE) {
                 return rows;
             }
             long written = Math.min(now, LiveFiles.attributes(file(sensor)).lastModifiedTime().toMillis());

@@ -71,7 +71,6 @@ public final class SensorTable implements Follower {
     }
 
     private final CsvReadings files;
-    private final MaskedValues masked;
     private final Runnable catchUp;
     private final Map<String, CurrentValue> byId = new HashMap<>();
     /** In the order of their ids, unless {@link #added}. */
@@ -89,7 +88,6 @@ public final class SensorTable implements Follower {
      */
     public SensorTable(CsvReadings files, Runnable catchUp) {
         this.files = files;
-        this.masked = new MaskedValues(files);
         this.catchUp = catchUp;
     }
 
@@ -108,10 +106,6 @@ public final class SensorTable implements Follower {
 
     /** In the order of their ids. */
     public List<Last> sensors() {
-        return masked.apply(asFed());
-    }
-
-    private List<Last> asFed() {
         catchUp.run();
         synchronized (this) {
             if (added) {
@@ -163,6 +157,14 @@ public final class SensorTable implements Follower {
     @Override
     public void rewoundTo(long sequence) {
         // The values stay: they were measured, and come again with other numbers.
+    }
+
+    @Override
+    public synchronized void undone(String sensor, boolean withValue) {
+        if (withValue) {
+            ordered.remove(byId.remove(sensor));
+            answer = null;
+        }
     }
 
     @Override

@@ -17,15 +17,29 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FreePorts;
 import sensornet.InProcessPeer;
+import sensornet.bridge.ProgressLine;
+import sensornet.bridge.mqtt.MqttOutput;
+import sensornet.bridge.mqtt.Publication;
+import sensornet.bridge.mqtt.Publisher;
+import sensornet.bridge.mqtt.Topics;
+import sensornet.cli.Subcommand;
 import sensornet.cli.Subcommands;
 import sensornet.cli.UsageException;
+import sensornet.cli.command.AlarmCommand;
 import sensornet.cli.command.ImportCommand;
+import sensornet.client.HttpText;
+import sensornet.client.ReadingFeed;
+import sensornet.client.ReadingProgress;
 import sensornet.process.Await;
 
 /** Imports into a whole peer. Mostly a fridge's file goes into a freezer's sensor, at the very times of its true readings. */
@@ -46,11 +60,15 @@ class ImportIntoPeerTest {
     }
 
     private String run(InProcessPeer peer, String... words) throws UsageException, IOException {
+        return run(peer, new ImportCommand(), words);
+    }
+
+    private String run(InProcessPeer peer, Subcommand command, String... words) throws UsageException, IOException {
         List<String> args = new ArrayList<>(List.of(words));
         args.addAll(List.of("--data-dir", dir.resolve("data").toString(), "--peer", "127.0.0.1:" + peer.httpPort()));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, UTF_8);
-        assertEquals(0, Subcommands.execute(new ImportCommand(), args, out, out));
+        assertEquals(0, Subcommands.execute(command, args, out, out));
         return bytes.toString(UTF_8);
     }
 
@@ -104,6 +122,91 @@ class ImportIntoPeerTest {
     }
 
     @Test
+    void aFileThatIsImportedAgainWithEarlierTimesIsShown() throws Exception {
+        try (InProcessPeer peer = InProcessPeer.ready(dir)) {
+            run(peer, file(120, 180, "4.25"));
+            run(peer, "--undo", "last");
+            run(peer, file(0, 60, "-19.5"));
+            for (String route : List.of("/sensors", "/metrics")) {
+                assertTrue(peer.get(route).contains("-19.5"), peer.get(route));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLateThawInTheTimeOfAnUndoneImportIsToldAndTheImportIsNot(boolean comesBeforeTheUndo) throws Exception {
+        try (InProcessPeer peer = InProcessPeer.ready(dir, "--notify", "run:true")) {
+            peer.record(List.of("DATA|freezer|" + Instant.now() + "|-19.5||"));
+            run(peer, new AlarmCommand(), "add", "freezer above -15");
+            Instant added = Instant.now();
+            BiFunction<Integer, String, String> row = (millis, degrees) -> "DATA|freezer|" + added.plusMillis(millis) + "|" + degrees + "||";
+            Await.until("those times are past", () -> Instant.now().isAfter(added.plusMillis(600)));
+            peer.record(List.of("DATA|freezer|" + Instant.now() + "|-19.5||"));
+            run(peer, Files.write(dir.resolve("fridge.txt"), List.of(row.apply(100, "44.25"), row.apply(500, "44.25"))).toString());
+            if (!comesBeforeTheUndo) {
+                run(peer, "--undo", "last");
+            }
+            peer.offer(List.of(row.apply(200, "-3.75"), row.apply(300, "-19.5"), "DATA|freezer|" + Instant.now() + "|-18.125||"));
+            Await.until("the rows have come", () -> peer.get("/sensors").contains("-18.125"));
+            run(peer, "--undo", "last");
+            Await.until("the thaw is told", () -> peer.get("/logbook").contains("-3.75"));
+            assertFalse(peer.get("/logbook").contains("44.25"));
+        }
+    }
+
+    @Test
+    void aBridgeLeavesOutUndoneRowsAndTakesBackItsState() throws Exception {
+        try (InProcessPeer peer = InProcessPeer.ready(dir)) {
+            run(peer, file(0, 30, "-19.5"));
+            run(peer, file(30, 60, "4.25"));
+            List<Publication> sent = new ArrayList<>();
+            MqttOutput running = bridge(sent);
+            Supplier<String> state = () -> sent.stream().filter(each -> each.topic().equals("t/state/freezer"))
+                    .reduce((earlier, later) -> later).orElseThrow().payload();
+            ReadingProgress progress = new ReadingProgress();
+            feed(peer, progress, running);
+            assertTrue(state.get().contains("4.25"), state.get());
+
+            run(peer, "--undo", "last");
+            feed(peer, progress, running);
+            assertTrue(state.get().contains("-19.5") && state.get().contains("T00:29"), state.get());
+            int before = sent.size();
+            feed(peer, progress, running);
+            assertEquals(before, sent.size());
+
+            List<Publication> ofLater = new ArrayList<>();
+            feed(peer, new ReadingProgress(), bridge(ofLater));
+            assertEquals(30, ofLater.stream().filter(each -> each.topic().equals("t/readings/freezer")).count());
+            assertFalse(ofLater.toString().contains("4.25"));
+
+            run(peer, "--undo", run(peer, "--list").lines().toList().get(2).split(" ")[0]);
+            feed(peer, progress, running);
+            assertEquals("", state.get());
+        }
+    }
+
+    private static MqttOutput bridge(List<Publication> sent) {
+        return new MqttOutput(new Publisher() {
+            @Override
+            public void send(Publication publication) {
+                sent.add(publication);
+            }
+
+            @Override
+            public void settle() {
+                // A list has everything at once.
+            }
+        }, new Topics("t"), new ReadingProgress(), new ProgressLine(new PrintStream(new ByteArrayOutputStream(), true, UTF_8)));
+    }
+
+    private static void feed(InProcessPeer peer, ReadingProgress progress, MqttOutput output) throws IOException {
+        output.behind();
+        new ReadingFeed(new HttpText(null), progress, 1, true, output).read("127.0.0.1:" + peer.httpPort(), "");
+        output.reachedEnd(true);
+    }
+
+    @Test
     void aWorkbookOfTheExportHasNoNewRowsThoughItHasFewerDigits() throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(IntStream.range(0, 1_500).mapToObj(i -> "DATA|freezer|" + START.plusSeconds(i).plusNanos(i * 667_000L)
@@ -134,6 +237,7 @@ class ImportIntoPeerTest {
             for (InProcessPeer peer : List.of(a, b)) {
                 Await.until("the merge", () -> peer.get("/readings?format=json&from=2500").startsWith("200 {"));
                 Await.until("only the true readings", () -> count(peer.get(EXPORT), "-19.5") == 500 && !peer.get(EXPORT).contains("4.25"));
+                Await.until("the undone rows that came again are no value", () -> peer.get("/sensors").contains("-19.5"));
             }
         }
     }

@@ -54,6 +54,11 @@ final class KafkaOutput implements ReadingFeed.Sink {
         }
     }
 
+    @Override
+    public void undone(CommittedReading reading, String position) {
+        // It is not sent. The feed notes it in the progress.
+    }
+
     private ProducerRecord<String, String> message(CommittedReading reading) {
         ProducerRecord<String, String> message = new ProducerRecord<>(topic, reading.sensor(), RowFormat.JSON.line(reading));
         add(message, "origin", reading.origin());

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import sensornet.base.BoundedMap;
 import sensornet.base.Checksum;
@@ -74,6 +75,19 @@ final class HomeAssistant {
                 messages.add(new Publication(topics.current(device.id(), quantity), sensor.json(quantity), true, Map.of(), seconds));
             }
         });
+        return messages;
+    }
+
+    /** For quantities whose values were undone. One that has no other loses its entity. What several ids share is left to expire. */
+    List<Publication> withdrawals(SensorState sensor, Set<String> quantities) {
+        List<Publication> messages = new ArrayList<>();
+        for (String quantity : source.get().ids(sensor.id()).size() > 1 ? Set.<String>of() : quantities) {
+            messages.add(Publication.retained(topics.current(sensor.id(), quantity), ""));
+            if (!sensor.quantities().containsKey(quantity)) {
+                announced.computeIfAbsent(sensor.id(), id -> new HashMap<>()).remove(quantity);
+                messages.add(Publication.retained(configTopic(sensor.id(), quantity), ""));
+            }
+        }
         return messages;
     }
 

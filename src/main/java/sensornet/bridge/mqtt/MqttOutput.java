@@ -11,6 +11,7 @@ import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
 import sensornet.export.RowFormat;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.revision.Revision;
 
 /**
  * Turns readings into publications. When no more are there at the moment, and once the broker has acknowledged all before, it
@@ -73,6 +74,24 @@ public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
     public void imported(CommittedReading reading, String position) throws TargetFailure {
         if (!closing) {
             take(reading, position, false);
+        }
+    }
+
+    /** It is not sent, but counts for the progress. */
+    @Override
+    public synchronized void undone(CommittedReading reading, String position) {
+        heardAt = System.nanoTime();
+        if (!closing && !closed && sent.isNew(reading.origin(), reading.counter())) {
+            sent.note(reading.origin(), reading.counter());
+            sent.reached(position);
+            unsaved += skipping ? 0 : 1;
+        }
+    }
+
+    @Override
+    public synchronized void revised(Revision revision) throws TargetFailure {
+        if (!closed) {
+            states.revise(revision, this::send);
         }
     }
 

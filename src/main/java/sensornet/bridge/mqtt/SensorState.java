@@ -7,9 +7,12 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import sensornet.export.RowFormat;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
+import sensornet.internal.revision.Revision;
 import sensornet.json.JsonReader;
 
 /**
@@ -87,6 +90,21 @@ final class SensorState {
         changedAt = now;
         late = taken.isLate(now);
         return true;
+    }
+
+    /** Replaces the values of undone times that the peer does not show, and returns their quantities. */
+    Set<String> revise(Revision revision, long now) {
+        Set<String> dropped = new TreeSet<>(quantities.keySet());
+        dropped.removeIf(name -> revision.allows(name, quantities.get(name).value(), quantities.get(name).time()));
+        if (quantities.keySet().removeAll(dropped)) {
+            revision.present().ifPresent(present -> {
+                sequence = present.sequence();
+                timestamp = present.timestamp();
+                time = present.millis();
+                offer(present, now, false);
+            });
+        }
+        return dropped;
     }
 
     String id() {

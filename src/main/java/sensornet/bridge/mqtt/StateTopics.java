@@ -4,10 +4,12 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import sensornet.base.BoundedMap;
 import sensornet.bridge.TargetFailure;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.revision.Revision;
 
 /**
  * Keeps the state of all sensors and publishes what has changed. Receivers take a state for the present, so nothing is published
@@ -59,6 +61,24 @@ final class StateTopics {
             sensors.remove(state.id()); // the sensor that has been silent longest makes room
             sensors.put(state.id(), state);
             unpublished.put(state.id(), state);
+        }
+    }
+
+    /** Takes back values of an import that was undone. A sensor that has nothing else loses its state at once. */
+    void revise(Revision revision, Outlet outlet) throws TargetFailure {
+        SensorState state = sensors.get(revision.sensor());
+        Set<String> dropped = state == null ? Set.of() : state.revise(revision, clock.getAsLong());
+        if (dropped.isEmpty()) {
+            return;
+        }
+        for (Publication message : discovery == null ? List.<Publication>of() : discovery.withdrawals(state, dropped)) {
+            outlet.send(message);
+        }
+        unpublished.put(state.id(), state);
+        if (state.quantities().isEmpty()) {
+            sensors.remove(state.id());
+            unpublished.remove(state.id());
+            outlet.send(Publication.retained(topics.state(state.id()), ""));
         }
     }
 

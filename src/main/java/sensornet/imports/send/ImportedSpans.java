@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -25,7 +26,8 @@ public final class ImportedSpans implements ImportedRows {
 
     private final Logbook logbook;
     /** For each sensor the ends of its spans by their starts. A span that lies inside another is removed. */
-    private final Map<String, NavigableMap<Long, Long>> bySensor = new ConcurrentHashMap<>();
+    private volatile Map<String, NavigableMap<Long, Long>> bySensor = new ConcurrentHashMap<>();
+    private Set<String> undone = Set.of();
 
     private ImportedSpans(Logbook logbook) {
         this.logbook = logbook;
@@ -75,15 +77,29 @@ public final class ImportedSpans implements ImportedRows {
         return edits;
     }
 
+    /** No API. From now on, the spans of the imports with these ids do not count, except where another import has them too. */
+    public synchronized void leaveOut(Set<String> ids) {
+        if (!ids.equals(undone)) {
+            undone = Set.copyOf(ids);
+            Map<String, NavigableMap<Long, Long>> rest = new ConcurrentHashMap<>();
+            logbook.all(KIND).forEach(event -> learn(event, rest));
+            bySensor = rest;
+        }
+    }
+
     private synchronized void learn(LogbookEvent event) {
-        if (event.kind().equals(KIND) && event.action() == Edit.Action.PUT) {
-            Arrays.stream(event.field(SPANS).split(" ")).flatMap(text -> ImportSpan.parse(text).stream()).forEach(this::add);
+        learn(event, bySensor);
+    }
+
+    private void learn(LogbookEvent event, Map<String, NavigableMap<Long, Long>> all) {
+        if (event.kind().equals(KIND) && event.action() == Edit.Action.PUT && !undone.contains(event.field("id"))) {
+            Arrays.stream(event.field(SPANS).split(" ")).flatMap(text -> ImportSpan.parse(text).stream()).forEach(span -> add(span, all));
         }
     }
 
     /** No step makes {@link #contains} false for a time for which it was true. */
-    private void add(ImportSpan span) {
-        NavigableMap<Long, Long> spans = bySensor.computeIfAbsent(span.sensor(), sensor -> new ConcurrentSkipListMap<>());
+    private static void add(ImportSpan span, Map<String, NavigableMap<Long, Long>> all) {
+        NavigableMap<Long, Long> spans = all.computeIfAbsent(span.sensor(), sensor -> new ConcurrentSkipListMap<>());
         Map.Entry<Long, Long> before = spans.floorEntry(span.from());
         if (before == null || before.getValue() < span.to()) {
             spans.put(span.from(), span.to());

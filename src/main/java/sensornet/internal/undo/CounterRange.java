@@ -35,8 +35,4 @@ public record CounterRange(String importId, String origin, long after, long upTo
     CounterRange closedAt(long counter) {
         return new CounterRange(importId, origin, after, counter, position);
     }
-
-    boolean contains(String rowOrigin, long counter) {
-        return counter > after && counter <= upTo && origin.equals(rowOrigin);
-    }
 }

@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import sensornet.imports.send.ImportSpan;
 import sensornet.internal.series.RowMask;
+import sensornet.internal.series.UndoneImports;
 import sensornet.store.JournalFollower;
 
 /** Looks up in the journal who took a row. It serves one pass and keeps nothing for later, so a merge has nothing to invalidate. */
@@ -19,28 +19,28 @@ final class JournalMask implements RowMask {
     private static final int ATTEMPTS = 3;
 
     /** @param older the rows up to this sequence number were there before the import, as most true readings of its time are */
-    record Rows(ImportSpan span, CounterRange range, long older) {
+    record Hidden(UndoneImports.Rows rows, long older) {
     }
 
     private record Taken(String origin, long counter) {
     }
 
     private final Path directory;
-    private final List<Rows> hidden;
+    private final List<Hidden> hidden;
     private final Map<Long, Taken> window = new HashMap<>();
 
-    JournalMask(Path directory, List<Rows> hidden) {
+    JournalMask(Path directory, List<Hidden> hidden) {
         this.directory = directory;
         this.hidden = hidden;
     }
 
     @Override
     public boolean hides(long sequence, long millis) {
-        for (Rows rows : hidden) {
-            if (sequence > rows.older && millis >= rows.span.from() && millis <= rows.span.to()) {
+        for (Hidden each : hidden) {
+            if (sequence > each.older && each.rows.spans(millis)) {
                 Taken row = lookUp(sequence);
                 // A row that has left the journal is about to leave the file, and must not come back until then.
-                if (row == null || rows.range.contains(row.origin, row.counter)) {
+                if (row == null || each.rows.took(row.origin, row.counter)) {
                     return true;
                 }
             }
@@ -65,6 +65,6 @@ final class JournalMask implements RowMask {
 
     @Override
     public int version() {
-        return hidden.stream().mapToInt(rows -> Objects.hash(rows.range.importId(), rows.range.after(), rows.range.upTo())).sum();
+        return hidden.stream().mapToInt(each -> Objects.hash(each.rows.importId(), each.rows.after(), each.rows.upTo())).sum();
     }
 }

@@ -7,22 +7,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import sensornet.feed.JournalViews;
-import sensornet.imports.send.ImportSpan;
 import sensornet.internal.series.RowMask;
+import sensornet.internal.series.UndoneImports;
 import sensornet.journal.Positions;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /** Knows from the logbook which sensors have rows of an import that was undone. Any thread. */
 public final class UndoneRows implements Logbook.Listener {
-    private record Undone(ImportSpan span, List<CounterRange> ranges) {
-    }
-
     private final Logbook logbook;
     private final Path directory;
     private final Supplier<JournalViews> views;
     /** Null if the logbook has changed since it was made. */
-    private Map<String, List<Undone>> bySensor;
+    private UndoneImports undone;
+    private volatile Runnable onChange = () -> { };
 
     /** Add it to the logbook as a listener. */
     public UndoneRows(Logbook logbook, Path directory, Supplier<JournalViews> views) {
@@ -38,29 +36,40 @@ public final class UndoneRows implements Logbook.Listener {
         }
     }
 
+    /** The task must not block. */
+    public void onChange(Runnable task) {
+        onChange = task;
+    }
+
     /** For who has just changed the logbook: listeners are told a moment later. */
-    synchronized void changed() {
-        bySensor = null;
+    void changed() {
+        synchronized (this) {
+            undone = null;
+        }
+        onChange.run();
     }
 
     /** For one pass over the sensor's rows. */
     public RowMask of(String sensor) {
-        List<Undone> undone = undone(sensor);
-        if (undone.isEmpty()) {
+        List<UndoneImports.Rows> all = now().of(sensor);
+        if (all.isEmpty()) {
             return RowMask.NONE;
         }
         Positions positions = new Positions(views.get().marks());
-        return new JournalMask(directory, undone.stream().flatMap(each -> each.ranges.stream()
-                .map(range -> new JournalMask.Rows(each.span, range, positions.common(range.position())))).toList());
+        return new JournalMask(directory, all.stream().map(rows -> new JournalMask.Hidden(rows, positions.common(rows.position())))
+                .toList());
     }
 
-    private synchronized List<Undone> undone(String sensor) {
-        if (bySensor == null) {
-            Map<String, List<Undone>> found = new HashMap<>();
+    /** The same object while no import has changed. */
+    public synchronized UndoneImports now() {
+        if (undone == null) {
+            Map<String, List<UndoneImports.Rows>> found = new HashMap<>();
             PastImport.all(logbook).stream().filter(past -> past.undone().isPresent()).forEach(past -> past.spans()
-                    .forEach(span -> found.computeIfAbsent(span.sensor(), id -> new ArrayList<>()).add(new Undone(span, past.ranges()))));
-            bySensor = found;
+                    .forEach(span -> past.ranges().forEach(range -> found.computeIfAbsent(span.sensor(), id -> new ArrayList<>())
+                            .add(new UndoneImports.Rows(past.id(), span.from(), span.to(), range.origin(), range.after(), range.upTo(),
+                                    range.position())))));
+            undone = new UndoneImports(found);
         }
-        return bySensor.getOrDefault(sensor, List.of());
+        return undone;
     }
 }
