@@ -148,8 +148,8 @@ public final class RecordFeed implements AutoCloseable {
     }
 
     /**
-     * Waits until the followers know what is committed and undone now: for a moment at most, longer during the start, and not in a flood. If the feed
-     * has no thread, the caller's thread tells them. Not for a follower.
+     * Waits until the followers know what is committed and undone now: for a moment at most, longer during the start, and not in a
+     * flood. If the feed has no thread, the caller's thread tells them. Not for a follower.
      */
     public void catchUp() {
         if (thread == null) {

@@ -140,7 +140,7 @@ class ImportIntoPeerTest {
             peer.record(List.of("DATA|freezer|" + Instant.now() + "|-19.5||"));
             run(peer, new AlarmCommand(), "add", "freezer above -15");
             Instant added = Instant.now();
-            BiFunction<Integer, String, String> row = (millis, degrees) -> "DATA|freezer|" + added.plusMillis(millis) + "|" + degrees + "||";
+            BiFunction<Integer, String, String> row = (ms, degrees) -> "DATA|freezer|" + added.plusMillis(ms) + "|" + degrees + "||";
             Await.until("those times are past", () -> Instant.now().isAfter(added.plusMillis(600)));
             peer.record(List.of("DATA|freezer|" + Instant.now() + "|-19.5||"));
             run(peer, Files.write(dir.resolve("fridge.txt"), List.of(row.apply(100, "44.25"), row.apply(500, "44.25"))).toString());
