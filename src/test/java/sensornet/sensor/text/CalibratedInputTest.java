@@ -7,16 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Clock;
-import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.internal.calibration.Calibration;
-import sensornet.internal.calibration.CalibrationChange;
-import sensornet.internal.calibration.TemperatureOffsets;
-import sensornet.internal.quantity.TemperatureScale;
-import sensornet.logbook.MemoryLogbooks;
+import sensornet.internal.calibration.SeededInput;
 import sensornet.sensor.source.PayloadBuffer;
-import sensornet.sensor.source.SensorOptions;
 
 class CalibratedInputTest {
     private static final int LINES = 100;
@@ -25,8 +21,9 @@ class CalibratedInputTest {
     @ParameterizedTest
     @ValueSource(strings = {"DATA|%s|2025-04-17T06:00:00Z|4.5||", "%s,2025-04-17T06:00:00Z,4.5,,"})
     void onlyTheLinesOfACalibratedSensorAreTakenApart(String form) throws InterruptedException {
-        StdinParser parser = new StdinParser("", true, new SensorOptions(List.of(), offsetOfA()), Clock.systemUTC(),
-                new Remarks(line -> { }, line -> { }));
+        SeededInput input = new SeededInput(0);
+        input.calibrate("a", "-0.5");
+        StdinParser parser = parser(input);
         PayloadBuffer out = new PayloadBuffer();
         byte[] own = form.formatted("a").getBytes(UTF_8);
         byte[] other = form.formatted("ab").getBytes(UTF_8);
@@ -45,14 +42,32 @@ class CalibratedInputTest {
         assertTrue(each < 300, each + " bytes a line");
     }
 
-    private static TemperatureOffsets offsetOfA() {
-        MemoryLogbooks logbooks = new MemoryLogbooks(() -> 0);
-        MemoryLogbooks.Host host = logbooks.host("h");
-        TemperatureOffsets offsets = new TemperatureOffsets();
-        offsets.follow(host);
-        logbooks.view("h");
-        host.append("anna", new CalibrationChange("-0.5", "", "").appliedTo(Calibration.none("a"), TemperatureScale.C).edit("calibrated"));
-        logbooks.settle();
-        return offsets;
+    @Test
+    void bothPathsAgreeUnderOptionsAndChangingCalibrations() throws InterruptedException {
+        for (int seed = 0; seed < 18; seed++) {
+            SeededInput input = new SeededInput(seed);
+            StdinParser choosing = parser(input);
+            StdinParser careful = parser(input);
+            for (int i = 0; i < 2 * LINES; i++) {
+                input.passTime();
+                String line = input.line();
+                byte[] buffer = ("ab\n" + line + "\na").getBytes(UTF_8);
+                int end = 3 + line.length();
+                assertEquals(taken(out -> careful.careful(buffer, 3, end, out)), taken(out -> choosing.parse(buffer, 3, end, out)),
+                        "seed " + seed + ": " + line);
+            }
+        }
+    }
+
+    private static StdinParser parser(SeededInput input) {
+        return new StdinParser("", true, input.options(), Clock.systemUTC(), new Remarks(line -> { }, line -> { }));
+    }
+
+    private static String taken(Consumer<PayloadBuffer> parse) throws InterruptedException {
+        PayloadBuffer out = new PayloadBuffer();
+        parse.accept(out);
+        StringBuilder taken = new StringBuilder();
+        out.drainTo((payloads, count) -> taken.append(new String(payloads, UTF_8)));
+        return taken.toString();
     }
 }

@@ -1,0 +1,89 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.process.SeededRecord.STEPS;
+import static sensornet.process.SeededRecord.STEPS_A_DAY;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A summary surveys only what is watched. It must still say what the rows say. */
+class SummaryFiguresTest {
+    private static final int LAST_DAY = STEPS - STEPS_A_DAY;
+    /** The summary shows one decimal or more. */
+    private static final double ROUNDING = 0.051;
+
+    @TempDir
+    Path dir;
+
+    /** Its last row is a minute old. */
+    private SeededRecord endingNow() throws IOException {
+        return new SeededRecord(dir, 1, Instant.now().truncatedTo(ChronoUnit.SECONDS).minusSeconds(60)
+                .minusMillis((STEPS - 1) * SeededRecord.STEP_MS));
+    }
+
+    private static String lineOf(String name, String summary) {
+        return summary.lines().filter(line -> line.startsWith(name + ": ")).findFirst().orElseThrow(() -> new AssertionError(summary));
+    }
+
+    @Test
+    void theRangesAreThoseOfTheRowsThatCount() throws IOException {
+        try (SeededRecord record = endingNow()) {
+            record.fill();
+            record.run("hide", "Twice");
+            record.run("alarm", "add", "* above -15 for 30m");
+            for (String unit : List.of("C", "F")) {
+                record.run("set", "unit", unit);
+                String summary = record.run("summary", "show");
+                for (String id : record.counted.keySet()) {
+                    String line = lineOf(id.equals("old") ? "Replaced" : id, summary);
+                    Matcher range = Pattern.compile(": (\\S+) to (\\S+) °" + unit).matcher(line);
+                    assertTrue(range.find(), line);
+                    DoubleSummaryStatistics day = record.figures(id, record.time(LAST_DAY), record.time(STEPS));
+                    assertEquals(shown(day.getMin(), unit), Double.parseDouble(range.group(1)), ROUNDING, line);
+                    assertEquals(shown(day.getMax(), unit), Double.parseDouble(range.group(2)), ROUNDING, line);
+                    assertEquals(id.equals("noted"), line.contains("left out 18 h"), line);
+                    assertFalse(line.contains("out of range") || line.contains("gaps"), line);
+                }
+            }
+        }
+    }
+
+    private static double shown(double celsius, String unit) {
+        return unit.equals("F") ? celsius * 1.8 + 32 : celsius;
+    }
+
+    @Test
+    void aThawThatRaisedNoAlarmIsOutOfRange() throws IOException {
+        try (SeededRecord record = endingNow()) {
+            for (String id : List.of("healthy", "thawed", "tolerant", "twice")) {
+                record.record(record.rows(id, id, LAST_DAY - 50, LAST_DAY + 60, -20, 0));
+                record.record(record.rows(id, id, LAST_DAY + 60, LAST_DAY + 90, id.equals("healthy") ? -20 : 5, 0));
+                record.record(record.rows(id, id, LAST_DAY + 90, STEPS, -20, 0));
+            }
+            for (String rule : List.of("healthy above -15 for 30m", "tolerant above -15 for 5h", "twice above -15 for 5h")) {
+                record.run("alarm", "add", rule);
+            }
+            assertFalse(heading(record).contains("out of range"), "the rules allow that much");
+            record.run("alarm", "add", "thawed above -15 for 30m");
+            assertTrue(heading(record).contains("1 sensor out of range"), () -> heading(record));
+            assertTrue(lineOf("thawed", record.run("summary", "show")).contains("out of range 3 h"), () -> record.run("summary", "show"));
+            record.run("alarm", "add", "twice above -10 for 30m");
+            assertTrue(heading(record).contains("2 sensors out of range"), () -> heading(record));
+        }
+    }
+
+    private static String heading(SeededRecord record) {
+        return record.run("summary", "show").lines().findFirst().orElseThrow();
+    }
+}
