@@ -110,7 +110,7 @@ final class PeerHealth implements AutoCloseable {
                 && (alarms.isRetired(each.subject()) || members.stream().anyMatch(member -> member.id().equals(each.subject()))));
         found.addAll(alarms.groupFindings(SensorFindings.thermometers(sensors)::contains));
         found.addAll(SensorFindings.ofBatteries(names.listed(sensors, false), names, now.at()));
-        found.addAll(SensorFindings.ofCalibrations(logbook, names, LocalDate.now()));
+        found.addAll(SensorFindings.ofCalibrations(logbook, sensors, names, LocalDate.now()));
         if (sensors.isEmpty()) {
             found.add(Finding.advice("no_readings", "", "the group has no readings", "add a sensor with peer setup, or --sensor"));
         }

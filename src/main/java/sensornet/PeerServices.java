@@ -1,5 +1,8 @@
 package sensornet;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import sensornet.alarm.Lookback;
@@ -14,8 +17,10 @@ import sensornet.group.GroupView;
 import sensornet.http.ExportRoutes;
 import sensornet.http.HttpFront;
 import sensornet.http.PeerPages;
+import sensornet.internal.past.Stint;
 import sensornet.internal.sharing.PeerSharing;
 import sensornet.internal.summary.PeerSummaries;
+import sensornet.internal.timeline.SensorTimeline;
 import sensornet.internal.undo.UndoneRows;
 import sensornet.listen.Listeners;
 import sensornet.logbook.Logbook;
@@ -66,7 +71,7 @@ final class PeerServices implements AutoCloseable {
         feed = new RecordFeed(config.peerDir(), JournalViews.of(group, group.journal()), delivered, new CsvReadings(history));
         store.onDelivered(feed::wake);
         limit = new SensorLimit(config.peerDir(), config.maxSensors(), caughtUp(group));
-        catalog = LiveCatalog.following(logbook, limit::stopRecording); // before the alarms, whose listener asks it
+        catalog = LiveCatalog.following(logbook, limit::stopRecording, this::stints); // before the alarms, whose listener asks it
         imports = new PeerImports(protocol, delivered, limit, feed, logbook, catalog, undone);
         currentValues = SensorTable.following(feed, history, imports.rows());
         site = new PeerSite(config.group(), logbook, this::alarms, () -> health().findings(), catalog, currentValues);
@@ -86,6 +91,14 @@ final class PeerServices implements AutoCloseable {
     private static long endOfRecord(GroupView group) {
         synchronized (group) {
             return group.active() ? group.journal().last() : CaughtUp.NO_GROUP;
+        }
+    }
+
+    private List<Stint> stints(String id) {
+        try {
+            return SensorTimeline.of(catalog.get(), history, () -> { }).sensor(id).stints();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -4,6 +4,8 @@ import {described} from './units.js';
 
 /** A counter that falls by less than a tenth has jittered, and has not begun again. */
 const RESET = 0.9;
+/** Around a fall, growth is believed up to so many times the greatest of an earlier part. */
+const FASTER = 10;
 const corrected = new Map(); // "sensor quantity" -> the `about` of a line whose values belie its name
 const MOST_CORRECTED = 2000;
 
@@ -38,9 +40,14 @@ export function states({mean, max}) {
   });
 }
 
-/** How much a counter grew in each part of a line of /history, as pairs of part and amount. After a reset it counts from 0. */
+/**
+ * How much a counter grew in each part of a line of /history, as pairs of part and amount. After a reset it counts from 0.
+ * A dropout, and the level of another meter, add nothing.
+ */
 export function growth({at, mean, min = mean, max = mean}) {
   let before = null;
+  let fellFrom = null; // until it has risen again
+  let greatest = 0;
   return at.map((part, i) => {
     const isOldRun = i + 1 < at.length ? min[i + 1] < RESET * max[i] : before !== null && max[i] >= before; // the greatest value came before a reset
     const hasReset = before === null ? isOldRun && min[i] < RESET * max[i] && min[i + 1] >= min[i] : min[i] < RESET * before;
@@ -48,6 +55,10 @@ export function growth({at, mean, min = mean, max = mean}) {
     const endsLow = hasReset && isOldRun && max[i] >= start;
     const grown = !hasReset ? Math.max(0, max[i] - start) : endsLow ? max[i] - start + min[i] : max[i];
     before = endsLow ? min[i] : hasReset ? max[i] : Math.max(start, max[i]);
-    return [part, grown];
+    if (hasReset) fellFrom ??= start;
+    const amount = fellFrom !== null && greatest > 0 && grown > FASTER * greatest ? Math.max(0, max[i] - fellFrom) : grown;
+    if (fellFrom === null) greatest = Math.max(greatest, amount);
+    else if (before > 0) fellFrom = null;
+    return [part, amount];
   });
 }

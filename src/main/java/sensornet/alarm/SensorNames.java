@@ -2,6 +2,7 @@ package sensornet.alarm;
 
 import java.util.List;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.past.Stint;
 
 /** What people have said about sensors, as far as rules depend on it. By default a sensor is its id. Any thread; must not block. */
 public interface SensorNames {
@@ -21,6 +22,14 @@ public interface SensorNames {
     /** All ids of the sensor that has this one. */
     default List<String> ids(String id) {
         return List.of(id);
+    }
+
+    /**
+     * Whose readings were those of this id's sensor at which time, also of ids that it no longer has. Unlike the other methods it reads
+     * files, and throws {@code UncheckedIOException} if that fails. No API.
+     */
+    default List<Stint> stints(String id) {
+        return ids(id).stream().map(Stint::always).toList();
     }
 
     /** A hidden sensor matches no pattern; a rule that names it still applies. */

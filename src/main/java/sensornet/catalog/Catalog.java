@@ -33,14 +33,17 @@ public final class Catalog {
     private final List<Note> notes;
     private final SensorPlaces places;
     private final Map<String, List<ChosenTitle>> titles;
+    /** Null if it was not read from one. */
+    private final Logbook logbook;
 
     /** @param names by id, in the order in which they were given */
     public Catalog(Map<String, String> names, List<Hiding> hidings, List<Note> notes) {
-        this(names, hidings, notes, SensorPlaces.NONE, Map.of());
+        this(names, hidings, notes, SensorPlaces.NONE, Map.of(), null);
     }
 
     private Catalog(Map<String, String> names, List<Hiding> hidings, List<Note> notes, SensorPlaces places,
-                    Map<String, List<ChosenTitle>> titles) {
+                    Map<String, List<ChosenTitle>> titles, Logbook logbook) {
+        this.logbook = logbook;
         this.titles = titles;
         this.places = places;
         this.names = new LinkedHashMap<>(names);
@@ -58,21 +61,26 @@ public final class Catalog {
         }
         return new Catalog(names, logbook.all(Hiding.KIND).stream().map(Hiding::of).toList(),
                 logbook.all(Note.KIND).stream().map(Note::of).flatMap(Optional::stream).toList(),
-                new SensorPlaces(logbook.all(SensorPlaces.KIND)), FirstChoices.titles(logbook));
+                new SensorPlaces(logbook.all(SensorPlaces.KIND)), FirstChoices.titles(logbook), logbook);
     }
 
     /** As it will be when these ids have that name; with null, when they have none. */
     Catalog named(List<String> ids, String name) {
         Map<String, String> next = new LinkedHashMap<>(names);
         ids.forEach(id -> next.compute(id, (same, old) -> name));
-        return new Catalog(next, hidings, notes, places, titles);
+        return new Catalog(next, hidings, notes, places, titles, null);
     }
 
     /** As it will be when these patterns are hidden too. */
     Catalog hiding(List<String> patterns, boolean stopRecording) {
         List<Hiding> next = new ArrayList<>(hidings);
         patterns.forEach(pattern -> next.add(Hiding.of(pattern, stopRecording)));
-        return new Catalog(names, next, notes, places, titles);
+        return new Catalog(names, next, notes, places, titles, null);
+    }
+
+    /** The one that it was read from, which also knows what held earlier. */
+    public Optional<Logbook> logbook() {
+        return Optional.ofNullable(logbook);
     }
 
     /** What people call the sensor: its id, unless it has a name. */
@@ -148,14 +156,14 @@ public final class Catalog {
         return notes.stream().filter(note -> ids.stream().anyMatch(each -> matches(note.selector(), each))).toList();
     }
 
-    /** The rows that charts and means of that sensor use. */
+    /** The rows of that sensor by the names of today, as if they had always held. */
     public Selection selection(String id) {
         Map<String, DoubleBinaryOperator> derived = new HashMap<>();
         for (Derived each : Derived.values()) {
             derived.put(each.quantity(), each::of);
         }
         return new Selection(ids(id), exclusions(id).stream().map(note -> new Selection.Span(note.from(), note.to())).toList(), derived,
-                titles(ids(id)));
+                titles(ids(id)), List.of());
     }
 
     /** The fields that fill main columns of these ids, by the names under which they are found too. */
@@ -164,7 +172,8 @@ public final class Catalog {
                 .collect(Collectors.toMap(ChosenTitle::name, each -> each, (a, b) -> a));
     }
 
-    List<ChosenTitle> titles(String id) {
+    /** All fields that fill main columns of that id. No API. */
+    public List<ChosenTitle> titles(String id) {
         return titles.getOrDefault(id, List.of());
     }
 

@@ -188,9 +188,10 @@ public final class CatalogDesk {
             throw unknown(sensor);
         }
         String key = selector.isPattern() ? text("the pattern", sensor, MAX_NAME) : idsMeantBy(sensor).get(0);
+        boolean byName = !selector.isPattern() && catalog.name(key).equals(selector.text());
         Note note = new Note(key, start, end, text, exclude, "", now);
         String summary = described(note) + (exclude ? "; these readings are left out of charts and means" : "");
-        return new Decision("Noted " + summary, List.of(note.put("note " + summary)));
+        return new Decision("Noted " + summary, List.of(note.put("note " + summary, byName)));
     }
 
     /** Removes the notes with that text; with {@code from} or {@code to} only those with that time. An empty text stands for any. */

@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import sensornet.alarm.SensorNames;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.choice.FirstChoices;
+import sensornet.internal.past.Stint;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
@@ -23,17 +25,24 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
 
     private final Logbook logbook;
     private final Consumer<Predicate<String>> stopRecording;
+    private final Function<String, List<Stint>> stints;
     private final AtomicLong version = new AtomicLong();
     private volatile Built built = new Built(-1, Catalog.EMPTY);
 
-    private LiveCatalog(Logbook logbook, Consumer<Predicate<String>> stopRecording) {
+    private LiveCatalog(Logbook logbook, Consumer<Predicate<String>> stopRecording, Function<String, List<Stint>> stints) {
+        this.stints = stints;
         this.logbook = logbook;
         this.stopRecording = stopRecording;
     }
 
     /** @param stopRecording is told which ids to refuse, now and whenever that may have changed */
     public static LiveCatalog following(Logbook logbook, Consumer<Predicate<String>> stopRecording) {
-        LiveCatalog live = new LiveCatalog(logbook, stopRecording);
+        return following(logbook, stopRecording, null);
+    }
+
+    /** @param stints answers {@link #stints}, which takes the record; null if there is none. No API */
+    public static LiveCatalog following(Logbook logbook, Consumer<Predicate<String>> stopRecording, Function<String, List<Stint>> stints) {
+        LiveCatalog live = new LiveCatalog(logbook, stopRecording, stints);
         logbook.addListener(new Logbook.Listener() {
             @Override
             public void onEvent(LogbookEvent event) {
@@ -81,6 +90,11 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
     @Override
     public List<String> ids(String id) {
         return get().ids(id);
+    }
+
+    @Override
+    public List<Stint> stints(String id) {
+        return stints == null ? SensorNames.super.stints(id) : stints.apply(id);
     }
 
     @Override

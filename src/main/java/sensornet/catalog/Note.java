@@ -15,10 +15,13 @@ import sensornet.logbook.LogbookEvent;
  * @param written when it was made
  */
 public record Note(String sensor, long from, long to, String text, boolean excludes, String author, long written) {
+    /** The field that is "true" if a name was typed, for which the id in {@code sensor} only stands. */
+    public static final String BY_NAME = "by-name";
+
     static final String KIND = "note";
 
     /** Empty if a later release or a damaged event has made it unreadable. */
-    static Optional<Note> of(LogbookEvent event) {
+    public static Optional<Note> of(LogbookEvent event) {
         try {
             return Optional.of(new Note(event.field("sensor"), Long.parseLong(event.field("from")), Long.parseLong(event.field("to")),
                     event.field("text"), event.field("exclude").equals("true"), event.author(), event.timeMs()));
@@ -32,9 +35,9 @@ public record Note(String sensor, long from, long to, String text, boolean exclu
         return sensor + " " + from + " " + to + " " + Integer.toHexString(text.hashCode());
     }
 
-    Edit put(String summary) {
+    Edit put(String summary, boolean byName) {
         return Edit.put(KIND, key(), Map.of("sensor", sensor, "from", Long.toString(from), "to", Long.toString(to), "text", text,
-                "exclude", Boolean.toString(excludes), Edit.SUMMARY, summary));
+                "exclude", Boolean.toString(excludes), BY_NAME, Boolean.toString(byName), Edit.SUMMARY, summary));
     }
 
     SensorPattern selector() {

@@ -46,6 +46,11 @@ final class RuleWarnings {
                     .map(after::name).distinct().sorted().toList();
             List<String> stopped = watched.stream().filter(id -> is.selects(rule.subject(), id) && !before.isStopped(id)
                     && after.ids(id).stream().allMatch(after::isStopped)).map(after::name).distinct().sorted().toList();
+            List<String> kept = watched.stream().filter(id -> is.selects(rule.subject(), id) && !before.isHidden(id) && after.isHidden(id))
+                    .map(after::name).filter(name -> !stopped.contains(name)).distinct().sorted().toList();
+            if (!kept.isEmpty()) {
+                lines.add("\nThe rule '" + rule.text() + "' goes on watching " + CatalogDesk.listed(kept) + ": remove it if that is over.");
+            }
             if (!lost.isEmpty()) {
                 lines.add("\nThe rule '" + rule.text() + "' no longer watches " + CatalogDesk.listed(lost) + ".");
             }

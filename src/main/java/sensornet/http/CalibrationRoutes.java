@@ -5,15 +5,18 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import sensornet.catalog.Derived;
 import sensornet.catalog.LiveCatalog;
 import sensornet.csvfile.SensorFile;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.calibration.CalibrationChange;
 import sensornet.internal.quantity.TemperatureScale;
+import sensornet.internal.quantity.WatchedColumns;
 import sensornet.internal.settings.GroupSettings;
 import sensornet.internal.text.NearestWord;
 import sensornet.internal.text.UserText;
@@ -57,6 +60,9 @@ final class CalibrationRoutes {
             return sensor + ": " + before.text(scale());
         }
         boolean hasNewOffset = after.offset().isPresent() && change.offset() != null;
+        if (hasNewOffset) {
+            checkHasTemperature(id, sensor);
+        }
         List<String> older = logbook.roster().older();
         if (hasNewOffset && !older.isEmpty()) {
             throw new ChangeRefused(400, "an older release runs on " + String.join(", ", older)
@@ -68,6 +74,22 @@ final class CalibrationRoutes {
                 + " temperature-offset. Recorded rows stay as they are" : "");
     }
 
+    /** An offset that corrects nothing must not stand in a report beside its certificate. */
+    private void checkHasTemperature(String id, String sensor) throws ChangeRefused {
+        List<String> given = new ArrayList<>();
+        sensors.sensors().stream().filter(last -> last.id().equals(id)).forEach(last -> last.forEach((column, value) -> {
+            if (!value.isEmpty()) {
+                given.add(column);
+            }
+        }));
+        if (!given.isEmpty() && !given.contains(Derived.TEMPERATURE)) {
+            throw new ChangeRefused(400, "an offset corrects only temperature_c, and " + sensor + " gives "
+                    + WatchedColumns.of(Derived.TEMPERATURE, given).stream().findFirst()
+                            .map(column -> column + ": make that its temperature_c with --sensor-option map=, or leave out --offset")
+                            .orElse("no temperature now: leave out --offset, or wait for one"));
+        }
+    }
+
     private static CalibrationChange change(ChangeRequest request) throws ChangeRefused {
         CalibrationChange given = new CalibrationChange(request.text("offset", null), request.text("due", null),
                 request.text("certificate", null));
@@ -77,12 +99,12 @@ final class CalibrationRoutes {
         return request.flag("undo") ? CalibrationChange.UNDO : given;
     }
 
-    /** A name with several ids means the probe that was heard last. */
+    /** A name with several ids means the probe that was heard last, also if it is the id of an earlier one. */
     private String id(String sensor) throws ChangeRefused {
         Map<String, Long> heard = new HashMap<>();
         sensors.sensors().forEach(last -> heard.put(last.id(), SensorFile.millis(last.timestamp())));
         Calibration.all(logbook).forEach(each -> heard.putIfAbsent(each.id(), Long.MIN_VALUE)); // its rows may have expired
-        if (heard.containsKey(sensor)) {
+        if (heard.containsKey(sensor) && !catalog.name(sensor).equals(sensor)) {
             return sensor;
         }
         String typed = sensor.substring(0, Math.min(sensor.length(), LONGEST_NAME));

@@ -16,11 +16,14 @@ import java.util.stream.LongStream;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.Note;
 import sensornet.internal.file.DamagedFile;
+import sensornet.internal.past.Stint;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Gaps;
 import sensornet.internal.series.KindEvidence;
 import sensornet.internal.series.MeaningJson;
+import sensornet.internal.timeline.SensorLife;
+import sensornet.internal.timeline.SensorTimeline;
 import sensornet.json.JsonWriter;
 import sensornet.payload.Ids;
 import sensornet.payload.QuantityNames;
@@ -83,15 +86,18 @@ final class HistoryHandler implements HttpHandler {
 
     private String answer(Wanted wanted) throws IOException {
         long deadline = System.nanoTime() + WAIT_NANOS;
-        Catalog names = catalog.get();
-        long from = wanted.from == null ? earliest(wanted, names, deadline) : wanted.from;
+        SensorTimeline timeline = SensorTimeline.of(catalog.get(), history, () -> { });
+        long from = wanted.from == null ? earliest(wanted, timeline, deadline) : wanted.from;
         JsonWriter json = new JsonWriter().beginObject().member("from", from).member("to", wanted.to).member("points", wanted.points)
                 .name("sensors").beginArray();
         for (String sensor : wanted.sensors) {
             json.beginObject().member("id", sensor).name("lines").beginObject();
             String wait = null;
+            List<Note> notes = List.of();
             try {
-                history.askAll(names.selection(sensor), wanted.quantities, from, wanted.to, wanted.points, deadline)
+                SensorLife life = timeline.sensor(sensor);
+                notes = life.notes().stream().filter(note -> note.touches(from, wanted.to)).toList();
+                history.askAll(life.selection(), wanted.quantities, from, wanted.to, wanted.points, deadline)
                         .forEach((quantity, parts) -> {
                             line(json.name(quantity).beginObject(), parts);
                             if (wanted.about) {
@@ -105,7 +111,6 @@ final class HistoryHandler implements HttpHandler {
                 wait = e.getMessage();
             }
             json.endObject().member("wait", wait);
-            List<Note> notes = names.notes(sensor).stream().filter(note -> note.touches(from, wanted.to)).toList();
             if (!notes.isEmpty()) {
                 CatalogRoutes.notes(json.name("notes"), notes);
             }
@@ -114,13 +119,15 @@ final class HistoryHandler implements HttpHandler {
         return json.endArray().endObject().toString();
     }
 
-    private long earliest(Wanted wanted, Catalog names, long deadline) throws IOException {
+    private long earliest(Wanted wanted, SensorTimeline timeline, long deadline) throws IOException {
         long earliest = wanted.to - 1;
-        for (String sensor : wanted.sensors.stream().flatMap(id -> names.ids(id).stream()).toList()) {
-            try {
-                earliest = Math.min(earliest, history.earliest(sensor, FIRST, deadline));
-            } catch (NoSuchFileException e) {
-                // It has no readings.
+        for (String sensor : wanted.sensors) {
+            for (Stint stint : timeline.sensor(sensor).stints()) {
+                try {
+                    earliest = Math.min(earliest, history.earliest(stint.id(), Math.max(FIRST, stint.from()), deadline));
+                } catch (NoSuchFileException e) {
+                    // It has no readings.
+                }
             }
         }
         return earliest;

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import sensornet.catalog.Catalog;
+import sensornet.internal.timeline.SensorTimeline;
 import sensornet.json.JsonWriter;
 import sensornet.payload.Ids;
 import sensornet.payload.QuantityNames;
@@ -73,7 +74,8 @@ final class QueryHandler implements HttpHandler {
 
     private void ask(SensorHistory.Question question, boolean gaps, SensorHistory.Sink sink) throws IOException {
         OutageParts parts = new OutageParts();
-        history.ask(question, catalog.get().selection(question.sensor()), WAIT_MS, gaps ? parts : sink);
+        SensorTimeline timeline = SensorTimeline.of(catalog.get(), history, () -> { });
+        history.ask(question, timeline.sensor(question.sensor()).selection(), WAIT_MS, gaps ? parts : sink);
         parts.passTo(sink);
     }
 

@@ -68,10 +68,15 @@ final class BlockIndex implements Closeable {
             return from.getInt(at + 4 * Long.BYTES);
         }
 
+        /** How many values that quantity has. */
+        int count(int quantity) {
+            return from.getShort(at + FIXED + quantity * PER_QUANTITY);
+        }
+
         /** Adds the summary of that quantity. */
         void addTo(Summary summary, int quantity) {
             int values = at + FIXED + quantity * PER_QUANTITY;
-            int count = from.getShort(values);
+            int count = count(quantity);
             if (count > 0) {
                 summary.add(count, from.getDouble(values + 4), from.getDouble(values + 12), from.getDouble(values + 20));
                 summary.decimals = Math.max(summary.decimals, from.getShort(values + 2));

@@ -1,8 +1,6 @@
 package sensornet.query;
 
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import sensornet.csvfile.CsvBlocks;
@@ -22,10 +20,6 @@ final class FileBlocks {
     /** Takes the blocks in the order of the file. */
     interface Visitor {
         void block(Block block) throws IOException;
-
-        /** Called last, with the quantities that have a value in any block. */
-        default void quantities(List<String> withValues) {
-        }
     }
 
     private FileBlocks() {
@@ -39,23 +33,26 @@ final class FileBlocks {
      * @throws java.nio.file.NoSuchFileException the sensor has no readings
      */
     static <V extends Visitor> V visit(SensorHistory history, String sensor, Heartbeat heartbeat, Supplier<V> visitors) throws IOException {
+        return with(history, sensor, heartbeat, (csv, index) -> visit(csv, index, visitors.get()));
+    }
+
+    /** The same for other work, whose index is null if the file is too short for one. */
+    static <T> T with(SensorHistory history, String sensor, Heartbeat heartbeat, SensorHistory.Work<T> work) throws IOException {
         do {
             heartbeat.beat();
         } while (!history.prepare(sensor, System.nanoTime() + SLICE_NANOS));
         if (!history.isShort(sensor)) {
-            return history.withWhole(sensor, System.nanoTime() + REST_NANOS, (csv, index) -> visit(csv, index, visitors.get()));
+            return history.withWhole(sensor, System.nanoTime() + REST_NANOS, work);
         }
         try (CsvBlocks csv = history.open(sensor)) {
-            return visit(csv, null, visitors.get());
+            return work.on(csv, null);
         }
     }
 
     /** @param index null for a file that is too short for one */
     private static <V extends Visitor> V visit(CsvBlocks csv, BlockIndex index, V visitor) throws IOException {
-        Summary[] sums = new Summary[csv.quantities.size()];
-        Arrays.setAll(sums, q -> new Summary());
         if (index != null) {
-            visitIndexed(index, sums, visitor);
+            visitIndexed(index, visitor);
         }
         long end = csv.size();
         for (long at = index == null ? csv.headerLength : index.covered(); at < end; at += csv.length) {
@@ -63,19 +60,15 @@ final class FileBlocks {
             if (csv.length == 0) {
                 break;
             }
-            visitor.block(summarize(csv, at, sums));
+            visitor.block(summarize(csv, at));
         }
-        visitor.quantities(csv.quantities.stream().filter(name -> sums[csv.quantities.indexOf(name)].count > 0).toList());
         return visitor;
     }
 
     /** Joins the short blocks of the index, since a reader of all rows pays for each. Two that are joined fit into its buffer. */
-    private static void visitIndexed(BlockIndex index, Summary[] sums, Visitor visitor) throws IOException {
+    private static void visitIndexed(BlockIndex index, Visitor visitor) throws IOException {
         Block[] joined = {null};
         index.forEach((start, entry) -> {
-            for (int q = 0; q < sums.length; q++) {
-                entry.addTo(sums[q], q);
-            }
             Block next = new Block(start, (int) (entry.end() - start), entry.earliest(), entry.latest());
             if (joined[0] != null && (joined[0].length > CsvBlocks.BLOCK || next.length > CsvBlocks.BLOCK)) {
                 visitor.block(joined[0]);
@@ -88,16 +81,11 @@ final class FileBlocks {
         }
     }
 
-    private static Block summarize(CsvBlocks csv, long start, Summary[] sums) {
+    private static Block summarize(CsvBlocks csv, long start) {
         long[] times = {Long.MAX_VALUE, Long.MIN_VALUE};
         csv.forEach(row -> {
             times[0] = Math.min(times[0], row.time());
             times[1] = Math.max(times[1], row.time());
-            for (int q = 0; q < sums.length; q++) {
-                if (!Double.isNaN(row.value(q))) {
-                    sums[q].add(row.value(q));
-                }
-            }
         });
         return new Block(start, csv.length, times[0], times[1]);
     }

@@ -1,10 +1,12 @@
 package sensornet.query;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
 import java.util.stream.Stream;
 import sensornet.internal.choice.ChosenTitle;
+import sensornet.internal.past.Stint;
 
 /**
  * Which rows make up a sensor's history, and what is worked out from them.
@@ -13,11 +15,12 @@ import sensornet.internal.choice.ChosenTitle;
  * @param excluded readings of these times do not count
  * @param derived by name, as a function of a row's temperature and humidity; used where a file has no column of that name
  * @param titles the same for other names of main columns; no API
+ * @param stints when the readings of an id count; always, if it has none. No API
  */
 public record Selection(List<String> ids, List<Span> excluded, Map<String, DoubleBinaryOperator> derived,
-                        Map<String, ChosenTitle> titles) {
+                        Map<String, ChosenTitle> titles, List<Stint> stints) {
     public Selection(List<String> ids, List<Span> excluded, Map<String, DoubleBinaryOperator> derived) {
-        this(ids, excluded, derived, Map.of());
+        this(ids, excluded, derived, Map.of(), List.of());
     }
 
     /** Milliseconds since 1970; {@code to} is exclusive. */
@@ -27,6 +30,18 @@ public record Selection(List<String> ids, List<Span> excluded, Map<String, Doubl
     /** One file as it is. */
     public static Selection of(String id) {
         return new Selection(List.of(id), List.of(), Map.of());
+    }
+
+    /** The part of one id, with the times in which it does not count among the excluded ones. */
+    Selection only(String id) {
+        List<Span> left = new ArrayList<>(excluded);
+        long end = Long.MIN_VALUE;
+        for (Stint stint : stints.stream().filter(each -> each.id().equals(id)).toList()) {
+            left.add(new Span(end, stint.from()));
+            end = stint.to();
+        }
+        left.add(new Span(end == Long.MIN_VALUE ? Long.MAX_VALUE : end, Long.MAX_VALUE));
+        return new Selection(List.of(id), left.stream().filter(span -> span.from < span.to).toList(), derived, titles, List.of());
     }
 
     /** The names that are answered without a column. */

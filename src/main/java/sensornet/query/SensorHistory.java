@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -22,6 +25,7 @@ import sensornet.csvfile.CsvName;
 import sensornet.feed.RecordFeed;
 import sensornet.internal.file.FileChanges;
 import sensornet.internal.file.LiveFiles;
+import sensornet.internal.series.Extent;
 import sensornet.internal.series.RowMask;
 import sensornet.internal.series.Totals;
 
@@ -133,9 +137,11 @@ public final class SensorHistory implements AutoCloseable {
     public void ask(Question question, Selection selection, long waitMs, Sink sink) throws IOException {
         long deadline = System.nanoTime() + waitMs * 1_000_000; // also of those that wait for another question
         boolean isWhole = question.quantity() != null && question.from() != null && question.to() != null;
-        List<Search.Extent> extents = isWhole ? List.of() : withEach(selection, deadline, (csv, index) -> new Search(csv, index).extent());
+        List<Search.Extent> extents = isWhole ? List.of()
+                : withEach(selection, deadline, id -> (csv, index) -> new Search(csv, index).extent());
         String quantity = question.quantity() == null ? extents.get(0).quantity() : question.quantity();
-        List<String> known = withEach(selection, deadline, (csv, index) -> csv.quantities).stream().flatMap(List::stream).distinct().toList();
+        List<String> known = withEach(selection, deadline, id -> (csv, index) -> csv.quantities).stream()
+                .flatMap(List::stream).distinct().toList();
         if (question.quantity() != null && !known.contains(quantity) && selection.computed().noneMatch(quantity::equals)) {
             throw new NoSuchQuantity(quantity, known);
         }
@@ -148,11 +154,11 @@ public final class SensorHistory implements AutoCloseable {
     }
 
     /** @throws NoSuchFileException none of the ids has readings */
-    private <T> List<T> withEach(Selection selection, long deadline, Work<T> work) throws IOException {
+    private <T> List<T> withEach(Selection selection, long deadline, Function<String, Work<T>> work) throws IOException {
         List<T> results = new ArrayList<>();
         for (String id : selection.ids()) {
             try {
-                results.add(withWhole(id, deadline, work));
+                results.add(withWhole(id, deadline, work.apply(id)));
             } catch (NoSuchFileException e) {
                 LOG.trace("{} has a name and no readings", id); // they have expired
             }
@@ -190,7 +196,7 @@ public final class SensorHistory implements AutoCloseable {
     public Map<String, Consumer<Sink>> askAll(Selection selection, Set<String> quantities, long from, long to, int points, long deadline)
             throws IOException {
         Map<String, Buckets> merged = new LinkedHashMap<>();
-        withEach(selection, deadline, (csv, index) -> new Search(csv, index).answer(selection, quantities, from, to, points))
+        withEach(selection, deadline, id -> (csv, index) -> new Search(csv, index).answer(selection.only(id), quantities, from, to, points))
                 .forEach(answers -> answers.forEach((quantity, parts) -> merged.merge(quantity, parts, Buckets::add)));
         Map<String, Consumer<Sink>> lines = new LinkedHashMap<>();
         merged.forEach((quantity, parts) -> lines.put(quantity, sink -> tell(parts, sink)));
@@ -233,6 +239,30 @@ public final class SensorHistory implements AutoCloseable {
                 }
             });
         }
+    }
+
+    /** Of the readings from {@code from} up to before {@code to}; empty if there are none. No API, as {@link Extent} is none. */
+    public Optional<Extent> extent(String sensor, long from, long to, Heartbeat heartbeat) throws IOException {
+        try {
+            return FileBlocks.with(this, sensor, heartbeat, (csv, index) -> new ExtentSearch(csv, from, to).read(index));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The time of the row with the lowest number, up to which rows have expired; {@link Long#MAX_VALUE} if there is none. */
+    public long beginning() throws IOException {
+        NavigableMap<Long, Long> firstRows = new TreeMap<>(Map.of(Long.MAX_VALUE, Long.MAX_VALUE));
+        for (String sensor : new CsvReadings(this).sensors()) {
+            try (CsvBlocks csv = open(sensor, RowMask.NONE)) {
+                csv.read(csv.headerLength, (int) Math.min(csv.buf.length, csv.size() - csv.headerLength));
+                csv.forEach(row -> firstRows.put(row.sequence(), row.time()));
+                firstRows.tailMap(firstRows.firstKey(), false).clear();
+            } catch (NoSuchFileException e) {
+                LOG.trace("the last rows of {} have just expired", sensor);
+            }
+        }
+        return firstRows.firstEntry().getValue();
     }
 
     /** The rows of that sensor which no answer includes. */

@@ -3,19 +3,20 @@ package sensornet.report;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import sensornet.alarm.Condition;
 import sensornet.alarm.DailyWindow;
 import sensornet.alarm.Rule;
+import sensornet.internal.past.Tenure;
+import sensornet.internal.timeline.PastRules;
+import sensornet.internal.timeline.SensorTimeline;
+import sensornet.query.Selection.Span;
 
 /** The limits of one quantity of a sensor in the course of a period. A value is out of range at once, whatever delay a rule has. */
 final class AllowedRange {
     private static final long MINUTE = 60_000;
-    /** "above 8" and "below 2" that are typed one after the other are one first rule. */
-    private static final long TOGETHER_MS = 10 * MINUTE;
 
     /** @param during null: at all times */
     record Bound(double value, boolean isUpper, DailyWindow during) {
@@ -32,7 +33,10 @@ final class AllowedRange {
         }
     }
 
-    record Limit(Bound bound, Tenure tenure) {
+    private record Limit(Bound bound, Tenure tenure, Span column) {
+        boolean isOnColumn(long time) {
+            return time >= column.from() && time < column.to();
+        }
     }
 
     /**
@@ -51,36 +55,50 @@ final class AllowedRange {
     /** Nearly every question is about the same term as the one before. */
     private Term last;
 
-    AllowedRange(List<Limit> limits, ReportPeriod period) {
+    /** @param service outside it the sensor has no readings, so no limit begins or ends there */
+    AllowedRange(List<PastRules.Limit> rules, List<Span> service, ReportPeriod period) {
+        List<Limit> limits = rules.stream()
+                .flatMap(each -> Bound.of(each.rule()).map(bound -> new Limit(bound, each.tenure(), each.column())))
+                .sorted(Comparator.comparingLong(limit -> limit.tenure.from())).toList();
+        List<Limit> first = first(limits);
+        long firstSet = first.isEmpty() ? Long.MIN_VALUE : first.get(0).tenure.from();
         NavigableMap<Long, String> changes = new TreeMap<>();
+        service.forEach(span -> changes.put(span.from(), ""));
+        limits.forEach(limit -> List.of(limit.column.from(), limit.column.to()).forEach(time -> changes.put(time, "")));
         limits.forEach(limit -> changes.put(limit.tenure.to(), limit.tenure.endedBy()));
         limits.forEach(limit -> changes.put(limit.tenure.from(), limit.tenure.put().author()));
-        Term term = limits.isEmpty() ? new Term(period.from(), period.to(), List.of(), Long.MIN_VALUE, "")
-                : new Term(period.from(), period.to(), first(limits), changes.firstKey(), changes.firstEntry().getValue());
-        for (Map.Entry<Long, String> change : changes.headMap(period.to()).entrySet()) {
-            long at = change.getKey();
-            List<Bound> bounds = inOrder(limits.stream().filter(limit -> limit.tenure.contains(at)).map(Limit::bound));
-            if (at == term.set || !bounds.equals(term.bounds)) {
+        Term term = new Term(period.from(), period.to(), List.of(), Long.MIN_VALUE, "");
+        for (long at : changes.headMap(period.to()).keySet()) {
+            if (service.stream().noneMatch(span -> at >= span.from() && at < span.to())) {
+                continue;
+            }
+            long from = at == service.get(0).from() ? period.from() : Math.max(at, period.from());
+            List<Bound> bounds = inOrder((at < firstSet ? first.stream() : limits.stream().filter(limit -> limit.tenure.contains(at)))
+                    .filter(limit -> limit.isOnColumn(at)).map(Limit::bound));
+            if (at == firstSet || !bounds.equals(term.bounds)) {
+                long set = bounds.isEmpty() ? at : Math.max(at, firstSet);
                 terms.put(term.from, new Term(term.from, at, term.bounds, term.set, term.by)); // the next replaces it if it is empty
-                term = new Term(Math.max(at, period.from()), period.to(), bounds, at, change.getValue());
+                term = new Term(from, period.to(), bounds, set, changes.get(set));
             }
         }
         terms.put(term.from, term);
         last = term;
     }
 
-    private static List<Bound> first(List<Limit> limits) {
-        List<Limit> byTime = limits.stream().sorted(Comparator.comparingLong(limit -> limit.tenure.from())).toList();
-        Tenure first = byTime.get(0).tenure;
-        List<Bound> bounds = new ArrayList<>();
+    /** "above 8" and "below 2" that are typed one after the other are one first rule. */
+    private static List<Limit> first(List<Limit> byTime) {
+        List<Limit> found = new ArrayList<>();
         for (Limit next : byTime) {
-            boolean isTogether = next.tenure.equals(first) || next.tenure.from() < Math.min(first.to(), first.from() + TOGETHER_MS);
-            if (isTogether && bounds.stream().noneMatch(known -> known.isUpper == next.bound.isUpper
-                    && (known.during == null || next.bound.during == null || known.during.equals(next.bound.during)))) {
-                bounds.add(next.bound);
+            Tenure first = byTime.get(0).tenure;
+            boolean isTogether = next.tenure.equals(first)
+                    || next.tenure.from() < Math.min(first.to(), first.from() + SensorTimeline.AT_ONCE_MS);
+            if (isTogether && found.stream().filter(known -> known.column.equals(next.column)).map(Limit::bound)
+                    .noneMatch(known -> known.isUpper == next.bound.isUpper
+                            && (known.during == null || next.bound.during == null || known.during.equals(next.bound.during)))) {
+                found.add(next);
             }
         }
-        return inOrder(bounds.stream());
+        return found;
     }
 
     private static List<Bound> inOrder(Stream<Bound> bounds) {

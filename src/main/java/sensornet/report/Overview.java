@@ -8,18 +8,18 @@ import static sensornet.report.ReportText.minutes;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.catalog.Note;
 import sensornet.export.table.NamedSensor;
 import sensornet.internal.check.DailyCheck;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Figures;
+import sensornet.internal.timeline.SensorTimeline;
 import sensornet.internal.undo.PastImport;
 import sensornet.report.HtmlTable.Column;
 
@@ -113,14 +113,46 @@ record Overview(Writer out, ReportPeriod period) {
     void undoneImports(List<PastImport> imports, List<NamedSensor> sensors) throws IOException {
         List<List<String>> rows = new ArrayList<>();
         for (PastImport past : imports.stream().filter(each -> each.undone().isPresent()).toList()) {
-            Set<String> ids = past.spans().stream().filter(span -> span.from() < period.to() && span.to() >= period.from())
-                    .map(span -> span.sensor()).collect(Collectors.toSet());
-            String names = sensors.stream().filter(sensor -> !Collections.disjoint(ids, sensor.ids()))
-                    .map(sensor -> isolated(sensor.name())).collect(Collectors.joining(", "));
+            String names = names(past, sensors);
             past.undone().filter(undo -> !names.isEmpty()).ifPresent(
                     undo -> rows.add(List.of(period.moment(undo.timeMs()), names, isolated(past.summary()), isolated(undo.author()))));
         }
         HtmlTable.titled(out, "Imports that were undone", List.of(Column.time("When"), Column.text("Sensor"), Column.text("Left out"),
                 Column.text("By")), rows);
+    }
+
+    private String names(PastImport past, List<NamedSensor> sensors) {
+        return sensors.stream().filter(sensor -> past.spans().stream().anyMatch(span -> sensor.life().stints().stream()
+                .anyMatch(stint -> stint.id().equals(span.sensor())
+                        && stint.overlaps(Math.max(span.from(), period.from()), Math.min(span.to(), period.to() - 1) + 1))))
+                .map(sensor -> isolated(sensor.name())).collect(Collectors.joining(", "));
+    }
+
+    /** What makes this report differ from one that was printed when the period ended. First rules and undone imports have their tables. */
+    void laterChanges(List<PastImport> imports, List<NamedSensor> sensors) throws IOException {
+        record Change(long at, String sensors, String what, String by) {
+        }
+
+        List<Change> changes = new ArrayList<>();
+        imports.stream().filter(past -> past.undone().isEmpty())
+                .forEach(past -> changes.add(new Change(past.at(), names(past, sensors), "Import: " + past.summary(), past.by())));
+        for (NamedSensor sensor : sensors) {
+            String name = isolated(sensor.name());
+            for (SensorTimeline.PastNote past : sensor.life().everNoted()) {
+                Note note = past.note();
+                if (note.excludes() && note.touches(period.from(), period.to())) {
+                    String what = period.moment(note.from()) + " to " + period.moment(note.to()) + ": " + note.text();
+                    changes.add(new Change(past.written(), name, "Excluded " + what, note.author()));
+                    changes.add(new Change(past.removed(), name, "Exclusion removed, " + what, past.removedBy()));
+                }
+            }
+            sensor.life().probes().stream().filter(probe -> probe.stint().overlaps(period.from(), period.to()))
+                    .forEach(probe -> changes.add(new Change(probe.named(), name, "Named " + probe.stint().id()
+                            + ", which counts from when its predecessor fell silent", "")));
+        }
+        HtmlTable.titled(out, "Changes after the period", List.of(Column.time("When"), Column.text("Sensor"), Column.text("What"),
+                Column.text("By")), changes.stream().filter(each -> each.at >= period.to() && each.at < Long.MAX_VALUE)
+                .filter(each -> !each.sensors.isEmpty()).sorted(Comparator.comparingLong(Change::at))
+                .map(each -> List.of(period.moment(each.at), each.sensors, isolated(each.what), isolated(each.by))).toList());
     }
 }

@@ -1,5 +1,6 @@
 package sensornet.report;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -8,7 +9,7 @@ import sensornet.alarm.Alarm;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.AlarmRecords.PastAlarm;
 import sensornet.export.table.NamedSensor;
-import sensornet.internal.quantity.WatchedColumns;
+import sensornet.internal.timeline.PastRules;
 import sensornet.logbook.Logbook;
 import sensornet.report.Excursions.Excursion;
 
@@ -43,13 +44,15 @@ final class PeriodAlarms {
     }
 
     List<PastAlarm> of(NamedSensor sensor) {
-        return alarms.stream().filter(past -> sensor.ids().contains(past.alarm().source().sensor())).toList();
+        return alarms.stream().filter(past -> sensor.life().stints().stream().anyMatch(stint -> stint.id()
+                .equals(past.alarm().source().sensor()) && stint.overlaps(start(past.alarm()), end(past)))).toList();
     }
 
     /** Those of a sensor's alarms that were about this excursion. */
-    static List<PastAlarm> about(List<PastAlarm> ofSensor, QuantitySummary summary, Excursion excursion) {
+    static List<PastAlarm> about(List<PastAlarm> ofSensor, QuantitySummary summary, Excursion excursion) throws IOException {
+        PastRules watch = summary.sensor().life().rules();
         return ofSensor.stream().filter(past -> past.alarm().source().kind() == Alarm.Kind.LIMIT
-                && WatchedColumns.of(past.alarm().source().quantity(), summary.sensor().quantities()).contains(summary.quantity())
-                && start(past.alarm()) < excursion.end() && end(past) > excursion.start()).toList();
+                && start(past.alarm()) < excursion.end() && end(past) > excursion.start()
+                && watch.columns(past.alarm().source().quantity(), excursion.end()).containsKey(summary.quantity())).toList();
     }
 }

@@ -1,6 +1,8 @@
 package sensornet.report;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import sensornet.export.table.CellText;
 import sensornet.export.table.Exclusions;
@@ -14,6 +16,7 @@ import sensornet.internal.series.Gaps;
 import sensornet.internal.series.HeldValues;
 import sensornet.internal.series.HeldValues.Held;
 import sensornet.internal.series.KindEvidence;
+import sensornet.query.Selection.Span;
 import sensornet.report.Excursions.Ending;
 
 /** Works out everything about one quantity of a sensor, from its readings in the order of time. */
@@ -31,7 +34,9 @@ final class QuantitySummary {
     private final Excursions excursions;
     private final HeldValues held;
     private final KindEvidence evidence;
-    private final CounterGrowth counter = new CounterGrowth();
+    /** By id: another meter has another level. */
+    private final Map<String, CounterGrowth> counters = new HashMap<>();
+    private final List<Span> service;
     /** The value of a state that is counted: 1, unless that is its rest. */
     private final int open;
     /** Two of each, because the time that a reading holds is known only some readings later. */
@@ -55,20 +60,28 @@ final class QuantitySummary {
         this.period = period;
         this.range = range;
         isTemperature = meaning.isCelsius() && meaning.isTemperature();
-        total = new Figures(period.length());
-        days = period.days().stream().map(day -> new Figures(day.length())).toList();
+        service = sensor.life().service();
+        total = figures(period.from(), period.to());
+        days = period.days().stream().map(day -> figures(day.from(), day.to())).toList();
         envelope = new Envelope(period);
         excursions = new Excursions(mostExcursions);
         excludedReadings = new Exclusions(sensor);
         excludedTime = new Exclusions(sensor);
     }
 
+    /** A probe that has become another sensor leaves no time without data behind. */
+    private Figures figures(long from, long to) {
+        return new Figures(service.stream().filter(span -> span.from() < to && span.to() > from)
+                .mapToLong(span -> Math.min(to, span.to()) - Math.max(from, span.from())).sum());
+    }
+
     /** Readings around the period are needed too: they tell the value at its beginning, and the sensor's pace. */
-    void add(long time, double value) {
+    void add(String id, long time, double value) {
         held.add(time, value);
         readingsAfter += time >= period.to() ? 1 : 0;
         boolean isExcluded = excludedReadings.contains(time);
-        double grown = counter.next(value);
+        CounterGrowth counter = counters.computeIfAbsent(id, same -> new CounterGrowth());
+        double grown = counter.next(time, value);
         boolean opens = value == open && !wasOpen;
         wasOpen = value == open;
         if (isExcluded) {
@@ -115,6 +128,9 @@ final class QuantitySummary {
         boolean isExcluded = excludedTime.contains(reading.time());
         double rate = isTemperature ? Figures.rate(reading.mean()) : Double.NaN;
         long end = Math.min(until, period.to());
+        for (Span span : service) {
+            end = span.to() > reading.time() ? Math.min(end, span.to()) : end;
+        }
         long from = Math.max(reading.time(), period.from());
         while (from < end) {
             while (from >= period.days().get(holdDay).to()) {

@@ -5,6 +5,7 @@ import java.io.Writer;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.export.table.CellText;
 import sensornet.export.table.NamedSensor;
 import sensornet.internal.quantity.TemperatureScale;
@@ -19,8 +20,10 @@ final class ReportCsv {
 
     private final Writer out;
     private final ReportPeriod period;
+    private final long expiredBefore;
 
-    ReportCsv(Writer out, ReportPeriod period) throws IOException {
+    ReportCsv(Writer out, ReportPeriod period, long expiredBefore) throws IOException {
+        this.expiredBefore = expiredBefore;
         this.out = out;
         this.period = period;
         out.write(HEADER);
@@ -70,9 +73,10 @@ final class ReportCsv {
         return figures.readings() == 0 ? "" : CellText.time(Instant.ofEpochSecond(Math.floorDiv(time, 1_000)), period.zone(), false);
     }
 
-    private static String notes(NamedSensor sensor, ReportPeriod.Day day) {
-        return sensor.notes().isEmpty() ? "" : CellText.csv(sensor.during(day.from(), day.to()).notes().stream()
-                .map(note -> note.text() + " (" + (note.excludes() ? "excluded by " : "") + note.author() + ")")
+    private String notes(NamedSensor sensor, ReportPeriod.Day day) {
+        return CellText.csv(Stream.concat(Stream.of("readings have expired").filter(text -> day.from() < expiredBefore),
+                sensor.during(day.from(), day.to()).notes().stream()
+                        .map(note -> note.text() + " (" + (note.excludes() ? "excluded by " : "") + note.author() + ")"))
                 .collect(Collectors.joining(" | ")));
     }
 }

@@ -12,10 +12,8 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import sensornet.export.table.NamedSensor;
-import sensornet.internal.calibration.Calibration;
 import sensornet.internal.check.DailyCheck;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.settings.GroupSettings;
@@ -31,6 +29,7 @@ final class ReportPage {
             <li><b>Limits</b> are those of the alarm rules that held at each moment. Every reading beyond them is <b>out of range</b>, also
             if it was too short for an alarm.</li>
             <li><b>Excluded</b> stretches are left out of all other figures. They are counted, and listed with their author.</li>
+            <li>Later commands change no figure, except for those that are listed. Readings that arrive late are not listed.</li>
             <li><b>MKT</b> is the mean kinetic temperature, for an activation energy of 83.144 kJ/mol.</li>
             <li>Charts show the mean as a line, and the range from the lowest to the highest value as a band. Dashed lines are limits, and
             numbers refer to notes.</li>
@@ -56,8 +55,11 @@ final class ReportPage {
         this.alarms = alarms;
     }
 
-    /** @param sensors for each, the summaries of its quantities */
-    void write(List<List<QuantitySummary>> sensors, Fingerprint fingerprint) throws IOException {
+    /**
+     * @param sensors for each, the summaries of its quantities
+     * @param expiredBefore the time up to which readings have left the record
+     */
+    void write(List<List<QuantitySummary>> sensors, long expiredBefore, Fingerprint fingerprint) throws IOException {
         head();
         TemperatureScale scale = request.fahrenheit().orElse(settings.fahrenheit()) ? TemperatureScale.F : TemperatureScale.C;
         List<QuantityText> all = sensors.stream().flatMap(List::stream).map(summary -> new QuantityText(summary, scale)).toList();
@@ -68,23 +70,29 @@ final class ReportPage {
         ReportVerdict verdict = all.isEmpty() ? new ReportVerdict("No sensor has readings in or before this period.", false)
                 : ReportVerdict.of(sheets.stream().map(QuantityText::summary).toList(),
                         devices.stream().map(QuantityText::summary).toList());
-        out.write("<p class=\"verdict" + (verdict.isBad() ? " out" : "") + "\">" + verdict.sentence() + "</p>\n" + SIGNATURE);
+        out.write("<p class=\"verdict" + (verdict.isBad() ? " out" : "") + "\">" + verdict.sentence() + "</p>\n");
+        if (expiredBefore > period.from()) {
+            out.write("<p class=\"bad\">Readings before " + full(expiredBefore) + " have expired. They count as time without data, and a"
+                    + " sensor that has no others in this period is missing.</p>\n");
+        }
+        out.write(SIGNATURE);
         Overview overview = new Overview(out, period);
         overview.measured(sheets, anchors);
         overview.devices(devices);
         overview.limitChanges(all);
-        overview.undoneImports(PastImport.all(source.logbook()), sensors.stream().map(each -> each.get(0).sensor()).toList());
+        List<NamedSensor> named = sensors.stream().map(each -> each.get(0).sensor()).toList();
+        List<PastImport> imports = PastImport.all(source.logbook());
+        overview.undoneImports(imports, named);
+        overview.laterChanges(imports, named);
         overview.checks(DailyCheck.between(source.logbook(), period.from(), period.to()));
         if (alarms.isCut()) {
             out.write("<p class=\"bad\">Only the last " + ReportText.count(PeriodAlarms.MAX_ALARMS) + " alarms are shown.</p>\n");
         }
         out.write(METHOD);
-        List<Tenure> calibrations = Tenure.all(source.logbook(), Set.of(Calibration.KIND), source.now());
         for (List<QuantitySummary> each : sensors) {
             NamedSensor sensor = each.get(0).sensor();
             new SensorSection(out, period, sensor, alarms.of(sensor))
-                    .write(anchors.get(sensor.name()), sheets.stream().filter(text -> each.contains(text.summary())).toList(),
-                            calibrations);
+                    .write(anchors.get(sensor.name()), sheets.stream().filter(text -> each.contains(text.summary())).toList());
         }
         out.write("</main>\n<footer><p>sha256 of " + html(fingerprint.subject()) + ": <code>" + fingerprint.sha256() + "</code></p>\n<p>"
                 + html(fingerprint.check()) + " <code>" + html(fingerprint.command()) + "</code></p></footer>\n</body></html>\n");

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import sensornet.catalog.Derived;
 import sensornet.export.table.NamedSensor;
 import sensornet.export.table.RecordView;
 import sensornet.export.table.RequestRefused;
 import sensornet.export.table.SensorChoice;
 import sensornet.export.table.SensorRows;
 import sensornet.internal.series.Figures;
+import sensornet.internal.timeline.SensorTimeline;
 
 /** One report. The constructor refuses what cannot be done, so that a refusal never follows half a page. */
 public final class SensorReport {
@@ -28,9 +28,8 @@ public final class SensorReport {
     private final ReportRequest request;
     private final ReportSource source;
     private final RecordView record;
-    private final List<NamedSensor> sensors;
+    private final List<NamedSensor> sensors = new ArrayList<>();
     private final ReportPeriod period;
-    private final LimitHistory limits;
     private final int charts;
 
     /** @throws RequestRefused a sensor is unknown, the period has not begun, or the report is too large */
@@ -39,13 +38,12 @@ public final class SensorReport {
         this.source = source;
         record = source.record();
         SensorChoice choice = request.choice();
-        List<NamedSensor> all = record.sensors(choice);
-        limits = new LimitHistory(source.logbook(), choice.quantities().isEmpty() ? all
-                : record.sensors(new SensorChoice(choice.sensors(), List.of(), choice.withHidden())), source.now());
-        // A sensor that came later has not failed to record. One that has fallen silent has.
-        List<NamedSensor> chosen = all.stream().filter(sensor -> sensor.earliest() < request.to() || !choice.sensors().isEmpty()).toList();
+        List<NamedSensor> chosen = record.sensors(choice, request.from(), request.to(),
+                SensorTimeline.of(source.logbook(), source.now(), record.catalog(), record.history(), record.heartbeat()));
         period = ReportPeriod.of(request.from(), end(chosen), request.zone());
-        sensors = chosen.stream().map(sensor -> choice.quantities().isEmpty() ? withWatchedDerived(sensor) : sensor).toList();
+        for (NamedSensor sensor : chosen) {
+            sensors.add(choice.quantities().isEmpty() ? withWatchedDerived(sensor) : sensor);
+        }
         charts = sensors.stream().mapToInt(sensor -> sensor.quantities().size()).sum();
         if (!request.isCsv() && (charts > MAX_CHARTS || (long) charts * period.days().size() > MAX_DAY_ROWS)) {
             throw new RequestRefused("the page would have " + charts + " charts of " + period.days().size()
@@ -57,17 +55,18 @@ public final class SensorReport {
     }
 
     /** A derived quantity, or another name of a main column, that has limits can be out of range, so it belongs in the report. */
-    private NamedSensor withWatchedDerived(NamedSensor sensor) {
+    private NamedSensor withWatchedDerived(NamedSensor sensor) throws IOException {
         List<String> quantities = new ArrayList<>(sensor.quantities());
-        for (Derived derived : Derived.values()) {
-            if (quantities.containsAll(NamedSensor.DERIVED_FROM) && !quantities.contains(derived.quantity())
-                    && limits.range(sensor, derived.quantity(), period).hasLimits()) {
-                quantities.add(derived.quantity());
+        for (String column : sensor.life().columns(period.to())) {
+            if (!quantities.contains(column) && range(sensor, column).hasLimits()) {
+                quantities.add(column);
             }
         }
-        record.catalog().titles(sensor.ids()).keySet().stream().sorted()
-                .filter(name -> !quantities.contains(name) && limits.range(sensor, name, period).hasLimits()).forEach(quantities::add);
-        return new NamedSensor(sensor.name(), sensor.ids(), quantities, sensor.earliest(), sensor.latest(), sensor.notes());
+        return sensor.with(quantities);
+    }
+
+    private AllowedRange range(NamedSensor sensor, String column) throws IOException {
+        return new AllowedRange(sensor.life().rules().limits(column, period.to()), sensor.life().service(), period);
     }
 
     /** The future is not without data, so a report ends now, unless readings are dated later. */
@@ -92,8 +91,9 @@ public final class SensorReport {
     /** Leaves the stream open. */
     public void writeTo(OutputStream stream) throws IOException {
         Writer out = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
+        long expiredBefore = source.firstSequence() > 1 ? Math.min(period.to(), record.history().beginning()) : Long.MIN_VALUE;
         if (request.isCsv()) {
-            ReportCsv csv = new ReportCsv(out, period);
+            ReportCsv csv = new ReportCsv(out, period, expiredBefore);
             for (NamedSensor sensor : sensors) {
                 csv.write(summarize(sensor, 0));
             }
@@ -103,19 +103,21 @@ public final class SensorReport {
                 all.add(summarize(sensor, MAX_EXCURSIONS / charts));
             }
             new ReportPage(out, request, source, period, new PeriodAlarms(source.logbook(), sensors, period))
-                    .write(all, Fingerprint.of(source, sensors, period, request.withFullHash()));
+                    .write(all, expiredBefore, Fingerprint.of(source, sensors, period, request.withFullHash()));
         }
         out.flush();
     }
 
     private List<QuantitySummary> summarize(NamedSensor sensor, int mostExcursions) throws IOException {
-        List<QuantitySummary> summaries = sensor.quantities().stream().map(quantity -> new QuantitySummary(sensor, quantity, period,
-                limits.range(sensor, quantity, period), mostExcursions)).toList();
+        List<QuantitySummary> summaries = new ArrayList<>();
+        for (String quantity : sensor.quantities()) {
+            summaries.add(new QuantitySummary(sensor, quantity, period, range(sensor, quantity), mostExcursions));
+        }
         SensorRows rows = record.rowsAround(sensor, period.from(), period.to());
         for (; !rows.isDone() && (rows.time() < period.to() || !summaries.stream().allMatch(QuantitySummary::isComplete)); rows.advance()) {
             for (int q = 0; q < summaries.size(); q++) {
                 if (!Double.isNaN(rows.value(q))) {
-                    summaries.get(q).add(rows.time(), rows.value(q));
+                    summaries.get(q).add(rows.id(), rows.time(), rows.value(q));
                 }
             }
         }

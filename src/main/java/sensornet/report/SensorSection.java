@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import sensornet.alarm.AlarmRecords.PastAlarm;
+import sensornet.catalog.Derived;
 import sensornet.catalog.Note;
 import sensornet.export.table.NamedSensor;
 import sensornet.internal.calibration.Calibration;
+import sensornet.internal.past.Tenure;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.series.Figures;
 import sensornet.internal.time.DurationText;
@@ -37,7 +39,7 @@ final class SensorSection {
     }
 
     /** @param sheets none for a sensor that has only a battery */
-    void write(String anchor, List<QuantityText> sheets, List<Tenure> calibrations) throws IOException {
+    void write(String anchor, List<QuantityText> sheets) throws IOException {
         out.write("<section id=\"" + anchor + "\">\n");
         if (sheets.isEmpty() && !(alarms.isEmpty() && sensor.notes().isEmpty())) {
             out.write("<h2>" + isolated(sensor.name()) + "</h2>\n");
@@ -48,7 +50,7 @@ final class SensorSection {
             out.write("<h2" + (isEmpty ? ">" : " class=\"page\">") + isolated(sensor.name()) + ": " + html(text.title())
                     + "</h2>\n<p>" + facts(text) + "</p>\n");
             if (text.equals(sheets.get(0))) {
-                calibrations(calibrations, text.scale());
+                calibrations(text.scale());
             }
             if (total.readings() > 0) {
                 out.write(ReportChart.of(text, period, sensor.notes()));
@@ -64,21 +66,33 @@ final class SensorSection {
     }
 
     /** Those of the period. If it had none, the next one still tells how good the probe was. */
-    private void calibrations(List<Tenure> all, TemperatureScale scale) throws IOException {
-        List<Tenure> own = all.stream().filter(each -> sensor.ids().contains(each.put().key()) && each.to() > period.from()).toList();
+    private void calibrations(TemperatureScale scale) throws IOException {
+        List<Tenure> own = sensor.life().calibrations().stream()
+                .filter(each -> sensor.ids().contains(each.put().key()) && each.to() > period.from()).toList();
         List<Tenure> during = own.stream().filter(each -> each.from() < period.to()).toList();
         for (Tenure each : during.isEmpty() ? own.stream().limit(1).toList() : during) {
+            boolean isIdle = Calibration.of(each.put()).offset().isPresent() && sensor.life().readings().entrySet().stream().noneMatch(
+                    rows -> rows.getKey().id().equals(each.put().key()) && rows.getValue().began().containsKey(Derived.TEMPERATURE));
             out.write("<p>Calibration of " + html(each.put().key()) + (during.isEmpty() ? " after this period" : "") + ": "
                     + isolated(Calibration.of(each.put()).text(scale)) + " (from " + period.moment(each.from())
                     + (each.to() < period.to() ? " to " + period.moment(each.to()) : "") + ", by " + isolated(each.put().author())
-                    + ").</p>\n");
+                    + ")." + (isIdle ? " " + ReportText.marked("The offset applies only to temperature_c, and has corrected nothing.") : "")
+                    + "</p>\n");
         }
+    }
+
+    /** Each with the moments in the period at which it began or ceased to count. */
+    private String ids() {
+        return sensor.ids().stream().map(id -> id + sensor.life().stints().stream().filter(stint -> stint.id().equals(id))
+                .map(stint -> (period.contains(stint.from()) ? " from " + period.moment(stint.from()) : "")
+                        + (period.contains(stint.to()) ? " until " + period.moment(stint.to()) : "")).collect(Collectors.joining()))
+                .collect(Collectors.joining(", "));
     }
 
     private String facts(QuantityText text) {
         QuantitySummary summary = text.summary();
         Figures total = summary.total();
-        String facts = sensor.ids().equals(List.of(sensor.name())) ? "" : "Recorded as " + html(String.join(", ", sensor.ids())) + ". ";
+        String facts = ids().equals(sensor.name()) ? "" : "Recorded as " + html(ids()) + ". ";
         facts += summary.range().hasLimits() ? "Limits: " + html(text.limits(summary.range().terms())) + ". " : "No limits. ";
         AllowedRange.Term first = summary.range().at(period.from());
         if (first.isBeforeFirstRule()) {

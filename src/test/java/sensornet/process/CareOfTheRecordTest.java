@@ -180,6 +180,19 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    void aCalibrationGoesToThePresentProbeAndOnlyWhereItCorrectsSomething() throws IOException {
+        run("calibrate", "old", "--due", "2020-01-01");
+        peer.record(List.of("new,2026-03-01T15:00:00Z,20,50,", "damp,2026-03-01T15:00:00Z,,50,"));
+        Await.until("it is overdue", () -> peer.get("/findings").contains("calibration_overdue"));
+        run("name", "new", "old");
+
+        assertTrue(run("calibrate", "old", "--offset", "1").startsWith("0 old (new) is calibrated"));
+        Await.until("a replaced probe is not due", () -> !peer.get("/findings").contains("calibration_overdue"));
+        assertTrue(run("calibrate", "damp", "--offset", "1").contains("an offset corrects only temperature_c"));
+        assertTrue(run("calibrate", "damp", "--certificate", "K-1").startsWith("0 "));
+    }
+
+    @Test
     void anAccentMayBeTypedInEitherForm() {
         run("name", "new", "Ku\u0308hler");
         assertTrue(run("alarm", "add", "\"Ku\u0308hler\" above 30").startsWith("0 "));

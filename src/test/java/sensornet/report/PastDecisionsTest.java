@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sensornet.export.table.Intervals;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.check.DailyCheck;
+import sensornet.internal.past.Tenure;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.store.logbook.MadeUpPast;

@@ -4,23 +4,22 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import sensornet.catalog.Catalog;
-import sensornet.catalog.Derived;
 import sensornet.feed.CommittedReading.Value;
+import sensornet.internal.past.Stint;
 import sensornet.internal.quantity.TemperatureScale;
+import sensornet.internal.series.Extent;
 import sensornet.internal.series.Gaps;
 import sensornet.internal.text.SensorPattern;
 import sensornet.internal.text.UserText;
-import sensornet.query.CsvReadings;
+import sensornet.internal.timeline.SensorLife;
+import sensornet.internal.timeline.SensorTimeline;
 import sensornet.query.Heartbeat;
 import sensornet.query.NaturalOrder;
-import sensornet.query.SensorExtent;
 import sensornet.query.SensorHistory;
 import sensornet.query.TimeOrderedRows;
 
@@ -38,22 +37,42 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
      * @throws RequestRefused a sensor or a quantity that was named has no readings
      */
     public List<NamedSensor> sensors(SensorChoice choice) throws IOException {
-        Map<String, List<String>> byName = new TreeMap<>(NaturalOrder::compare);
-        for (String id : new CsvReadings(history).sensors()) {
-            byName.computeIfAbsent(catalog.name(id), name -> new ArrayList<>()).add(id);
-        }
-        Set<String> chosen = new LinkedHashSet<>();
+        return sensors(choice, Long.MIN_VALUE, Long.MAX_VALUE, timeline());
+    }
+
+    SensorTimeline timeline() {
+        return SensorTimeline.of(catalog, history, heartbeat);
+    }
+
+    /**
+     * The same as they were in a period. A sensor or quantity that came later has not failed to record, and is left out unless it was
+     * named. One that has fallen silent has. No API.
+     *
+     * @param to exclusive
+     */
+    public List<NamedSensor> sensors(SensorChoice choice, long from, long to, SensorTimeline timeline) throws IOException {
+        List<SensorLife> all = timeline.sensors().stream().sorted(Comparator.comparing(SensorLife::name, NaturalOrder::compare)).toList();
+        Map<SensorLife, Boolean> chosen = new LinkedHashMap<>();
         for (String wanted : choice.sensors().isEmpty() ? List.of("*") : choice.sensors()) {
-            List<String> found = matching(wanted, byName, choice.withHidden());
+            SensorPattern selector = new SensorPattern(UserText.composed(wanted));
+            List<SensorLife> found = new ArrayList<>();
+            for (SensorLife life : all) {
+                if (matches(selector, life, Long.MIN_VALUE, Long.MAX_VALUE) && (!selector.isPattern() || choice.withHidden()
+                        || !life.isHiddenFrom(from, to)) && !life.readings().isEmpty()) {
+                    found.add(life);
+                }
+            }
             if (found.isEmpty() && !choice.sensors().isEmpty()) {
                 throw new RequestRefused("--sensor " + RequestRefused.shown(wanted)
                         + " matches no sensor with readings: `status` lists them");
             }
-            chosen.addAll(found);
+            List<SensorLife> then = found.stream().filter(life -> matches(selector, life, from, to)).toList();
+            (then.isEmpty() && !selector.isPattern() ? found : then)
+                    .forEach(life -> chosen.merge(life, !selector.isPattern(), Boolean::logicalOr));
         }
         List<NamedSensor> sensors = new ArrayList<>();
-        for (String name : chosen) {
-            survey(name, byName.get(name), choice.quantities()).ifPresent(sensors::add);
+        for (SensorLife life : chosen.keySet()) {
+            survey(life, choice.quantities(), from, to).ifPresent(sensors::add);
         }
         for (String quantity : choice.quantities()) {
             if (sensors.stream().noneMatch(sensor -> sensor.quantities().contains(quantity))) {
@@ -61,42 +80,35 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
                         + " is none that these sensors have: give the name of a column, such as temperature_c");
             }
         }
-        return sensors;
-    }
-
-    private List<String> matching(String wanted, Map<String, List<String>> byName, boolean withHidden) {
-        for (String name : List.of(catalog.name(wanted), UserText.composed(wanted))) {
-            if (!wanted.equals("*") && byName.containsKey(name)) {
-                return List.of(name);
+        List<NamedSensor> then = new ArrayList<>();
+        for (NamedSensor sensor : sensors) {
+            List<String> quantities = sensor.quantities().stream().filter(sensor.life().columns(to)::contains).toList();
+            if (chosen.get(sensor.life()) || !quantities.isEmpty()) {
+                then.add(chosen.get(sensor.life()) ? sensor : sensor.with(quantities));
             }
         }
-        SensorPattern selector = new SensorPattern(wanted);
-        return byName.entrySet().stream()
-                .filter(sensor -> selector.matches(sensor.getKey()) || sensor.getValue().stream().anyMatch(selector::matches))
-                .filter(sensor -> withHidden || !selector.isPattern() || !catalog.isHidden(sensor.getValue().get(0)))
-                .map(Map.Entry::getKey).toList();
+        return then;
     }
 
-    private Optional<NamedSensor> survey(String name, List<String> ids, List<String> wanted) throws IOException {
-        List<String> held = new ArrayList<>();
-        Set<String> measured = new LinkedHashSet<>();
-        long earliest = Long.MAX_VALUE;
-        long latest = Long.MIN_VALUE;
-        for (String id : ids.stream().sorted().toList()) {
-            Optional<SensorExtent> extent = SensorExtent.of(history, id, heartbeat);
-            if (extent.isPresent()) {
-                held.add(id);
-                measured.addAll(extent.get().quantities());
-                earliest = Math.min(earliest, extent.get().earliest());
-                latest = Math.max(latest, extent.get().latest());
-            }
-        }
-        List<String> quantities = wanted.isEmpty()
-                ? measured.stream().sorted(Comparator.comparing(quantity -> new Value(quantity, ""), Value.ORDER)).toList()
-                : wanted.stream().filter(quantity -> measured.contains(quantity) || catalog.titles(held).containsKey(quantity)
-                        || Derived.named(quantity).isPresent() && measured.containsAll(NamedSensor.DERIVED_FROM)).toList();
-        return quantities.isEmpty() ? Optional.empty()
-                : Optional.of(new NamedSensor(name, held, quantities, earliest, latest, catalog.notes(held.get(0))));
+    /** An id means each sensor that it was part of in that time. */
+    private static boolean matches(SensorPattern selector, SensorLife life, long from, long to) {
+        return life.stints().stream()
+                .anyMatch(stint -> stint.overlaps(from, to) && (selector.matches(life.name()) || selector.matches(stint.id())));
+    }
+
+    private Optional<NamedSensor> survey(SensorLife life, List<String> wanted, long from, long to) throws IOException {
+        Map<Stint, Extent> readings = life.readings();
+        long earliest = readings.values().stream().mapToLong(Extent::earliest).min().orElseThrow();
+        long end = earliest < to ? to : Long.MAX_VALUE;
+        List<Stint> begun = readings.keySet().stream().filter(stint -> readings.get(stint).earliest() < end).toList();
+        List<String> ids = begun.stream().filter(stint -> stint.to() > from || begun.stream().allMatch(each -> each.to() <= from))
+                .map(Stint::id).distinct().sorted().toList();
+        List<String> quantities = !wanted.isEmpty() ? wanted.stream().filter(life.columns(Long.MAX_VALUE)::contains).toList()
+                : readings.values().stream().flatMap(extent -> extent.began().entrySet().stream()).filter(began -> began.getValue() < end)
+                        .map(Map.Entry::getKey).distinct().sorted(Comparator.comparing(quantity -> new Value(quantity, ""), Value.ORDER))
+                        .toList();
+        return quantities.isEmpty() ? Optional.empty() : Optional.of(new NamedSensor(life.name(), ids, quantities, earliest,
+                readings.values().stream().mapToLong(Extent::latest).max().orElseThrow(), life.notes(), life));
     }
 
     /**
@@ -120,8 +132,9 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
         for (NamedSensor sensor : sensors) {
             long start = around && from > sensor.earliest() ? from - lead(sensor, from) : from;
             long end = around && to <= sensor.latest() ? to + FAR_MS : to;
-            rows.add(new SensorRows(sensor, catalog.titles(sensor.ids()), scale, (id, quantities) -> new TimeOrderedRows(history,
-                    new TimeOrderedRows.Question(id, quantities, start, end, lastSequence), memory, heartbeat)));
+            rows.add(new SensorRows(sensor, catalog.titles(sensor.ids()), scale, (stint, quantities) -> new TimeOrderedRows(history,
+                    new TimeOrderedRows.Question(stint.id(), quantities, Math.max(start, stint.from()), Math.min(end, stint.to()),
+                            lastSequence), memory, heartbeat)));
         }
         return rows;
     }

@@ -10,6 +10,7 @@ import java.util.PriorityQueue;
 import java.util.function.BiFunction;
 import sensornet.catalog.Derived;
 import sensornet.internal.choice.ChosenTitle;
+import sensornet.internal.past.Stint;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.query.TimeOrderedRows;
@@ -20,7 +21,7 @@ public final class SensorRows {
     /** Half of the last digit with which a value in °F is recorded as °C. */
     private static final double ROUNDING_F = 0.009;
 
-    private record Head(TimedRow row, TimeOrderedRows rest) {
+    private record Head(TimedRow row, String id, TimeOrderedRows rest) {
     }
 
     private final NamedSensor sensor;
@@ -32,10 +33,11 @@ public final class SensorRows {
     private final List<ColumnMeaning> meanings;
     private final TemperatureScale scale;
     private TimedRow row;
+    private String rowId;
 
-    /** @param files opens the rows of an id with some quantities */
+    /** @param files opens the rows of a stint with some quantities */
     SensorRows(NamedSensor sensor, Map<String, ChosenTitle> chosen, TemperatureScale scale,
-               BiFunction<String, List<String>, TimeOrderedRows> files) throws IOException {
+               BiFunction<Stint, List<String>, TimeOrderedRows> files) throws IOException {
         this.sensor = sensor;
         this.scale = scale;
         meanings = sensor.quantities().stream().map(ColumnMeaning::of).toList();
@@ -45,16 +47,16 @@ public final class SensorRows {
         if (Arrays.stream(formulas).anyMatch(Objects::nonNull) || Arrays.stream(titles).anyMatch(Objects::nonNull)) {
             read.addAll(ChosenTitle.COLUMNS);
         }
-        for (String id : sensor.ids()) {
-            queueNext(files.apply(id, read));
+        for (Stint stint : sensor.stints()) {
+            queueNext(stint.id(), files.apply(stint, read));
         }
         advance();
     }
 
-    private void queueNext(TimeOrderedRows rows) throws IOException {
+    private void queueNext(String id, TimeOrderedRows rows) throws IOException {
         TimedRow next = rows.next();
         if (next != null) {
-            heads.add(new Head(next, rows));
+            heads.add(new Head(next, id, rows));
         }
     }
 
@@ -63,7 +65,8 @@ public final class SensorRows {
             Head head = heads.poll();
             row = head == null ? null : head.row;
             if (head != null) {
-                queueNext(head.rest);
+                rowId = head.id;
+                queueNext(head.id, head.rest);
             }
         } while (row != null && !hasValue());
     }
@@ -79,6 +82,11 @@ public final class SensorRows {
 
     public NamedSensor sensor() {
         return sensor;
+    }
+
+    /** The id of the present reading. */
+    public String id() {
+        return rowId;
     }
 
     public boolean isDone() {

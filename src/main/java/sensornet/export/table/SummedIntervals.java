@@ -58,8 +58,8 @@ final class SummedIntervals {
         return summed;
     }
 
-    private static boolean isAsRecorded(NamedSensor sensor, RecordView record) {
-        return sensor.ids().size() == 1 && !sensor.hasExclusions()
+    private static boolean isAsRecorded(NamedSensor sensor, RecordView record) throws IOException {
+        return sensor.stints().size() == 1 && !sensor.hasExclusions()
                 && Collections.disjoint(sensor.quantities(), record.catalog().titles(sensor.ids()).keySet())
                 && sensor.quantities().stream().allMatch(quantity -> Derived.named(quantity).isEmpty());
     }

@@ -19,7 +19,8 @@ public final class TableExport {
     public TableExport(ExportRequest request, RecordView record) throws IOException {
         this.request = request;
         this.record = record;
-        sensors = record.sensors(request.choice()).stream().map(sensor -> sensor.during(request.start(), request.end())).toList();
+        sensors = record.sensors(request.choice(), request.start(), request.end(), record.timeline()).stream()
+                .map(sensor -> sensor.during(request.start(), request.end())).toList();
         Set<String> taken = new HashSet<>();
         for (NamedSensor sensor : sensors) {
             for (String title : request.everyMs() == 0 ? ReadingRows.titles(sensor, request.scale())

@@ -41,7 +41,7 @@ final class TimeWeights {
             return List.of();
         }
         List<NamedSensor> columns = sensors.stream().flatMap(s -> s.quantities().stream().map(quantity -> new NamedSensor(s.name(), s.ids(),
-                List.of(quantity), s.earliest(), s.latest(), record.catalog().notes(s.ids().get(0))))).toList();
+                List.of(quantity), s.earliest(), s.latest(), s.life().notes(), s.life()))).toList();
         return record.rows(columns, request.start(), request.end(), request.scale(), true).stream().map(TimeWeights::new).toList();
     }
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +14,7 @@ import sensornet.catalog.Catalog;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.series.UsualInterval;
 import sensornet.logbook.Logbook;
 import sensornet.query.SensorTable;
 
@@ -67,11 +68,18 @@ public final class SensorFindings {
         return isPercent && value <= WEAK_PERCENT;
     }
 
-    /** A probe that was replaced has handed its name on, so the newest calibration of a name counts. */
-    public static List<Finding> ofCalibrations(Logbook logbook, Catalog names, LocalDate today) {
+    /** A probe that was replaced is not due any more. Of two that report under one name, the earlier day counts. */
+    public static List<Finding> ofCalibrations(Logbook logbook, List<SensorTable.Last> sensors, Catalog names, LocalDate today) {
+        Map<String, Long> heard = new HashMap<>();
+        Map<String, Long> expected = new HashMap<>();
+        for (SensorTable.Last last : sensors) {
+            heard.merge(names.name(last.id()), last.pace().heard(), Math::max);
+            expected.put(last.id(), last.pace().heard() + UsualInterval.MISSED * Math.max(0, last.pace().usualMillis()));
+        }
         Map<String, LocalDate> due = new TreeMap<>();
-        Calibration.all(logbook).stream().filter(each -> !names.isHidden(each.id())).sorted(Comparator.comparingLong(Calibration::at))
-                .forEach(each -> each.due().ifPresent(day -> due.put(names.name(each.id()), day)));
+        Calibration.all(logbook).stream().filter(each -> !names.isHidden(each.id())
+                && expected.getOrDefault(each.id(), 0L) >= heard.getOrDefault(names.name(each.id()), 0L))
+                .forEach(each -> each.due().ifPresent(day -> due.merge(names.name(each.id()), day, (a, b) -> a.isBefore(b) ? a : b)));
         return ofDueDays(due, today);
     }
 

@@ -9,21 +9,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import sensornet.alarm.Alarm;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.AlarmRecords.PastAlarm;
 import sensornet.alarm.Condition;
 import sensornet.alarm.Rule;
-import sensornet.catalog.Derived;
 import sensornet.export.table.NamedSensor;
 import sensornet.export.table.SensorChoice;
 import sensornet.internal.check.DailyCheck;
 import sensornet.internal.health.FindingList;
 import sensornet.internal.quantity.ColumnMeaning;
-import sensornet.internal.quantity.WatchedColumns;
 import sensornet.internal.series.Figures;
 import sensornet.internal.summary.SummaryFacts.Watched;
+import sensornet.internal.timeline.PastRules;
+import sensornet.internal.timeline.SensorTimeline;
 import sensornet.report.ReportRequest;
 import sensornet.report.ReportSource;
 import sensornet.report.SensorReport;
@@ -36,12 +35,12 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
     private static final int MAX_ALARMS = 10_000;
 
     SummaryFacts facts(FindingList findings) throws IOException {
-        List<Rule> rules = AlarmRecords.rules(source.logbook()).stream().filter(rule -> !rule.isAboutHosts()).toList();
         Map<NamedSensor, Map<String, Long>> watched = new LinkedHashMap<>();
         List<String> unwatched = new ArrayList<>();
         for (NamedSensor sensor : source.record().sensors(new SensorChoice(List.of(), List.of(), true))) {
-            Map<String, Long> quantities = watchedQuantities(sensor, rules);
-            if (quantities.isEmpty() && source.names().isHidden(sensor.ids().get(0))) {
+            Map<String, Long> quantities = watchedQuantities(sensor);
+            if (quantities.isEmpty()
+                    && (sensor.life().isHidden(SensorTimeline.TODAY) || sensor.life().idsAt(SensorTimeline.TODAY).isEmpty())) {
                 continue;
             }
             if (quantities.isEmpty()) {
@@ -54,17 +53,15 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
     }
 
     /** For each, how long its rules let it be out of range. */
-    private Map<String, Long> watchedQuantities(NamedSensor sensor, List<Rule> rules) {
-        List<String> columns = new ArrayList<>(sensor.quantities());
-        if (columns.containsAll(NamedSensor.DERIVED_FROM)) {
-            Stream.of(Derived.values()).map(Derived::quantity).forEach(columns::add);
-        }
-        columns.addAll(source.record().catalog().titles(sensor.ids()).keySet());
+    private Map<String, Long> watchedQuantities(NamedSensor sensor) throws IOException {
+        PastRules watch = sensor.life().rules();
         Map<String, Long> tolerated = new LinkedHashMap<>();
-        for (Rule rule : rules.stream().filter(rule -> source.names().selects(rule.subject(), sensor.ids().get(0))).toList()) {
+        for (Rule rule : watch.today()) {
             // A rule on silence watches no column. The one that the sensor is there for stands in.
-            List<String> meant = !rule.quantity().equals(Rule.ANY) ? WatchedColumns.of(rule.quantity(), columns)
-                    : columns.stream().sorted(Comparator.comparing(column -> ColumnMeaning.of(column).isHousekeeping())).limit(1).toList();
+            List<String> meant = !rule.quantity().equals(Rule.ANY) ? watch.columns(rule.quantity(), Long.MAX_VALUE).entrySet().stream()
+                    .filter(column -> column.getValue().stream().anyMatch(span -> span.to() > from)).map(Map.Entry::getKey).toList()
+                    : sensor.quantities().stream().sorted(Comparator.comparing(column -> ColumnMeaning.of(column).isHousekeeping()))
+                            .limit(1).toList();
             long ms = rule.condition() instanceof Condition.Limits ? rule.forMs() : Long.MAX_VALUE;
             meant.forEach(column -> tolerated.merge(column, ms, Math::min));
         }
@@ -75,7 +72,7 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         if (watched.isEmpty()) {
             return List.of(); // to the report, no choice means all sensors
         }
-        SensorChoice choice = new SensorChoice(watched.keySet().stream().map(sensor -> sensor.ids().get(0)).toList(),
+        SensorChoice choice = new SensorChoice(watched.keySet().stream().map(NamedSensor::name).toList(),
                 watched.values().stream().flatMap(columns -> columns.keySet().stream()).distinct().toList(), true);
         Map<String, Map<String, Figures>> totals =
                 new SensorReport(new ReportRequest(choice, from, to, zone, true, false), source).totals();

@@ -12,12 +12,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import sensornet.alarm.AlarmRecords;
 import sensornet.base.Counters;
+import sensornet.catalog.CatalogDesk;
 import sensornet.catalog.LiveCatalog;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Subcommands;
@@ -27,6 +32,7 @@ import sensornet.http.HttpFront;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
+import sensornet.query.CsvReadings;
 import sensornet.query.SensorHistory;
 import sensornet.status.DiskSpace;
 
@@ -38,16 +44,18 @@ final class ServedRecord implements AutoCloseable {
     final Path dir;
     /** The name of the fourth value in new files. */
     String fourth = "co2_ppm";
+    /** The number of the last row that has expired. */
+    volatile long expired;
     private long now = Instant.parse("2025-11-03T10:30:00Z").toEpochMilli();
     private final Logbook logbook = new MemoryLogbooks(() -> now).host("attic");
-    private final LiveCatalog catalog = LiveCatalog.following(logbook, stopped -> { });
+    final LiveCatalog catalog = LiveCatalog.following(logbook, stopped -> { });
     private final AtomicLong sequence = new AtomicLong();
 
     ServedRecord(Path dir) throws IOException {
         this.dir = Files.createDirectories(dir);
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
         new ExportRoutes("lab", dir, new SensorHistory(dir), logbook, catalog, sequence::get,
-                () -> new DiskSpace.Held(true, 0, sequence.get())).serve(front);
+                () -> new DiskSpace.Held(true, expired, sequence.get())).serve(front);
         front.serve("/healthz", exchange -> exchange.sendResponseHeaders(200, -1));
         front.start();
     }
@@ -87,6 +95,14 @@ final class ServedRecord implements AutoCloseable {
         now = Instant.parse(time).toEpochMilli();
         logbook.append(author, List.of(edits), outcome -> { });
         catalog.changed();
+    }
+
+    /** Decides as the routes of name, hide, note, place and set do. Returns the answer. */
+    String command(String time, Function<CatalogDesk, CatalogDesk.Decision> command) throws IOException {
+        CatalogDesk.Decision decision = command.apply(new CatalogDesk(catalog.get(),
+                Set.copyOf(new CsvReadings(new SensorHistory(dir)).sensors()), AlarmRecords.rules(logbook), ZoneOffset.UTC));
+        change(time, "anna", decision.edits().toArray(Edit[]::new));
+        return decision.text();
     }
 
     void name(String id, String name) {

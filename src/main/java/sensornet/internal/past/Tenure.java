@@ -1,5 +1,6 @@
-package sensornet.report;
+package sensornet.internal.past;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -8,8 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import sensornet.export.table.Intervals;
-import sensornet.internal.past.Past;
 import sensornet.logbook.Edit;
 import sensornet.logbook.EventId;
 import sensornet.logbook.Logbook;
@@ -21,12 +20,12 @@ import sensornet.logbook.LogbookEvent;
  * @param to exclusive; {@link Long#MAX_VALUE} if it still is
  * @param endedBy who removed or replaced it
  */
-record Tenure(LogbookEvent put, long from, long to, String endedBy) {
+public record Tenure(LogbookEvent put, long from, long to, String endedBy) {
     /** There was no logbook before: such an event is from a host whose clock was not set. */
     private static final long FIRST = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
 
     /** Reads the logbook's file. The result is in the order of the logbook. */
-    static List<Tenure> all(Logbook logbook, Set<String> kinds, long now) {
+    public static List<Tenure> all(Logbook logbook, Set<String> kinds, long now) {
         return Past.ask(logbook, past -> {
             BelievedTimes believed = new BelievedTimes(past, now);
             past.each(Past.Index.of(kinds), entry -> believed.add(entry.event(), entry.position()));
@@ -62,7 +61,7 @@ record Tenure(LogbookEvent put, long from, long to, String endedBy) {
         }
 
         private boolean isPossible(LogbookEvent event) {
-            return event.timeMs() >= FIRST && event.timeMs() <= now + Intervals.DAY;
+            return event.timeMs() >= FIRST && event.timeMs() <= now + Duration.ofDays(1).toMillis();
         }
     }
 
@@ -80,12 +79,12 @@ record Tenure(LogbookEvent put, long from, long to, String endedBy) {
         return List.copyOf(tenures.values());
     }
 
-    boolean contains(long time) {
+    public boolean contains(long time) {
         return time >= from && time < to;
     }
 
     /** Its part between these times. A rule that was replaced at once still has one, since it may be a sensor's first. */
-    Optional<Tenure> within(long start, long end) {
+    public Optional<Tenure> within(long start, long end) {
         return from >= end || to <= start && from < start ? Optional.empty()
                 : Optional.of(new Tenure(put, Math.max(from, start), Math.min(to, end), to <= end ? endedBy : ""));
     }

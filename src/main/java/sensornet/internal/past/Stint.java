@@ -1,0 +1,21 @@
+package sensornet.internal.past;
+
+/**
+ * The time in which the readings of an id are those of a sensor, in milliseconds since 1970.
+ *
+ * @param to exclusive
+ */
+public record Stint(String id, long from, long to) {
+    public static Stint always(String id) {
+        return new Stint(id, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    public boolean contains(long time) {
+        return time >= from && time < to;
+    }
+
+    /** @param end exclusive */
+    public boolean overlaps(long start, long end) {
+        return Math.max(from, start) < Math.min(to, end);
+    }
+}

@@ -1,0 +1,141 @@
+package sensornet.internal.timeline;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import sensornet.internal.past.Stint;
+import sensornet.internal.series.Extent;
+import sensornet.internal.series.UsualInterval;
+
+/**
+ * Plays the namings of some ids through, and so finds the sensors that they have made up. A naming is judged by what was known then, so
+ * that later commands and readings do not move it.
+ */
+final class Lineage {
+    /** Who renames a probe and then gives its name to another has changed the probe, and not the name of the freezer. */
+    private static final long HANDED_ON_MS = 24 * 3_600_000L;
+
+    /** An id gets a name. Its own id stands for none. Of two with one time, the order in the logbook decides. */
+    record Naming(long time, String id, String name, int order) {
+    }
+
+    private final SensorTimeline timeline;
+    private final List<Naming> namings;
+    private final Map<String, SensorLife> byName = new HashMap<>();
+    /** Under the names that they have given up. */
+    private final Map<String, SensorLife> renamed = new HashMap<>();
+    private final Map<String, SensorLife> byId = new HashMap<>();
+
+    /** @param namings all that concern these ids and their names */
+    Lineage(SensorTimeline timeline, Collection<Naming> namings) {
+        this.timeline = timeline;
+        this.namings = namings.stream().sorted(Comparator.comparingLong(Naming::time).thenComparingInt(Naming::order)).toList();
+    }
+
+    /** @param ids those that need a sensor even if they were never named */
+    Collection<SensorLife> play(Collection<String> ids) throws IOException {
+        for (int i = 0; i < namings.size(); i++) {
+            apply(namings.get(i), namings.subList(i + 1, namings.size()));
+        }
+        for (String id : ids) {
+            sensorOf(id, SensorTimeline.TODAY);
+        }
+        return byName.values();
+    }
+
+    /** An id is its own name until it has another, so a new id that equals a name continues that sensor. */
+    private SensorLife sensorOf(String id, long time) throws IOException {
+        if (!byId.containsKey(id)) {
+            long start = byName.containsKey(id) ? timeline.extent(id, Long.MIN_VALUE, time).map(Extent::earliest).orElse(time)
+                    : Long.MIN_VALUE;
+            byId.put(id, named(id).join(id, start, start, id));
+        }
+        return byId.get(id);
+    }
+
+    private SensorLife named(String name) {
+        return byName.computeIfAbsent(name, same -> new SensorLife(timeline, name));
+    }
+
+    private void apply(Naming naming, List<Naming> later) throws IOException {
+        SensorLife old = sensorOf(naming.id, naming.time);
+        if (timeline.extent(old.name(), Long.MIN_VALUE, naming.time).isPresent()) {
+            sensorOf(old.name(), naming.time);
+        }
+        // If the name is an id that the record had then, the command has named that id too.
+        if (later.stream().takeWhile(next -> next.time == naming.time).anyMatch(next -> next.id.equals(naming.name))) {
+            sensorOf(naming.name, naming.time);
+        }
+        if (old.name().equals(naming.name)) {
+            return;
+        }
+        SensorLife former = byName.getOrDefault(naming.name, renamed.getOrDefault(naming.name, old));
+        // An id's first name covers its past, unless that name already meant another sensor then.
+        if (!byName.containsKey(naming.name) && (former == old || !old.name().equals(naming.id)) && isRename(old, naming, later)) {
+            renamed.put(old.name(), byName.remove(old.name()));
+            byName.put(naming.name, old.rename(naming.time, naming.name));
+            return;
+        }
+        long start = old.leave(naming.id, former == old ? naming.time : start(naming, old, former), naming.time);
+        byId.put(naming.id, named(naming.name).join(naming.id, start, naming.time, old.name()));
+    }
+
+    /** Whether all ids of the sensor take the new name, and no other id takes the old one. */
+    private static boolean isRename(SensorLife old, Naming naming, List<Naming> later) {
+        List<String> ids = old.idsAt(SensorTimeline.TODAY);
+        List<String> staying = new ArrayList<>(ids);
+        staying.remove(naming.id);
+        for (int i = 0; i < later.size() && later.get(i).time < naming.time + HANDED_ON_MS; i++) {
+            Naming next = later.get(i);
+            if (next.name.equals(old.name()) && !ids.contains(next.id)) {
+                return false;
+            }
+            if (next.name.equals(naming.name) && next.time < naming.time + SensorTimeline.AT_ONCE_MS) {
+                staying.remove(next.id);
+            }
+        }
+        return staying.isEmpty();
+    }
+
+    /** From when a further id counts: from when its predecessors fell silent, or from its naming if both report. */
+    private long start(Naming naming, SensorLife old, SensorLife target) throws IOException {
+        List<Stint> others = target.stints().stream().filter(stint -> !stint.id().equals(naming.id)).toList();
+        if (others.stream().allMatch(stint -> stint.to() < naming.time - HANDED_ON_MS) || naming.name.equals(naming.id)
+                || wasAnotherFreezer(naming, old)) {
+            return naming.time;
+        }
+        Optional<Extent> before = rowsBefore(others, naming.time);
+        Optional<Extent> own = timeline.extent(naming.id, Long.MIN_VALUE, naming.time);
+        if (before.isEmpty()) {
+            return target.stints().size() == others.size() ? others.get(0).from() : naming.time;
+        }
+        long last = before.get().latest();
+        if (own.isPresent() && own.get().latest() < before.get().earliest()
+                && naming.time < target.namedAt() + SensorTimeline.AT_ONCE_MS) {
+            return Long.MIN_VALUE; // it is the predecessor, and was only typed second
+        }
+        long interval = last - rowsBefore(others, last).map(Extent::latest).orElse(last);
+        boolean bothReport = own.isPresent() && own.get().earliest() <= last
+                && naming.time - last <= UsualInterval.quietAfter(interval);
+        return bothReport ? naming.time : last + 1;
+    }
+
+    /** The readings that a rule has judged as those of another sensor stay with that one. */
+    private boolean wasAnotherFreezer(Naming naming, SensorLife old) {
+        return timeline.rules().stream().filter(each -> each.tenure().from() <= naming.time).map(each -> each.rule().subject())
+                .anyMatch(subject -> subject.matches(old.name()) && !(old.name().equals(naming.id) && subject.matches(naming.name)));
+    }
+
+    private Optional<Extent> rowsBefore(List<Stint> stints, long time) throws IOException {
+        List<Extent> all = new ArrayList<>();
+        for (Stint stint : stints) {
+            timeline.extent(stint.id(), stint.from(), Math.min(stint.to(), time)).ifPresent(all::add);
+        }
+        return all.stream().reduce((a, b) -> new Extent(Math.min(a.earliest(), b.earliest()), Math.max(a.latest(), b.latest()), Map.of()));
+    }
+}

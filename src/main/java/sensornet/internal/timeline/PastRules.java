@@ -1,0 +1,162 @@
+package sensornet.internal.timeline;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import sensornet.alarm.Condition;
+import sensornet.alarm.Rule;
+import sensornet.alarm.SensorNames;
+import sensornet.internal.past.Stint;
+import sensornet.internal.past.Tenure;
+import sensornet.internal.quantity.WatchedColumns;
+import sensornet.internal.series.Extent;
+import sensornet.internal.text.SensorPattern;
+import sensornet.internal.timeline.SensorTimeline.PastRule;
+import sensornet.internal.timeline.SensorTimeline.Said;
+import sensornet.query.Selection.Span;
+
+/** Which rules watched which columns of one sensor at which time. Rules choose by name, so they are asked with the names of then. */
+public final class PastRules {
+    /**
+     * @param rule in terms of the column
+     * @param tenure the part of the rule's time in which it chose this sensor
+     * @param column the time in which the column was the one that it meant
+     */
+    public record Limit(Rule rule, Tenure tenure, Span column) {
+    }
+
+    private record Part(PastRule whole, Tenure tenure) {
+    }
+
+    static final Span ALWAYS = new Span(Long.MIN_VALUE, Long.MAX_VALUE);
+
+    private final SensorTimeline timeline;
+    private final SensorLife sensor;
+    private final Map<Stint, Extent> readings;
+    private final List<Said> names;
+    private final NavigableSet<Long> changes = new TreeSet<>(List.of(Long.MIN_VALUE, Long.MAX_VALUE));
+    private final List<Part> parts = new ArrayList<>();
+
+    PastRules(SensorTimeline timeline, SensorLife sensor) throws IOException {
+        this.timeline = timeline;
+        this.sensor = sensor;
+        readings = sensor.readings();
+        Set<String> called = new HashSet<>(sensor.names().values());
+        sensor.probes().forEach(probe -> called.addAll(List.of(probe.stint().id(), probe.was())));
+        names = timeline.names().stream().filter(name -> called.contains(name.name())).toList();
+        Stream.concat(names.stream(),
+                timeline.hidings().stream().filter(each -> called.stream().anyMatch(new SensorPattern(each.key())::matches)))
+                .forEach(each -> changes.addAll(List.of(each.from(), each.to())));
+        sensor.probes().forEach(probe -> changes.addAll(List.of(probe.named(), probe.left())));
+        changes.addAll(sensor.names().keySet());
+        // While it waits for a new probe, a rule on its name goes on.
+        long end = sensor.probes().stream().mapToLong(SensorLife.Probe::left).max().orElseThrow();
+        for (long from : changes.subSet(sensor.probes().get(0).named(), end)) {
+            SensorNames then = new NamesAt(from);
+            for (PastRule past : timeline.rules()) {
+                past.tenure().within(from, changes.higher(from)).filter(part -> then.selects(past.rule().subject(), sensor.name()))
+                        .ifPresent(part -> parts.add(new Part(past, part)));
+            }
+        }
+    }
+
+    /** It knows only this sensor, whatever id it is asked for. */
+    private final class NamesAt implements SensorNames {
+        private final long time;
+
+        NamesAt(long time) {
+            this.time = time;
+        }
+
+        @Override
+        public String name(String id) {
+            return sensor.names().floorEntry(time).getValue();
+        }
+
+        @Override
+        public boolean isName(String name) {
+            return names.stream().anyMatch(each -> each.contains(time) && each.name().equals(name));
+        }
+
+        @Override
+        public List<String> ids(String id) {
+            return sensor.idsAt(time);
+        }
+
+        @Override
+        public boolean isHidden(String id) {
+            return sensor.isHidden(time);
+        }
+    }
+
+    /**
+     * Whether a hidden sensor leaves that period. What a rule has watched then stays, or its first rule judges; but a rule that was
+     * forgotten does not keep a scrapped sensor in the periods after it was hidden.
+     */
+    boolean isHiddenFrom(long from, long to) {
+        List<Tenure> watched = parts.stream().filter(part -> !columns(part.whole.rule().quantity(), to).isEmpty())
+                .map(Part::tenure).toList();
+        boolean wasWatched = watched.stream().anyMatch(part -> part.within(from, to).isPresent())
+                || !watched.isEmpty() && watched.stream().allMatch(part -> part.from() >= to);
+        return !wasWatched || sensor.isHidden(from) && changes.subSet(from, to).stream().allMatch(sensor::isHidden)
+                && readings.values().stream().allMatch(rows -> rows.latest() < from);
+    }
+
+    /** The rules that choose it today. */
+    public List<Rule> today() {
+        return parts.stream().filter(part -> part.tenure.contains(SensorTimeline.TODAY)).map(part -> part.whole.rule()).toList();
+    }
+
+    /** The limits that have ever held for a column, as far as readings before that time tell which columns a rule means. */
+    public List<Limit> limits(String column, long before) {
+        Map<String, List<Span>> meant = new HashMap<>();
+        List<Part> fitting = parts.stream().filter(part -> part.whole.rule().condition() instanceof Condition.Limits
+                && !meant.computeIfAbsent(part.whole.rule().quantity(), quantity -> quantity.equals(column) ? List.of(ALWAYS)
+                        : columns(quantity, before).getOrDefault(column, List.of())).isEmpty()).toList();
+        long first = fitting.stream().filter(part -> !wasCorrected(part, fitting)).mapToLong(part -> part.tenure.from()).min()
+                .orElse(Long.MAX_VALUE);
+        return fitting.stream().filter(part -> part.tenure.from() - SensorTimeline.AT_ONCE_MS >= first || !wasCorrected(part, fitting))
+                .flatMap(part -> meant.get(part.whole.rule().quantity()).stream()
+                        .map(span -> new Limit(part.whole.rule().onColumn(column), part.tenure, span))).toList();
+    }
+
+    /** Such a slip must not become the first rule, which judges all earlier time. */
+    private boolean wasCorrected(Part part, List<Part> rivals) {
+        Tenure own = part.whole.tenure();
+        return own.to() < own.from() + SensorTimeline.AT_ONCE_MS
+                && (timeline.wasEdited(own) || rivals.stream().anyMatch(other -> other.whole.tenure().to() > own.to()));
+    }
+
+    /** The columns that a rule about that quantity has meant before that time, each with when. Like the alarms, it looks at each id. */
+    public Map<String, List<Span>> columns(String quantity, long before) {
+        Map<String, List<Span>> columns = new TreeMap<>();
+        readings.forEach((stint, rows) -> {
+            Map<String, Long> began = sensor.began(stint.id(), rows.began(), before);
+            List<String> rivals = timeline.catalog().titles(stint.id()).stream().filter(title -> title.column().equals(quantity))
+                    .flatMap(title -> title.rivals().stream()).toList();
+            for (String column : began.keySet()) {
+                // A column that stood in for the quantity gives way when a better one begins, unless they began together.
+                long until = rivals.contains(column) ? Long.MAX_VALUE : began.values().stream().filter(time -> time >= began.get(column)
+                        && !isMeant(quantity, column, began, time)).min(Long::compare).orElse(Long.MAX_VALUE);
+                if (until > began.get(column) + SensorTimeline.AT_ONCE_MS) {
+                    columns.computeIfAbsent(column, same -> new ArrayList<>()).add(new Span(stint.from(), Math.min(stint.to(), until)));
+                }
+            }
+        });
+        return columns;
+    }
+
+    private static boolean isMeant(String quantity, String column, Map<String, Long> began, long time) {
+        Collection<String> known = began.keySet().stream().filter(each -> began.get(each) <= time).toList();
+        return quantity.equals(Rule.ANY) || WatchedColumns.of(quantity, known).contains(column);
+    }
+}

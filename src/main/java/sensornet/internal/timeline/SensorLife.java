@@ -1,0 +1,212 @@
+package sensornet.internal.timeline;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.catalog.Derived;
+import sensornet.catalog.Note;
+import sensornet.internal.choice.ChosenTitle;
+import sensornet.internal.past.Stint;
+import sensornet.internal.past.Tenure;
+import sensornet.internal.series.Extent;
+import sensornet.internal.text.SensorPattern;
+import sensornet.internal.timeline.SensorTimeline.PastNote;
+import sensornet.query.Selection;
+import sensornet.query.Selection.Span;
+
+/** One sensor in the course of time: its names, ids, notes and calibrations. Times are milliseconds since 1970, and ends are exclusive. */
+public final class SensorLife {
+    /**
+     * One id of it. Its readings may count from before its naming.
+     *
+     * @param named when it was given the sensor's name; {@link Long#MIN_VALUE} for the first id
+     * @param left when it was given another
+     * @param was what it was called before
+     */
+    public record Probe(Stint stint, long named, long left, String was) {
+    }
+
+    private final SensorTimeline timeline;
+    private final NavigableMap<Long, String> names = new TreeMap<>();
+    private final List<Probe> probes = new ArrayList<>();
+    private PastRules rules;
+
+    SensorLife(SensorTimeline timeline, String name) {
+        this.timeline = timeline;
+        names.put(Long.MIN_VALUE, name);
+    }
+
+    SensorLife rename(long time, String name) {
+        names.put(time, name);
+        return this;
+    }
+
+    SensorLife join(String id, long start, long time, String was) {
+        probes.add(new Probe(new Stint(id, start, Long.MAX_VALUE), time, Long.MAX_VALUE, was));
+        return this;
+    }
+
+    /** Returns when its readings end to count here, which is not before they began to. */
+    long leave(String id, long end, long time) {
+        int at = probes.stream().map(probe -> probe.left == Long.MAX_VALUE ? probe.stint.id() : "").toList().indexOf(id);
+        Probe probe = probes.get(at);
+        long to = Math.max(probe.stint.from(), end);
+        probes.set(at, new Probe(new Stint(id, probe.stint.from(), to), probe.named, time, probe.was));
+        return to;
+    }
+
+    /** The last that it has had. */
+    public String name() {
+        return names.lastEntry().getValue();
+    }
+
+    NavigableMap<Long, String> names() {
+        return names;
+    }
+
+    long namedAt() {
+        return names.lastKey();
+    }
+
+    /** In the order of their naming. */
+    public List<Probe> probes() {
+        return List.copyOf(probes);
+    }
+
+    /** The ids that bore its name then. */
+    public List<String> idsAt(long time) {
+        return probes.stream().filter(probe -> probe.named <= time && time < probe.left).map(probe -> probe.stint.id()).toList();
+    }
+
+    /** Whose readings count when. Those of two ids overlap unless one was taken out: a silent probe may speak again. */
+    public List<Stint> stints() {
+        return probes.stream().map(Probe::stint).filter(stint -> stint.from() < stint.to()).toList();
+    }
+
+    /** What the stints have of readings; those without any are left out. Reads the time index. */
+    public Map<Stint, Extent> readings() throws IOException {
+        Map<Stint, Extent> readings = new LinkedHashMap<>();
+        for (Stint stint : stints()) {
+            timeline.extent(stint.id(), stint.from(), stint.to()).ifPresent(extent -> readings.put(stint, extent));
+        }
+        return readings;
+    }
+
+    /** The times in which it had an id, in their order. Outside them no reading is missing. */
+    public List<Span> service() {
+        return union(stints().stream().map(stint -> new Span(stint.from(), stint.to())));
+    }
+
+    private static List<Span> union(Stream<Span> spans) {
+        List<Span> union = new ArrayList<>();
+        for (Span next : spans.filter(span -> span.from() < span.to()).sorted(Comparator.comparingLong(Span::from)).toList()) {
+            Span last = union.isEmpty() || union.get(union.size() - 1).to() < next.from() ? next : union.remove(union.size() - 1);
+            union.add(new Span(last.from(), Math.max(last.to(), next.to())));
+        }
+        return union;
+    }
+
+    /** The names under which it has values before that time. */
+    public Set<String> columns(long before) throws IOException {
+        Set<String> columns = new TreeSet<>();
+        readings().forEach((stint, rows) -> columns.addAll(began(stint.id(), rows.began(), before).keySet()));
+        return columns;
+    }
+
+    /** When the columns of an id began, if before that time: with the derived quantities, and the other names of main columns. */
+    Map<String, Long> began(String id, Map<String, Long> measured, long before) {
+        Map<String, Long> began = new HashMap<>(measured);
+        for (ChosenTitle title : timeline.catalog().titles(id)) {
+            began.computeIfAbsent(title.name(), name -> measured.get(title.column()));
+        }
+        if (measured.containsKey(Derived.TEMPERATURE) && measured.containsKey(Derived.HUMIDITY)) {
+            for (Derived derived : Derived.values()) {
+                began.putIfAbsent(derived.quantity(), Math.max(measured.get(Derived.TEMPERATURE), measured.get(Derived.HUMIDITY)));
+            }
+        }
+        began.values().removeIf(time -> time >= before);
+        return began;
+    }
+
+    /** Which rules held for it. */
+    public PastRules rules() throws IOException {
+        if (rules == null) {
+            rules = new PastRules(timeline, this);
+        }
+        return rules;
+    }
+
+    /** By its name, or by all its ids. */
+    public boolean isHidden(long time) {
+        Predicate<String> hides = word -> timeline.hidings().stream()
+                .anyMatch(each -> each.contains(time) && SensorPattern.matches(each.key(), word));
+        return hides.test(names.floorEntry(time).getValue())
+                || (idsAt(time).isEmpty() ? probes.stream().map(probe -> probe.stint.id()) : idsAt(time).stream()).allMatch(hides);
+    }
+
+    /** Whether it is hidden today, and that takes it out of the tables of that period. */
+    public boolean isHiddenFrom(long from, long to) throws IOException {
+        return isHidden(SensorTimeline.TODAY) && rules().isHiddenFrom(from, to);
+    }
+
+    /** The notes on it, by their beginning. Of one on a probe, only the part in which that was this sensor. */
+    public List<Note> notes() {
+        return everNoted().stream().filter(past -> past.removed() == Long.MAX_VALUE).map(PastNote::note)
+                .sorted(Comparator.comparingLong(Note::from)).toList();
+    }
+
+    /** The same with those that were removed, in the order of the logbook. */
+    public List<PastNote> everNoted() {
+        return timeline.notes().stream().flatMap(past -> {
+            Note note = past.note();
+            return meantBy(past).stream().filter(span -> note.touches(span.from(), span.to()))
+                    .map(span -> new Note(note.sensor(), Math.max(note.from(), span.from()), Math.min(note.to(), span.to()), note.text(),
+                            note.excludes(), note.author(), note.written()))
+                    .map(part -> new PastNote(part, past.byName(), past.written(), past.removed(), past.removedBy()));
+        }).toList();
+    }
+
+    /**
+     * A name or pattern means the sensors that it meant when the note was written, or when it begins if that is later. An id means the
+     * readings of that probe, wherever they count. So does any note on a spare whose readings a later naming has brought along.
+     */
+    private List<Span> meantBy(PastNote past) {
+        SensorPattern pattern = new SensorPattern(past.note().sensor());
+        if (past.byName() ? idsAt(past.written()).contains(pattern.text())
+                : pattern.isPattern() && Stream.of(past.written(), Math.max(past.written(), past.note().from()))
+                        .anyMatch(time -> time >= probes.get(0).named && pattern.matches(names.floorEntry(time).getValue()))) {
+            return List.of(PastRules.ALWAYS);
+        }
+        return union(probes.stream().map(probe -> {
+            boolean isOwn = pattern.matches(probe.stint.id());
+            boolean cameAlong = past.written() < probe.named && (isOwn || pattern.isPattern() && pattern.matches(probe.was));
+            return new Span(probe.stint.from(),
+                    isOwn && !past.byName() ? probe.stint.to() : cameAlong ? Math.min(probe.named, probe.stint.to()) : Long.MIN_VALUE);
+        }));
+    }
+
+    /** The rows that its charts use. */
+    public Selection selection() {
+        List<String> ids = stints().stream().map(Stint::id).distinct().toList();
+        return new Selection(ids, notes().stream().filter(Note::excludes).map(note -> new Span(note.from(), note.to())).toList(),
+                Stream.of(Derived.values()).collect(Collectors.toMap(Derived::quantity, each -> each::of)), timeline.catalog().titles(ids),
+                stints());
+    }
+
+    /** The parts of calibrations in which their probe was this sensor. */
+    public List<Tenure> calibrations() {
+        return timeline.calibrations().stream().flatMap(each -> stints().stream().filter(stint -> stint.id().equals(each.put().key()))
+                .flatMap(stint -> each.within(stint.from(), stint.to()).stream())).toList();
+    }
+}

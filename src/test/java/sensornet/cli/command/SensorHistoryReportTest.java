@@ -1,0 +1,199 @@
+package sensornet.cli.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.cli.UsageException;
+import sensornet.internal.timeline.SensorTimeline;
+import sensornet.logbook.Edit;
+import sensornet.query.SensorHistory;
+
+/** Which rows and limits go into a report. The freezer thaws for six hours in June. */
+class SensorHistoryReportTest {
+    private static final Duration STEP = Duration.ofMinutes(10);
+    private static final int DAY = 144;
+    private static final String MAY = "2025-05-01T00:00:00Z";
+    private static final String JUNE = "2025-06-01T00:00:00Z";
+    private static final String JULY = "2025-07-10T00:00:00Z";
+    private static final String OUT = "minutes_out_of_range";
+    private static final String MISSING = "minutes_without_data";
+
+    private ServedRecord record;
+
+    @BeforeEach
+    void serve(@TempDir Path dir) throws IOException {
+        record = new ServedRecord(dir);
+    }
+
+    @AfterEach
+    void stop() {
+        record.close();
+    }
+
+    private void freezer(int days) throws IOException {
+        record.add("a", JUNE, STEP, days * DAY, i -> i >= 1_000 && i < 1_036 ? "-5" : "-20");
+        name(MAY, "a", "Freezer");
+        record.change(MAY, "anna", rule("Freezer above -15"));
+    }
+
+    private void name(String time, String sensor, String name) throws IOException {
+        record.command(time, desk -> desk.name(sensor, name));
+    }
+
+    private static Edit rule(String text) {
+        return Edit.put("rule", text, Map.of());
+    }
+
+    private static long ms(String time) {
+        return Instant.parse(time).toEpochMilli();
+    }
+
+    /** The sum of a column for each sensor. */
+    private String sums(String month, String column) throws IOException, UsageException {
+        List<List<String>> rows = record.run(new ReportCommand(), "--month", "2025-" + month, "--format", "csv").lines()
+                .map(row -> List.of(row.split(",", -1))).toList();
+        Map<String, Long> sums = new TreeMap<>();
+        rows.stream().skip(1).forEach(row -> sums.merge(row.get(1),
+                Math.round(Double.parseDouble("0" + row.get(rows.get(0).indexOf(column)))), Long::sum));
+        return sums.toString();
+    }
+
+    private String page() throws IOException, UsageException {
+        return record.run(new ReportCommand(), "--month", "2025-06").replace("</td>", "|").replaceAll("<[^>]*>", "");
+    }
+
+    @Test
+    void aSpareLeavesItsTimeOnTheBenchAndItsNoteBehind() throws IOException, UsageException {
+        freezer(41);
+        record.add("b", JUNE, STEP, 70 * DAY, i -> i < 39 * DAY ? "22" : "-20");
+        record.command("2025-06-20T00:00:00Z", desk -> desk.note("b", "bench", ms(JUNE), ms("2025-06-15T00:00:00Z"), true, 0));
+        name(JULY, "b", "Freezer");
+
+        assertEquals("{Freezer=360, b=0}", sums("06", OUT));
+        assertEquals("{Freezer=0, b=20160}", sums("06", "minutes_excluded"));
+        assertEquals(List.of("{Freezer=0, b=0}", "{Freezer=0, b=0}"), List.of(sums("07", OUT), sums("07", MISSING)));
+        assertEquals("{Freezer=0}", sums("08", OUT));
+
+        SensorHistory history = new SensorHistory(record.dir);
+        List<String> chart = new ArrayList<>();
+        history.askAll(SensorTimeline.of(record.catalog.get(), history, () -> { }).sensor("b").selection(), Set.of("temperature_c"),
+                ms(JUNE), ms("2025-08-01T00:00:00Z"), 1, System.nanoTime() + Duration.ofMinutes(1).toNanos()).get("temperature_c")
+                .accept((time, count, mean, least, greatest) -> chart.add(count + " up to " + greatest));
+        assertEquals(List.of((41 + 22) * DAY + " up to -5.0"), chart);
+    }
+
+    @Test
+    void aSuccessorCountsFromWhenItsPredecessorFellSilent() throws IOException, UsageException {
+        freezer(20);
+        record.add("b", JUNE, STEP, 50 * DAY, i -> i < 20 * DAY ? "22" : "-20");
+        name(JULY, "b", "Freezer");
+
+        assertEquals(List.of("{Freezer=360, b=0}", "{Freezer=0, b=0}"), List.of(sums("06", OUT), sums("06", MISSING)));
+        assertTrue(page().contains("Recorded as a, b from 20 Jun 23:50."), page());
+        assertTrue(page().contains("00:00|Freezer|Named b,"), page());
+    }
+
+    @Test
+    void aProbeFromAnotherFreezerLeavesThatOneItsPast() throws IOException, UsageException {
+        freezer(20);
+        record.add("b", JUNE, STEP, 50 * DAY, i -> i == 25 * DAY ? "0" : "-80");
+        record.change(MAY, "anna", rule("b above -70"));
+        name(JULY, "b", "Freezer");
+
+        assertEquals("{Freezer=360, b=10}", sums("06", OUT));
+    }
+
+    @Test
+    void aNameThatIsHandedOnKeepsItsPastAndASlipLeavesNone() throws IOException, UsageException {
+        freezer(41);
+        record.add("b", JUNE, STEP, 50 * DAY, i -> "22");
+        record.add("c", JUNE, STEP, 50 * DAY, i -> "22");
+        record.command(JULY, desk -> desk.removeName("a"));
+        name("2025-07-10T00:20:00Z", "c", "Freezer");
+        record.command("2025-07-10T00:20:30Z", desk -> desk.removeName("c"));
+        name("2025-07-10T00:21:00Z", "b", "Freezer");
+
+        assertEquals("{Freezer=360, b=0, c=0}", sums("06", OUT));
+        assertFalse(record.run(new ReportCommand(), "--month", "2025-07").contains("Recorded as c"));
+    }
+
+    @Test
+    void aHiddenFreezerStaysWhereItWasWatched() throws IOException, UsageException {
+        freezer(30);
+        record.add("junk", JUNE, "1");
+        record.command(JULY, desk -> desk.hide("junk", false));
+
+        assertEquals("Freezer is hidden\nThe rule 'Freezer above -15' goes on watching Freezer: remove it if that is over.",
+                record.command(JULY, desk -> desk.hide("Freezer", false)));
+        assertEquals(List.of("{Freezer=360}", "{}"), List.of(sums("06", OUT), sums("08", OUT)));
+    }
+
+    @Test
+    void aRuleThatWasCorrectedAtOnceIsNoFirstRule() throws IOException, UsageException {
+        for (String id : List.of("edited", "added", "late", "mistaken")) {
+            record.add(id, JUNE, STEP, DAY, i -> i < 6 ? "-5" : "-20");
+        }
+        record.change(JULY, "anna", rule("edited above 15"), rule("added above 15"), rule("late above 15"), rule("mistaken above -30"));
+        record.change("2025-07-10T00:00:20Z", "anna", Edit.remove("rule", "edited above 15"), rule("edited above -15"),
+                Edit.remove("rule", "mistaken above -30"), rule("added above -15"));
+        record.change("2025-07-10T00:00:40Z", "anna", Edit.remove("rule", "added above 15"));
+        record.change("2025-07-11T00:00:00Z", "anna", Edit.remove("rule", "late above 15"), rule("late above -15"));
+
+        assertEquals("{added=60, edited=60, late=0, mistaken=0}", sums("06", OUT));
+    }
+
+    @Test
+    void aColumnIsJudgedUntilABetterOneBeginsAndNoneIsMissingBeforeItsTime() throws IOException, UsageException {
+        record.fourth = "probe_c";
+        record.add("f", JUNE, STEP, 61 * DAY, i -> (i < 40 * DAY ? "" : "-20") + ",,," + (i % DAY == 0 ? "0" : "-20"));
+        record.change("2025-09-01T00:00:00Z", "anna", rule("f above -15"));
+
+        assertEquals(List.of("{f=300}", "{f=0}", "{f=100}"), List.of(sums("06", OUT), sums("06", MISSING), sums("07", OUT)));
+    }
+
+    @Test
+    void aMeterKeepsItsAmountThroughADropoutAndASwap() throws IOException, UsageException {
+        record.fourth = "energy_kwh";
+        Map<String, IntFunction<Integer>> meters = Map.of("dropout", i -> i == 30 ? 0 : 8_000 + i,
+                "outage", i -> i >= 30 && i < 40 ? 0 : 8_000 + i, "swap", i -> i < 30 ? 8_000 + i : 3_000 + i,
+                "daily", i -> i % 24 + 1, "zero-swap", i -> i < 30 ? 8_000 + i : i == 30 ? 0 : 3_000 + i);
+        for (Map.Entry<String, IntFunction<Integer>> meter : meters.entrySet()) {
+            record.add(meter.getKey(), JUNE, Duration.ofHours(1), 73, i -> ",,," + meter.getValue().apply(i));
+        }
+        record.add("old", JUNE, Duration.ofHours(1), 73, i -> i < 30 ? ",,," + (8_000 + i) : null);
+        record.add("new", JUNE, Duration.ofHours(1), 73, i -> i < 30 ? null : ",,," + (11_000 + i));
+        name(JULY, "new", "old");
+
+        assertEquals("{daily=72, dropout=72, old=71, outage=72, swap=71, zero-swap=70}", sums("06", "amount"));
+    }
+
+    @Test
+    void theReportNamesExpiryALaterExclusionAndAnOffsetThatCorrectedNothing() throws IOException, UsageException {
+        record.fourth = "probe_c";
+        record.add("f", "2025-06-10T00:00:00Z", STEP, 30 * DAY, i -> ",,,4");
+        record.change(MAY, "anna", Edit.put("calibration", "f", Map.of("offset", "1")));
+        record.command(JULY, desk -> desk.note("f", "door", ms("2025-06-11T00:00:00Z"), ms("2025-06-12T00:00:00Z"), true, 0));
+        assertFalse(page().contains("expired"));
+        record.expired = 1;
+
+        assertTrue(page().matches("(?s).*Readings before 10 June? 2025[^\n]* have expired.*Reviewed by.*"), page());
+        assertTrue(page().contains("00:00|f|Excluded 11 Jun 00:00 to 12 Jun 00:00: door|anna|"), page());
+        assertTrue(page().contains("has corrected nothing"), page());
+        assertFalse(record.run(new ReportCommand(), "--month", "2025-07").contains("expired"));
+    }
+}
