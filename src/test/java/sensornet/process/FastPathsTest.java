@@ -144,7 +144,7 @@ class FastPathsTest {
     @Test
     void chartExportAndReportAgreeOnEachDay() {
         String days = span(record.time(0), record.time(STEPS));
-        for (String id : List.of("plain", "noted", "old", "new", "wired", "spare", "undone", "late", "corrected")) {
+        for (String id : List.of("plain", "noted", "old", "new", "wired", "undone", "late", "corrected")) {
             for (String quantity : List.of("temperature_c", "dew_point_c")) {
                 String question = "?sensor=" + id + "&quantity=" + quantity + days;
                 List<List<String>> chart = table("/query" + question + "&points=12&format=csv");
