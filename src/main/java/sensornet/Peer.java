@@ -22,6 +22,7 @@ import sensornet.group.Effects;
 import sensornet.group.Settings;
 import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.internal.choice.FirstChoices;
+import sensornet.internal.choice.OwnProbes;
 import sensornet.internal.file.DamageReports;
 import sensornet.internal.file.FileHeld;
 import sensornet.internal.host.ExitMarks;
@@ -204,6 +205,8 @@ public final class Peer {
         services = new PeerServices(config, protocol, storeThread, logbook,
                 new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), page::linkAddress);
         choices.follow(logbook, services.caughtUp(protocol.group()));
+        choices.follow(new OwnProbes(logbook, config.sensors().stream().filter(SensorSpec::isIdByPlace).map(SensorSpec::id)
+                .collect(Collectors.toSet()), System::currentTimeMillis));
         services.start(logbookFile);
         rates = new Rates(storeThread::deliveredUpTo);
         space.start();

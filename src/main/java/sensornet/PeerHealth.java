@@ -9,13 +9,16 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.alarm.AlarmRecords;
+import sensornet.alarm.Rule;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.catalog.Catalog;
+import sensornet.catalog.LiveCatalog;
 import sensornet.internal.duty.Lapses;
 import sensornet.internal.findings.ChannelFindings;
 import sensornet.internal.findings.MachineFindings;
 import sensornet.internal.findings.MemberFindings;
+import sensornet.internal.findings.ProbeFindings;
 import sensornet.internal.findings.SensorFindings;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
@@ -42,7 +45,7 @@ final class PeerHealth implements AutoCloseable {
     private final PeerConfig config;
     private final Logbook logbook;
     private final PeerAlarms alarms;
-    private final Supplier<Catalog> catalog;
+    private final LiveCatalog catalog;
     private final SensorTable values;
     private final HostReports reports;
     private volatile Supplier<Snapshot> state;
@@ -50,7 +53,7 @@ final class PeerHealth implements AutoCloseable {
     private volatile Optional<Finding> power = Optional.empty();
     private volatile Thread thread;
 
-    PeerHealth(PeerConfig config, Logbook logbook, PeerAlarms alarms, Supplier<Catalog> catalog, SensorTable values) {
+    PeerHealth(PeerConfig config, Logbook logbook, PeerAlarms alarms, LiveCatalog catalog, SensorTable values) {
         this.config = config;
         this.logbook = logbook;
         this.alarms = alarms;
@@ -97,7 +100,8 @@ final class PeerHealth implements AutoCloseable {
         Catalog names = catalog.get();
         List<SensorTable.Last> sensors = values.sensors();
         List<Member> members = now.view() == null ? List.of() : now.view().members();
-        boolean hasRules = !AlarmRecords.rules(logbook).isEmpty();
+        List<Rule> rules = AlarmRecords.rules(logbook);
+        boolean hasRules = !rules.isEmpty();
 
         List<Finding> found = new ArrayList<>(MemberFindings.ofView(now, logbook.roster(), hasRules,
                 (now.self().address().startsWith("127.") ? "give --bind the interface that reaches them, and " : "")
@@ -111,6 +115,8 @@ final class PeerHealth implements AutoCloseable {
         found.addAll(alarms.groupFindings(SensorFindings.thermometers(sensors)::contains));
         found.addAll(SensorFindings.ofBatteries(names.listed(sensors, false), names, now.at()));
         found.addAll(SensorFindings.ofCalibrations(logbook, sensors, names, LocalDate.now()));
+        found.addAll(ProbeFindings.of(logbook, sensors, names,
+                id -> rules.stream().anyMatch(rule -> !rule.isAboutHosts() && catalog.selects(rule.subject(), id)), now.at()));
         if (sensors.isEmpty()) {
             found.add(Finding.advice("no_readings", "", "the group has no readings", "add a sensor with peer setup, or --sensor"));
         }

@@ -24,6 +24,7 @@ import sensornet.http.OwnNames;
 import sensornet.internal.setup.ConfigFiles;
 import sensornet.internal.setup.EnvFile;
 import sensornet.internal.setup.JoinLine;
+import sensornet.internal.setup.KnownProbes;
 import sensornet.internal.setup.SystemService;
 import sensornet.notify.channel.ChannelOption;
 import sensornet.notify.channel.Sender;
@@ -143,20 +144,28 @@ final class HostOptions {
         if (value.equals("none") || all.equals(List.of("none"))) {
             all.clear();
         }
-        List<SensorSpec> known = SensorSpec.parseAll(all, peerId());
+        KnownProbes probes = KnownProbes.in(peerDir());
+        List<SensorSpec> known = sensors(all, probes);
+        if (!known.equals(SensorSpec.parseAll(all, peerId()))) { // or a place in the list may give an id that another option names
+            IntStream.range(0, all.size()).forEach(i -> all.set(i, withId(known.get(i).id(), all.get(i))));
+        }
         for (int i = 0; i < Math.min(replaceable, known.size()); i++) {
             SensorSpec same = SensorSpec.parse(value, known.get(i).id());
-            if (value.startsWith(known.get(i).id() + "=") || same.equals(known.get(i))) {
-                all.set(i, same.equals(known.get(i)) ? all.get(i) : value);
+            boolean isSame = same.id().equals(known.get(i).id()) && same.source().equals(known.get(i).source())
+                    && same.argument().equals(known.get(i).argument());
+            if (value.startsWith(known.get(i).id() + "=") || isSame) {
+                all.set(i, isSame ? all.get(i) : value);
                 set(Opt.SENSOR, all);
                 return same.id();
             }
         }
         // The id of a removed sensor is not used again: its name, limits and record belong to another freezer.
         String free = IntStream.iterate(all.size() + 1, n -> n + 1).mapToObj(this::idByPlace).filter(id -> known.stream()
-                .noneMatch(spec -> spec.id().equalsIgnoreCase(id)) && !Files.exists(peerDir().resolve(id + ".csv")))
-                .findFirst().orElseThrow();
-        String id = SensorSpec.parse(value, free).id();
+                .noneMatch(spec -> spec.id().equalsIgnoreCase(id)) && !Files.exists(peerDir().resolve(id + ".csv"))
+                && !probes.group().isTaken(id)).findFirst().orElseThrow();
+        SensorSpec added = SensorSpec.parse(value, free);
+        String id = probes.idOf(added, peerId()).filter(old -> known.stream().noneMatch(spec -> spec.id().equalsIgnoreCase(old)))
+                .orElse(added.id());
         all.add(value.equals("none") || id.equals(idByPlace(all.size() + 1)) ? value : withId(id, value));
         set(Opt.SENSOR, all);
         return id;
@@ -181,8 +190,15 @@ final class HostOptions {
                 .filter(option -> !kept.isEmpty() && gone.stream().noneMatch(spec -> option.startsWith(spec.id() + ":"))).toList());
     }
 
+    /** Probes have the ids that the peer will give them, as far as the data directory shows those. */
     List<SensorSpec> sensors() {
-        return SensorSpec.parseAll(all(Opt.SENSOR), peerId());
+        List<SensorSpec> specs = SensorSpec.parseAll(all(Opt.SENSOR), peerId());
+        return specs.stream().anyMatch(SensorSpec::isIdByPlace) ? sensors(all(Opt.SENSOR), KnownProbes.in(peerDir())) : specs;
+    }
+
+    private List<SensorSpec> sensors(List<String> values, KnownProbes probes) {
+        return SensorSpec.parseAll(values, peerId()).stream().map(spec -> new SensorSpec(probes.idOf(spec, peerId()).orElse(spec.id()),
+                spec.source(), spec.argument(), spec.options(), spec.isIdByPlace())).toList();
     }
 
     /** As the file says. A host that was set up by hand has it only as the name of its unit, and so of its directory. */

@@ -78,10 +78,10 @@ final class SetupCommand implements Subcommand {
         SetupStart start = new SetupStart(options, prompter, commands, out, err);
         try {
             if (line.hasMatchedOption("--no-start")) {
-                start.explain(questions.answers(), rings && !joins);
+                start.explain(questions.answers(), rings && !joins, joins);
                 return OK;
             }
-            start.start(before, !written.isEmpty(), questions.answers());
+            start.start(before, !written.isEmpty(), questions.answers(), joins);
             if (!start.finish(questions.answers(), joins, rings)) {
                 throw new IOException("the peer runs, but a step above has failed: see sudo peer doctor");
             }

@@ -126,8 +126,8 @@ final class SetupQuestions {
     }
 
     private void addSensors() throws IOException {
-        List<AttachedSensor> found = Hardware.sensors(sysfs).stream()
-                .filter(sensor -> options.sensors().stream().noneMatch(sensor::isReadBy)).toList();
+        List<SensorSpec> used = options.sensors();
+        List<AttachedSensor> found = Hardware.sensors(sysfs).stream().filter(sensor -> used.stream().noneMatch(sensor::isReadBy)).toList();
         prompter.list(found.isEmpty() ? "No new sensor was found. A DS18B20 on a Raspberry Pi needs dtoverlay=w1-gpio: see measure.md."
                 : "Sensors that were found:", found, AttachedSensor::label);
         String likely = found.stream().filter(AttachedSensor::isLikelyWanted).map(sensor -> Integer.toString(found.indexOf(sensor) + 1))

@@ -4,7 +4,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.PeerConfig;
@@ -12,8 +16,10 @@ import sensornet.base.Threads;
 import sensornet.internal.api.AlarmStatus;
 import sensornet.internal.api.PeerClient;
 import sensornet.internal.api.SensorStatus;
+import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.findings.MemberFindings;
 import sensornet.internal.setup.EnvFile;
+import sensornet.internal.setup.KnownProbes;
 import sensornet.internal.setup.NtfyTopic;
 import sensornet.internal.setup.Prompter;
 import sensornet.internal.setup.QrPicture;
@@ -48,6 +54,8 @@ final class SetupStart {
     private final PrintStream out;
     private final PrintStream err;
     private final PeerConfig config;
+    /** The serial numbers of the probes whose ids the group may correct, by the ids that the questions have used. */
+    private final Map<String, String> unsettled = new HashMap<>();
     private boolean hasStarted;
     private boolean hasFailed;
 
@@ -58,10 +66,12 @@ final class SetupStart {
         this.out = out;
         this.err = err;
         config = options.check();
+        options.sensors().stream().filter(spec -> KnownProbes.isProbe(spec) && spec.isIdByPlace())
+                .forEach(spec -> unsettled.put(spec.id(), spec.argument()));
     }
 
     /** For a peer that setup does not start: says what is left to do, so that no answer is lost. */
-    void explain(SetupQuestions.Answers answers, boolean showsTopics) {
+    void explain(SetupQuestions.Answers answers, boolean showsTopics, boolean joins) {
         if (showsTopics) {
             showTopics();
         }
@@ -69,7 +79,13 @@ final class SetupStart {
         prompter.say("\nStart or restart the peer yourself:\n  " + (options.path().startsWith(SystemService.CONFIG)
                 ? "sudo systemctl enable " + unit + " && sudo systemctl restart " + unit
                 : "set -a; . " + EnvFile.quote(options.path().toString()) + "; set +a; peer &"));
-        answers.wishes().forEach(wish -> wish.commands().forEach(this::show));
+        for (SensorWish wish : answers.wishes()) {
+            if (joins && unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
+                prompter.say("If 'peer logbook --kind probe' then shows another id for " + unsettled.get(wish.id()) + ", write that for "
+                        + wish.id() + " here:");
+            }
+            wish.commands().forEach(this::show);
+        }
         if (!answers.schedule().isEmpty()) {
             show(List.of("summary", "add", answers.schedule()));
         }
@@ -85,7 +101,7 @@ final class SetupStart {
     }
 
     /** A peer that runs with these options already is left alone. */
-    void start(HostOptions before, boolean hasChanged, SetupQuestions.Answers answers) throws IOException {
+    void start(HostOptions before, boolean hasChanged, SetupQuestions.Answers answers, boolean joins) throws IOException {
         if (!hasChanged && DataDirectory.isInUse(options.peerDir())) {
             return;
         }
@@ -106,7 +122,7 @@ final class SetupStart {
                 throw new IOException("the peer is started, but is in no group: see sudo peer doctor, and journalctl -u " + service.unit());
             }
         } catch (IOException e) {
-            explain(answers, false);
+            explain(answers, false, joins);
             throw e;
         }
     }
@@ -123,7 +139,11 @@ final class SetupStart {
         }
         prompter.say("Hosts of the group " + config.group() + ": " + String.join(", ", peer().status().view().ids()));
         for (SensorWish wish : answers.wishes()) {
-            grant(wish);
+            if (unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
+                grantToProbe(wish, unsettled.get(wish.id()), joins);
+            } else {
+                grant(wish);
+            }
         }
         if (!answers.schedule().isEmpty()) {
             hasFailed |= !run(List.of("summary", "add", answers.schedule()));
@@ -159,6 +179,22 @@ final class SetupStart {
 
     private static String label(SensorStatus sensor) {
         return sensor.name() + (sensor.temperature() == null ? "" : " (" + sensor.temperature() + " °C)");
+    }
+
+    /** A name or rule for an id that was only guessed would later pass to the probe that has it. */
+    private void grantToProbe(SensorWish wish, String serial, boolean joins) throws IOException {
+        Supplier<Optional<ProbeClaim>> claim = () -> KnownProbes.in(options.peerDir()).group().ofProbe(serial)
+                .filter(held -> held.isSure() || !joins);
+        if (!await(NEWS_LIMIT, () -> claim.get().isPresent())) {
+            fail("the group has not said which id the probe " + serial + " has, so it got no name or limits: when it gives values and"
+                    + " this host has found the others, run setup again and choose 'Names and limits'");
+            return;
+        }
+        String id = claim.get().map(ProbeClaim::id).orElse(wish.id());
+        if (!id.equals(wish.id())) {
+            prompter.say("The group knows which probe has which id: " + serial + " is " + id + ", not " + wish.id() + ".");
+        }
+        grant(wish.forId(id));
     }
 
     /** Only the peer knows the names on other hosts and the quantities of the sensor, so what it refuses is asked again. */

@@ -22,8 +22,9 @@ import sensornet.sensor.source.Texts;
  * @param source one of the names in {@link Sources}
  * @param argument the text after the name and a colon, such as a device or a command; "" if there is none
  * @param options every {@code --sensor-option} of the peer
+ * @param isIdByPlace whether it reads devices and names no id, so that a probe gets the one that the group remembers; no API
  */
-public record SensorSpec(String id, String source, String argument, SensorOptions options) {
+public record SensorSpec(String id, String source, String argument, SensorOptions options, boolean isIdByPlace) {
 
     /** @throws IllegalArgumentException with one line */
     public SensorSpec {
@@ -42,6 +43,10 @@ public record SensorSpec(String id, String source, String argument, SensorOption
         if (source.equals(Sources.SERIAL)) {
             SerialPort.parse(argument);
         }
+    }
+
+    public SensorSpec(String id, String source, String argument, SensorOptions options) {
+        this(id, source, argument, options, false);
     }
 
     /** Without argument and options. */
@@ -94,7 +99,7 @@ public record SensorSpec(String id, String source, String argument, SensorOption
         String rest = named ? text.substring(equals + 1) : text;
         int colon = rest.indexOf(':');
         SensorSpec spec = new SensorSpec(id, colon < 0 ? rest : rest.substring(0, colon),
-                colon < 0 ? "" : rest.substring(colon + 1), SensorOptions.NONE);
+                colon < 0 ? "" : rest.substring(colon + 1), SensorOptions.NONE, !named && rest.matches("(?s)(hwmon|iio)(:.*)?"));
         if (colon >= 0 && spec.argument.isEmpty()) {
             throw new IllegalArgumentException("there is nothing behind the colon of " + Texts.shown(rest));
         }
@@ -138,7 +143,7 @@ public record SensorSpec(String id, String source, String argument, SensorOption
         return specs.stream().map(spec -> {
             List<SensorOption> all = new ArrayList<>(spec.options.all());
             all.add(option);
-            return new SensorSpec(spec.id, spec.source, spec.argument, new SensorOptions(all));
+            return new SensorSpec(spec.id, spec.source, spec.argument, new SensorOptions(all), spec.isIdByPlace);
         }).toList();
     }
 

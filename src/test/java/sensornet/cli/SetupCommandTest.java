@@ -152,6 +152,21 @@ class SetupCommandTest {
     }
 
     @Test
+    void afterARestoreTheSameProbesGetTheirIdsAndANewOneGetsNone() throws Exception {
+        write("data/a/a.csv", "");
+        write("data/a/a-2.csv", "");
+        write("data/a/a-3.csv", "");
+        write("data/a/sensor-ids", "a\ta\thwmon\tw1_slave_temp\t28-00000000000a\ttemp1\n"
+                + "a-2\ta-2\thwmon\tw1_slave_temp\t28-00000000000b\ttemp1\n");
+        attach(0, "w1_slave_temp", "28-00000000000b", 5_000);
+        attach(1, "w1_slave_temp", "28-00000000000c", 6_000);
+        attach(2, "w1_slave_temp", "28-00000000000a", 4_000);
+        setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.resolve("data").toString());
+        assertEquals(List.of("a-2=hwmon:28-00000000000b", "a-4=hwmon:28-00000000000c", "a=hwmon:28-00000000000a"),
+                options("a").all(Opt.SENSOR));
+    }
+
+    @Test
     void aHostThatWasSetUpByHandStaysInItsGroup() throws Exception {
         String env = "PEER_BIND=127.0.0.1\nPEER_DATA_DIR=" + dir.resolve("data") + "\n";
         write("data/attic/journal", "");

@@ -31,6 +31,7 @@ public final class FirstChoices {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private volatile Logbook logbook;
+    private volatile OwnProbes probes;
     /** Null once it has been waited for. */
     private BooleanSupplier hasRecord;
     private final Set<String> toldFull = ConcurrentHashMap.newKeySet();
@@ -39,6 +40,21 @@ public final class FirstChoices {
     public synchronized void follow(Logbook followed, BooleanSupplier caughtUp) {
         logbook = followed;
         hasRecord = () -> caughtUp.getAsBoolean() && followed.roster().caughtUp();
+    }
+
+    public void follow(OwnProbes own) {
+        probes = own;
+    }
+
+    /** See {@link OwnProbes}. */
+    public String idOf(OwnProbes.Probe probe, boolean isThere) {
+        if (probes == null) {
+            return probe.id();
+        }
+        if (ProbeIds.isSerial(probe.address())) {
+            awaitRecord();
+        }
+        return probes.idOf(probe, isThere);
     }
 
     /** Call it before asking the disk about a sensor: a host that starts empty would take each one for new. It waits only once. */

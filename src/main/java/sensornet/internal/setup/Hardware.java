@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import sensornet.internal.choice.ProbeIds;
 import sensornet.net.BindAddress;
 import sensornet.net.NetException;
 import sensornet.sensor.SensorSpec;
@@ -21,7 +21,6 @@ import sensornet.sensor.device.HostSensors;
 /** The interfaces and sensors that setup offers. */
 public final class Hardware {
     private static final Duration READ_LIMIT = Duration.ofSeconds(10);
-    private static final Pattern ONE_WIRE = Pattern.compile(" at (\\p{XDigit}{2}-\\p{XDigit}{12})$");
     /** Most hwmon chips measure the computer itself. These measure the room. */
     private static final Pattern ROOM_CHIPS = Pattern.compile("w1_slave_temp|\\b(sht|aht|hih|htu|hs300|chipcap|lm75|tmp10)");
     private static final Pattern VIRTUAL = Pattern.compile("docker|br-|virbr|veth|tun|tap|wg|tailscale|zt");
@@ -34,8 +33,8 @@ public final class Hardware {
     public record AttachedSensor(HostSensors.Found found) {
         /** For {@code --sensor}. A 1-Wire probe goes by its serial number, or a second probe could later take its name and limits. */
         public String source() {
-            Matcher serial = ONE_WIRE.matcher(found.name());
-            return serial.find() ? found.kind() + ":" + serial.group(1) : found.option();
+            String address = found.name().replaceFirst(".* at ", "");
+            return ProbeIds.isSerial(address) ? found.kind() + ":" + address : found.option();
         }
 
         public boolean isLikelyWanted() {

@@ -48,6 +48,11 @@ public record SensorWish(String id, String name, String rule) {
         }
     }
 
+    /** The same for a probe that has turned out to have another id. */
+    public SensorWish forId(String other) {
+        return new SensorWish(other, name, rule.isEmpty() ? "" : new Selector(other) + rule.substring(rule.indexOf(' ')));
+    }
+
     /** The arguments of {@code peer} that carry it out. */
     public List<List<String>> commands() {
         return Stream.of(List.of("name", id, name), List.of("alarm", "add", rule)).filter(words -> !words.contains("")).toList();

@@ -65,6 +65,11 @@ final class DevicePoll implements PolledSource.Poll {
         this.pause = pause;
     }
 
+    /** As of the last read; null if it was not there. Any thread. */
+    Device device() {
+        return device;
+    }
+
     /** The values that the device can give, as far as they are known. Any thread. */
     Ranges ranges(Ranges kind) {
         Device now = device;

@@ -5,10 +5,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.internal.choice.OwnProbes;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.GuardedPoll;
 import sensornet.sensor.guard.Ranges;
@@ -101,15 +104,27 @@ public final class DeviceSources {
 
     private SourceFeed feed(String settled, Device device, Supplier<Device> find) {
         String id = setup.former().own(settled);
+        String selector = setup.argument();
+        boolean isAnyOne = finder instanceof HwmonDevices && (selector.isEmpty() || selector.equals("w1_slave_temp"));
+        // Options for the id that the place in the list gives are those of another probe, if the group has given this one another id.
+        BiFunction<String, Device, ProbePoll.Named> naming = (as, found) ->
+                named(as, as.equals(id) || !settled.equals(setup.sensor()) ? setup.sensor() : as, found, find);
+        // A probe that is missing and has never measured may be a slip of the pen, which must not keep the id from the right one.
+        Function<Device, String> idOf = found -> found == null && !setup.former().recorded().test(id) ? id
+                : setup.options().choices().idOf(new OwnProbes.Probe(found == null ? selector : found.address(), setup.sensor(), id,
+                        settled.equals(setup.sensor()), isAnyOne), found != null);
+        return new SourceFeed(id, new PolledSource(new ProbePoll(naming.apply(id, device), naming, idOf), setup.interval(), setup.clock()));
+    }
+
+    private ProbePoll.Named named(String id, String own, Device device, Supplier<Device> find) {
         SensorOptions options = setup.options();
         Spells spells = new Spells(id, LOG::warn, LOG::info);
-        FieldRules wanted = options.fieldRules(id, setup.sensor());
-        DevicePoll poll = new DevicePoll(id, only(wanted, device), () -> only(wanted, find.get()), options.temperatureUnit(id, setup.sensor()),
-                options.humidityUnit(id, setup.sensor(), unit), spells, Thread::sleep);
-        Duration limit = options.timeLimit(id, setup.sensor());
-        PolledSource.Poll guarded = new GuardedPoll(id, poll, limit == null ? SensorOptions.TIME_LIMIT : limit,
-                new Gate(id, setup.sensor(), () -> poll.ranges(kind), options, spells), spells);
-        return new SourceFeed(id, new PolledSource(guarded, setup.interval(), setup.clock()));
+        FieldRules wanted = options.fieldRules(id, own);
+        DevicePoll poll = new DevicePoll(id, only(wanted, device), () -> only(wanted, find.get()), options.temperatureUnit(id, own),
+                options.humidityUnit(id, own, unit), spells, Thread::sleep);
+        Duration limit = options.timeLimit(id, own);
+        return new ProbePoll.Named(id, poll, new GuardedPoll(id, poll, limit == null ? SensorOptions.TIME_LIMIT : limit,
+                new Gate(id, own, () -> poll.ranges(kind), options, spells), spells));
     }
 
     /** The device with the quantities that the user wants; null for null. */

@@ -1,0 +1,52 @@
+package sensornet.internal.setup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import sensornet.internal.choice.ProbeClaim;
+import sensornet.internal.choice.ProbeIds;
+import sensornet.logbook.LogbookEvent;
+import sensornet.sensor.SensorSpec;
+import sensornet.sensor.source.SettledIds;
+import sensornet.store.DataDirectory;
+import sensornet.store.logbook.LogbookScan;
+
+/**
+ * The ids of probes as a data directory has them, so that setup needs no peer. A new card has none: there the peer finds them out.
+ *
+ * @param own this host's devices, which is all that a backup of release 0.4.0 has
+ */
+public record KnownProbes(ProbeIds group, SettledIds own) {
+    public static KnownProbes in(Path directory) {
+        Map<String, LogbookEvent> newest = new HashMap<>();
+        try {
+            LogbookScan.of(directory, event -> {
+                if (event.kind().equals(ProbeClaim.KIND)) {
+                    newest.merge(event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
+                }
+                return true;
+            });
+        } catch (IOException e) {
+            // As with a new card. The peer will say what is wrong with the file.
+        }
+        return new KnownProbes(new ProbeIds(newest.values()), new SettledIds(directory.resolve(DataDirectory.SENSOR_IDS)));
+    }
+
+    /** Whether the option selects a probe by its serial number, which is its argument then. */
+    public static boolean isProbe(SensorSpec spec) {
+        return spec.source().equals("hwmon") && ProbeIds.isSerial(spec.argument());
+    }
+
+    /** The id that such an option leads to, if it leaves the choice to the group, and the probe is known or the id taken. */
+    public Optional<String> idOf(SensorSpec spec, String host) {
+        if (!isProbe(spec) || !spec.isIdByPlace()) {
+            return Optional.empty();
+        }
+        return group.ofProbe(spec.argument()).map(ProbeClaim::id).or(() -> own.keys("").stream()
+                .filter(key -> key.contains(SettledIds.key("", spec.argument(), ""))).map(own::get).filter(id -> !group.isTaken(id))
+                .findFirst()).or(() -> Optional.of(ProbeIds.spareId(host, spec.argument())).filter(spare -> group.isTaken(spec.id())));
+    }
+}
