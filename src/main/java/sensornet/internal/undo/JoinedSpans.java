@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import sensornet.imports.send.ImportSpan;
 
 /** Makes few spans of many. Every time that one of them covers stays covered. */
@@ -28,6 +29,15 @@ final class JoinedSpans {
         return join(apart, IntStream.range(1, apart.size())
                 .filter(i -> apart.get(i).sensor().equals(apart.get(i - 1).sensor()) && apart.get(i).from() < now)
                 .boxed().sorted(byWeight.reversed()).skip(gaps).map(apart::get).collect(Collectors.toSet()));
+    }
+
+    static boolean overlap(ImportSpan one, ImportSpan other) {
+        return one.sensor().equals(other.sensor()) && one.from() <= other.to() && other.from() <= one.to();
+    }
+
+    static Stream<ImportSpan> without(ImportSpan span, ImportSpan gone) {
+        return !overlap(span, gone) ? Stream.of(span) : Stream.of(new ImportSpan(span.sensor(), span.from(), gone.from() - 1),
+                new ImportSpan(span.sensor(), gone.to() + 1, span.to())).filter(rest -> rest.from() <= rest.to());
     }
 
     /** Joins each span to the one before, if they overlap or it is one of {@code afterClosedGap}. */

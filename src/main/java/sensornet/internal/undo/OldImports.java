@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.imports.send.ImportSpan;
 import sensornet.imports.send.ImportedSpans;
 import sensornet.internal.past.Past;
 import sensornet.logbook.Edit;
@@ -59,7 +60,28 @@ public final class OldImports {
         }
         Set<String> recent = recentIds(inUse);
         List<LogbookEvent> old = Stream.concat(inUse.stream().filter(event -> !recent.contains(PastImport.idOf(event))), folded()).toList();
-        List<Edit> puts = ImportedSpans.edits(FOLDED, "import of earlier files", JoinedSpans.of(PastImport.spansOf(old), OPEN_GAPS, now));
+        return replace(old, JoinedSpans.of(PastImport.spansOf(old), OPEN_GAPS, now));
+    }
+
+    /** Takes the times of an import that is undone out of the folded ones, except where another import has them too. */
+    private List<Edit> unfold(PastImport past) {
+        Set<String> others = undoneIds();
+        others.addAll(List.of(FOLDED, past.id()));
+        List<LogbookEvent> old = folded().toList();
+        List<ImportSpan> rest = PastImport.spansOf(old);
+        for (ImportSpan gone : past.spans()) {
+            rest = rest.stream().flatMap(span -> JoinedSpans.without(span, gone)).toList();
+        }
+        Predicate<ImportSpan> overlaps = span -> past.spans().stream().anyMatch(gone -> JoinedSpans.overlap(span, gone));
+        List<LogbookEvent> sharing = readEvents(event -> !others.contains(PastImport.idOf(event))
+                && logbook.get(event.kind(), event.key()).isEmpty() // one in force stands for itself
+                && PastImport.spansOf(List.of(event)).stream().anyMatch(overlaps));
+        Stream<ImportSpan> shared = PastImport.spansOf(sharing).stream().filter(overlaps);
+        return replace(old, JoinedSpans.of(Stream.concat(rest.stream(), shared).toList(), Integer.MAX_VALUE, Long.MAX_VALUE));
+    }
+
+    private static List<Edit> replace(List<LogbookEvent> old, List<ImportSpan> spans) {
+        List<Edit> puts = ImportedSpans.edits(FOLDED, "import of earlier files", spans);
         Set<String> rewritten = puts.stream().map(Edit::key).collect(Collectors.toSet());
         return Stream.concat(puts.stream(), old.stream().filter(event -> !rewritten.contains(event.key()))
                 .map(event -> Edit.remove(event.kind(), event.key()))).toList();
@@ -91,7 +113,8 @@ public final class OldImports {
         List<LogbookEvent> events = isWhole ? PastImport.eventsInForce(logbook) : read(id::equalsIgnoreCase);
         PastImport past = PastImport.toUndo(PastImport.of(events, logbook), id);
         Stream<Edit> restored = isWhole ? Stream.empty() : events.stream().map(OldImports::restoring);
-        return new Undo(past, past.undone().isPresent() ? List.of() : Stream.concat(restored, Stream.of(past.undoing())).toList());
+        return new Undo(past, past.undone().isPresent() ? List.of() : Stream.of(restored, Stream.of(past.undoing()),
+                isWhole ? Stream.<Edit>empty() : unfold(past).stream()).flatMap(edits -> edits).toList());
     }
 
     /** Restores the imports that one host has undone while another folded them. It reads the file only if there are any. */
@@ -111,13 +134,18 @@ public final class OldImports {
         return folded().findAny().isEmpty() ? PastImport.all(logbook) : PastImport.of(read(id -> !id.equals(FOLDED)), logbook);
     }
 
-    /** The declarations and ranges with such an id, in force or not. One reader at a time, since each may take some megabytes. */
-    private synchronized List<LogbookEvent> read(Predicate<String> isWanted) {
+    /** The declarations and ranges with such an id, in force or not. */
+    private List<LogbookEvent> read(Predicate<String> isWanted) {
+        return readEvents(event -> isWanted.test(PastImport.idOf(event)));
+    }
+
+    /** One reader at a time, since each may take some megabytes. */
+    private synchronized List<LogbookEvent> readEvents(Predicate<LogbookEvent> isWanted) {
         Map<String, LogbookEvent> byKey = Past.ask(logbook, past -> {
             Map<String, LogbookEvent> found = new LinkedHashMap<>();
             past.each(Past.Index.of(Set.of(PastImport.KIND, CounterRange.KIND)), entry -> {
                 LogbookEvent event = entry.event();
-                if (event.action() == Edit.Action.PUT && isWanted.test(PastImport.idOf(event))) {
+                if (event.action() == Edit.Action.PUT && isWanted.test(event)) {
                     found.merge(event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
                     if (found.size() > MOST_READ) {
                         found.remove(found.keySet().iterator().next());
@@ -126,8 +154,7 @@ public final class OldImports {
             });
             return found;
         });
-        PastImport.eventsInForce(logbook).stream().filter(event -> isWanted.test(PastImport.idOf(event)))
-                .forEach(event -> byKey.put(event.key(), event));
+        PastImport.eventsInForce(logbook).stream().filter(isWanted).forEach(event -> byKey.put(event.key(), event));
         return List.copyOf(byKey.values());
     }
 
