@@ -151,10 +151,8 @@ final class HostOptions {
         }
         for (int i = 0; i < Math.min(replaceable, known.size()); i++) {
             SensorSpec same = SensorSpec.parse(value, known.get(i).id());
-            boolean isSame = same.id().equals(known.get(i).id()) && same.source().equals(known.get(i).source())
-                    && same.argument().equals(known.get(i).argument());
-            if (value.startsWith(known.get(i).id() + "=") || isSame) {
-                all.set(i, isSame ? all.get(i) : value);
+            if (value.startsWith(known.get(i).id() + "=") || same.equals(known.get(i))) {
+                all.set(i, same.equals(known.get(i)) ? all.get(i) : value);
                 set(Opt.SENSOR, all);
                 return same.id();
             }

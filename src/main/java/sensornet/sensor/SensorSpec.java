@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import sensornet.internal.text.Passwords;
@@ -52,6 +53,23 @@ public record SensorSpec(String id, String source, String argument, SensorOption
     /** Without argument and options. */
     public SensorSpec(String id, String source) {
         this(id, source, "", SensorOptions.NONE);
+    }
+
+    /** As in earlier releases, it does not matter how the id came about. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof SensorSpec spec && id.equals(spec.id) && source.equals(spec.source) && argument.equals(spec.argument)
+                && Objects.equals(options, spec.options);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(id, source, argument, options);
+    }
+
+    @Override
+    public String toString() {
+        return "SensorSpec[id=" + id + ", source=" + source + ", argument=" + argument + ", options=" + options + "]";
     }
 
     /** Whether the readings of this source are made up. */

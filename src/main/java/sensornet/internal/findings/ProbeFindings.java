@@ -20,6 +20,8 @@ import sensornet.query.SensorTable;
 public final class ProbeFindings {
     /** Long enough for a daily summary. */
     private static final Duration MISTAKE_SHOWN = Duration.ofHours(25);
+    /** The first reading is older than its claim by the time that the host has waited for a logbook. */
+    private static final Duration FIRST_WAIT = Duration.ofSeconds(20);
 
     private ProbeFindings() {
     }
@@ -57,7 +59,7 @@ public final class ProbeFindings {
     private static Finding mistake(ProbeClaim claim, String name) {
         return Finding.trouble("probe_mistaken", name, "before " + claim.host() + " had found its group, it recorded the probe "
                 + claim.serial() + " as " + name, "leave that out with peer note " + claim.id() + " 'another probe' --exclude --from "
-                + Instant.ofEpochMilli(claim.since()).truncatedTo(ChronoUnit.MINUTES).minus(1, ChronoUnit.MINUTES)
+                + Instant.ofEpochMilli(claim.since()).minus(FIRST_WAIT).truncatedTo(ChronoUnit.SECONDS)
                 + " --to " + Instant.ofEpochMilli(claim.mistakenUntil()).truncatedTo(ChronoUnit.SECONDS));
     }
 }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import sensornet.imports.send.ImportSpan;
 import sensornet.imports.send.ImportedSpans;
@@ -67,6 +69,18 @@ class OldImportsTest {
         PastImport restored = old.listed().get(0);
         assertEquals(List.of(id(2), 3 * HOUR, "anna"), List.of(restored.id(), restored.at(), restored.by()));
         assertEquals(id(87_599), old.undo("last").past().id());
+    }
+
+    @Test
+    void theUndoOfAFoldedImportReleasesTheTimesThatNoOtherHas() {
+        append(a, ImportedSpans.edits("0000beef", "import of y.csv", List.of(new ImportSpan("s", 7 * HOUR + 10, 7 * HOUR + 20))));
+        importHours(a, 0, 500);
+        append(a, old.fold(now));
+        append(a, old.undo(id(7)).edits());
+        ImportedSpans spans = ImportedSpans.following(a);
+        spans.leaveOut(Set.of(id(7)));
+        assertEquals(List.of(true, false, true, false, true), LongStream.of(6 * HOUR, 7 * HOUR, 7 * HOUR + 10, 7 * HOUR + 21, 8 * HOUR)
+                .mapToObj(time -> spans.contains("s", time)).toList());
     }
 
     @Test
