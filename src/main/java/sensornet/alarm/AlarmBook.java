@@ -35,6 +35,8 @@ final class AlarmBook {
     final Register<Long> reminders = new Register<>(REMINDER, e -> Optional.of(Alarm.whole(e, "number")));
     /** The alarm as the person saw it, by its id. */
     final Register<Alarm> acks = new Register<>(ACK, Alarm::of);
+    /** The last daily line about an acknowledged alarm, by its id. It is no {@link Notice}, for programs must not get it. */
+    final Register<String> lasting = new Register<>("alarm.lasting", e -> Optional.of(e.field("text")));
     /** By the id of a watched sensor. */
     final Register<SensorMemo> memos = new Register<>("alarm.sensor", SensorMemo::of);
     /** By host. */
@@ -66,7 +68,7 @@ final class AlarmBook {
 
     void read(Logbook logbook, Now now, boolean isWitness) {
         for (Register<?> register : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks,
-                memos, starts, graces)) {
+                lasting, memos, starts, graces)) {
             register.read(logbook, now, isWitness);
         }
     }

@@ -8,7 +8,7 @@ final class AllClear {
     /** The message that a host is back waits so long for its sensors. */
     private static final long WAIT_MS = 10_000;
 
-    private final Tracker tracker;
+    final Tracker tracker;
     private final Presence presence;
     private final Assessment result;
 

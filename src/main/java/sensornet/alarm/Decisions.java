@@ -2,7 +2,9 @@ package sensornet.alarm;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,11 +25,13 @@ final class Decisions {
     private final Assessment result;
     private final AlarmBook book;
     private final AllClear allClear;
+    private final Gathering gathering;
     private final Now now;
     private final List<Edit> edits = new ArrayList<>();
 
     Decisions(Assessment result, AllClear allClear) {
         this.allClear = allClear;
+        this.gathering = new Gathering(allClear.tracker, result);
         this.result = result;
         this.book = result.book;
         this.now = result.now;
@@ -50,6 +54,7 @@ final class Decisions {
                 raise(alarm, 0, false);
             }
         });
+        recall();
         if (result.hasGivenGrace) {
             edits.add(book.graces.put(Long.toString(now.wall()), Map.of()));
         }
@@ -74,6 +79,10 @@ final class Decisions {
         Map<String, String> fields = alarm.fields();
         if (step > 0) {
             fields.put("step", Long.toString(step));
+        }
+        long calmMs = result.calmMs(alarm);
+        if (calmMs > 0) {
+            fields.put(Assessment.CALM, Long.toString(calmMs));
         }
         edits.add(book.raised.put(alarm.id(), fields));
     }
@@ -105,7 +114,8 @@ final class Decisions {
             if (result.open(topic).get(0) == open) {
                 remind(open);
             }
-        } else if (!ending.isRecovery() || result.isDue(result.allClearHeldUntil(topic)) && !allClear.waits(open.value().source())) {
+        } else if (!ending.isRecovery() || result.isDue(result.allClearHeldUntil(open, ending))
+                && !allClear.waits(open.value().source())) {
             clear(ending.alarm(), ending.isRecovery(),
                     Map.of("open", Long.toString(now.steady() - open.at(now)), "recovered", Boolean.toString(ending.isRecovery())));
         }
@@ -133,19 +143,39 @@ final class Decisions {
         }
     }
 
+    /** Once a day people are told what is acknowledged and still open. Those due within half a day join in, so that it is one message. */
+    private void recall() {
+        Map<Stamped<Alarm>, Long> told = new LinkedHashMap<>();
+        for (Stamped<Alarm> open : book.raised.all()) {
+            Alarm alarm = open.value();
+            Stamped<Alarm> ack = book.acks.get(alarm.id());
+            if (ack != null && !result.endings.containsKey(alarm.id()) && result.isInForce(alarm)
+                    && result.isDue(result.snoozedUntil(alarm))) {
+                told.put(open, (book.lasting.has(alarm.id()) ? book.lasting.get(alarm.id()) : ack).at(now));
+            }
+        }
+        if (!told.isEmpty() && result.isDue(Collections.min(told.values()) + Spans.DAY)) {
+            told.values().removeIf(at -> now.steady() - at < Spans.DAY / 2);
+            told.keySet().forEach(open -> edits.add(book.lasting.put(open.value().id(), Map.of("text", result.present(open).text()
+                    + "; acknowledged by " + book.acks.get(open.value().id()).event().author()))));
+        }
+    }
+
     private void tell(Alarm alarm, Notice.State state, long number, boolean isLate, boolean isUnresolved) {
         Alarm.Source source = alarm.source();
         double value = alarm.evidence().value();
+        long waitMs = isLate || isUnresolved || state == Notice.State.REMINDER ? 0
+                : state == Notice.State.RAISED ? gathering.forAlarm(alarm) : gathering.forAllClear(alarm);
         edits.add(new Notice(alarm.id(), state, number, source.rule(), source.sensor(), source.host(),
                 Double.isNaN(value) ? null : BigDecimal.valueOf(value), alarm.since(), alarm.text(), source.channel(), isLate,
-                isUnresolved).edit());
+                isUnresolved, waitMs).edit());
     }
 
     /** The logbook keeps in memory whatever is not removed. */
     private void forget() {
         Set<String> current = new HashSet<>(book.raised.keys());
         result.findings.values().forEach(finding -> current.add(finding.id()));
-        for (Register<?> register : List.of(book.cleared, book.reminders, book.acks)) {
+        for (Register<?> register : List.of(book.cleared, book.reminders, book.acks, book.lasting)) {
             for (Stamped<?> value : register.all()) {
                 if (!current.contains(value.event().key()) && result.isDue(value.at(now) + Assessment.FLAPPING_MS)) {
                     edits.add(register.forget(value.event().key()));

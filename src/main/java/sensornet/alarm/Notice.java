@@ -26,9 +26,10 @@ import sensornet.logbook.LogbookEvent;
  * @param to the names of the only channels that are told, with commas between them, or empty for all
  * @param late the trouble was over when it was found: it is raised and cleared at once
  * @param unresolved it clears although the sensor is not known to be alive and within its limits, so it must not look like an all-clear
+ * @param waitMs no API: for so long a message to people may wait for further ones of the same trouble
  */
 public record Notice(String alarm, State state, long number, String rule, String sensor, String host, BigDecimal value, long since,
-        String text, String to, boolean late, boolean unresolved) {
+        String text, String to, boolean late, boolean unresolved, long waitMs) {
     /** Its kind in the logbook. */
     public static final String KIND = "message";
     /** Longer sentences are cut, so that no message is too large for the logbook. */
@@ -59,6 +60,11 @@ public record Notice(String alarm, State state, long number, String rule, String
         this(alarm, state, number, rule, sensor, host, value, since, text, to, false, false);
     }
 
+    public Notice(String alarm, State state, long number, String rule, String sensor, String host, BigDecimal value, long since,
+            String text, String to, boolean late, boolean unresolved) {
+        this(alarm, state, number, rule, sensor, host, value, since, text, to, late, unresolved, 0);
+    }
+
     /** The message of {@code alarm test}. Every channel gets it at once, escalations too. Each test needs a new {@code id}. */
     public static Notice test(String id, long now, String text) {
         return new Notice(id, State.TEST, 0, "", "", "", null, now, text, "");
@@ -75,6 +81,9 @@ public record Notice(String alarm, State state, long number, String rule, String
         if (unresolved) {
             fields.put("unresolved", "true");
         }
+        if (waitMs > 0) {
+            fields.put("wait", Long.toString(waitMs));
+        }
         return Edit.put(KIND, key(), fields);
     }
 
@@ -85,7 +94,7 @@ public record Notice(String alarm, State state, long number, String rule, String
             return Optional.of(new Notice(event.field("alarm"), State.valueOf(event.field("state").toUpperCase(Locale.ROOT)),
                     Long.parseLong(event.field("number")), event.field("rule"), event.field("sensor"), event.field("host"),
                     value.isEmpty() ? null : new BigDecimal(value), Long.parseLong(event.field("since")), event.field(Edit.SUMMARY),
-                    event.field("to"), !event.field("late").isEmpty(), !event.field("unresolved").isEmpty()));
+                    event.field("to"), !event.field("late").isEmpty(), !event.field("unresolved").isEmpty(), Alarm.whole(event, "wait")));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -64,7 +64,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
         goesTo(20);
         after(HOUR - 10 * SECOND, "reminder");
         acknowledge();
-        after(5 * HOUR);
+        after(HOUR);
     }
 
     @Test
@@ -107,8 +107,8 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     @Test
     void defrostPeaksRingTwiceAtMostAndAThawAfterThemStillRings() throws RuleException {
         acknowledge();
-        for (int peak = 0; peak < 8; peak++) {
-            g.run(2 * HOUR);
+        for (int peak = 0; peak < 5; peak++) {
+            g.run(10 * MINUTE);
             g.reports("freezer", -2);
             g.run(MINUTE);
             acknowledge();

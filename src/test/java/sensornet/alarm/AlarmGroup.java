@@ -13,6 +13,7 @@ import sensornet.feed.ImportedRows;
 import sensornet.http.AlarmService;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.Delivery;
 import sensornet.notify.delivery.SendResult;
 
 /** Hosts a, b and c with one webhook, on virtual time that begins at 03:00 UTC. The first host of a view is its watcher. */
@@ -29,6 +30,7 @@ final class AlarmGroup {
     final Map<String, String> diskWarnings = new HashMap<>();
     final Set<String> withoutKeepData = new HashSet<>();
     final List<Notice> received = new ArrayList<>();
+    final List<Delivery.Send> sends = new ArrayList<>();
     List<ChannelSpec> channels = List.of(ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0));
     SensorNames names = SensorNames.IDS;
     ImportedRows imported = ImportedRows.NONE;
@@ -176,6 +178,7 @@ final class AlarmGroup {
                 acting = id;
                 member(id).run().forEach(send -> {
                     received.addAll(send.notices());
+                    sends.add(send);
                     member(id).finished(send, SendResult.SENT);
                 });
             }

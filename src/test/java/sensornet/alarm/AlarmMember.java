@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.SensorClock;
 import sensornet.internal.duty.Part;
+import sensornet.internal.message.ChannelTraits;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
@@ -40,7 +42,11 @@ public final class AlarmMember implements Logbook.Listener {
         this.logbook = logbook;
         this.clock = clock;
         watcher = new AlarmWatcher(logbook, lookback, () -> channelNames, own, ZoneOffset.UTC);
-        delivery = new Delivery(logbook, channels, watcher::isHushed, () -> watcher.hearsSensors(clock.get()) && canJudge.getAsBoolean());
+        // Only a channel with traits gets errands, such as the quiet lines.
+        Map<String, ChannelTraits> traits = channels.stream().filter(channel -> channel.kind() == ChannelSpec.Kind.TELEGRAM)
+                .collect(Collectors.toMap(ChannelSpec::id, channel -> new ChannelTraits("telegram", channel.id(), false, 0)));
+        delivery = new Delivery(logbook, channels, traits, watcher::isHushed,
+                () -> watcher.hearsSensors(clock.get()) && canJudge.getAsBoolean());
         delivery.sendOnlyIf(watcher::isInformed);
         logbook.addListener(this);
     }

@@ -56,6 +56,10 @@ final class Bulletin {
 
     /** @param alarms those that the line stands for and that can be acknowledged, as a {@link ButtonTap} has them */
     private record Line(News news, String text, List<String> alarms, SensorLabel label) {
+        /** Two rules that say the same of a sensor get one line, whose button acknowledges both. */
+        Line and(Line same) {
+            return new Line(news, text, Stream.concat(alarms.stream(), same.alarms.stream()).toList(), label);
+        }
     }
 
     /** @param alarms the open ones that the text shows: an acknowledgement covers only what the person saw */
@@ -72,7 +76,13 @@ final class Bulletin {
         Map<String, Map<String, List<Notice>>> bySubject = new LinkedHashMap<>();
         notices.forEach(notice -> bySubject.computeIfAbsent(notice.subject(), subject -> new LinkedHashMap<>())
                 .computeIfAbsent(notice.alarm(), alarm -> new ArrayList<>()).add(notice));
-        bySubject.values().forEach(alarms -> addSubject(alarms.values(), labels.apply(alarms.values().iterator().next().get(0))));
+        Map<List<Object>, Line> distinct = new LinkedHashMap<>();
+        for (Map<String, List<Notice>> alarms : bySubject.values()) {
+            Notice any = alarms.values().iterator().next().get(0);
+            linesOf(alarms.values(), labels.apply(any))
+                    .forEach(line -> distinct.merge(List.of(any.sensor(), any.host(), line.news, line.text), line, Line::and));
+        }
+        lines.addAll(distinct.values());
         lines.sort(Comparator.comparing(Line::news));
         key = notices.size() == 1 ? notices.get(0).key()
                 : Notice.digest(notices.stream().map(Notice::key).sorted().collect(Collectors.joining()));
@@ -93,7 +103,8 @@ final class Bulletin {
     }
 
     /** Every excursion gets its line, but the end of an alarm is left out while another of its subject is open. */
-    private void addSubject(Collection<List<Notice>> alarms, SensorLabel label) {
+    private static List<Line> linesOf(Collection<List<Notice>> alarms, SensorLabel label) {
+        List<Line> lines = new ArrayList<>();
         List<List<Notice>> open = alarms.stream().filter(alarm -> last(alarm).state() != State.CLEARED && !alarm.get(0).late()).toList();
         for (List<Notice> alarm : alarms) {
             Notice first = alarm.get(0);
@@ -113,6 +124,7 @@ final class Bulletin {
             lines.add(new Line(state == State.TEST ? News.TEST : state == State.RAISED ? News.RAISED : News.REMINDER, last(newest).text(),
                     open.stream().flatMap(alarm -> tapped(alarm.get(0).alarm(), last(newest))).toList(), label));
         }
+        return lines;
     }
 
     /** The words by which a button acknowledges the alarm as that message shows it. */

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 import sensornet.internal.message.ChannelTraits;
@@ -89,7 +91,17 @@ final class ChannelState {
                 }
             }
         }
-        return unsent;
+        return traits.isReadByPeople() ? gathered(unsent) : unsent;
+    }
+
+    /** Those that may wait for more of their trouble go with the first message that cannot. Reminders have rounds of their own. */
+    private static List<Due> gathered(List<Due> unsent) {
+        long release = unsent.stream().filter(due -> due.notice().state() != State.REMINDER)
+                .mapToLong(due -> due.at() + due.notice().waitMs()).min().orElse(Long.MIN_VALUE);
+        Set<String> waiting = unsent.stream().map(Due::notice).filter(notice -> notice.waitMs() > 0).map(Notice::alarm)
+                .collect(Collectors.toSet());
+        return waiting.isEmpty() ? unsent : unsent.stream()
+                .map(due -> waiting.contains(due.notice().alarm()) ? new Due(due.notice(), Math.max(due.at(), release)) : due).toList();
     }
 
     private boolean lacks(AlarmMessages alarm, Seen<Notice> message) {

@@ -22,12 +22,12 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
-/** Sends each memo once to each of its channels, and tells everybody who heard of an alarm who has acknowledged it. */
+/** Sends each memo once to each of its channels. Tells all who heard of an alarm who has acknowledged it, and daily that it lasts. */
 final class MemoDuty implements Duty {
-    private static final String ACKNOWLEDGED = "alarm.ack";
     private static final long MINUTE_MS = 60_000;
     private static final long BRIEF_MS = 5 * MINUTE_MS;
     private static final long ACKNOWLEDGED_MS = 60 * MINUTE_MS;
+    private static final long LASTING_MS = 12 * 60 * MINUTE_MS;
     private static final long SUMMARY_MS = 7 * 24 * 60 * MINUTE_MS;
     /** Longer than it may take to make a report and to mail it. */
     private static final long REPORT_MS = 8 * MINUTE_MS;
@@ -37,21 +37,28 @@ final class MemoDuty implements Duty {
     /**
      * A quiet line about an open alarm, for those who were told of it.
      *
-     * @param version what the mark of a channel says once it has got the line
+     * @param mark the end of the key of a channel's mark, which says the {@code version} once it has got the line
+     * @param validMs it is not sent later than that
      */
-    private record Word(String version, String line) {
+    private record Word(String title, String alarm, String mark, String version, String line, long validMs) {
         /** Its sentence has the value at that moment. The comment moves to the front, where a phone does not cut it. */
-        static Word ofAcknowledgement(LogbookEvent event) {
+        static Optional<Word> ofAcknowledgement(LogbookEvent event) {
             String comment = event.field("comment").isEmpty() ? "" : " (" + event.field("comment") + ")";
             String by = "acknowledged by " + event.author() + comment;
-            return new Word(by, "Alarm " + by + ": "
-                    + event.field(Edit.SUMMARY).replaceFirst("^Acknowledged: ", "").replaceFirst(Pattern.quote(comment) + "$", ""));
+            String text = event.field(Edit.SUMMARY).replaceFirst("^Acknowledged: ", "").replaceFirst(Pattern.quote(comment) + "$", "");
+            return Optional.of(new Word("Acknowledged", event.key(), event.key(), by, "Alarm " + by + ": " + text, ACKNOWLEDGED_MS));
+        }
+
+        static Optional<Word> ofLasting(LogbookEvent event) {
+            return Optional.of(new Word("Still open", event.key(), event.key() + " lasting", Long.toString(event.clock()),
+                    event.field("text"), LASTING_MS));
         }
     }
 
     private final KindReader<Memo> memoReader = new KindReader<>(Memo.KIND, Memo::of);
-    private final KindReader<Word> ackReader = new KindReader<>(ACKNOWLEDGED, event -> Optional.of(Word.ofAcknowledgement(event)));
-    private Map<String, Seen<Word>> acks = Map.of();
+    private final List<KindReader<Word>> wordReaders = List.of(new KindReader<>("alarm.ack", Word::ofAcknowledgement),
+            new KindReader<>("alarm.lasting", Word::ofLasting));
+    private List<Seen<Word>> words = List.of();
     private List<Seen<Memo>> memos = List.of();
     /** By channel: what to record when the memo under way has arrived. */
     private final Map<String, List<Edit>> records = new HashMap<>();
@@ -68,13 +75,13 @@ final class MemoDuty implements Duty {
 
     @Override
     public void read(Reading reading) {
-        acks = reading.of(ackReader).stream().collect(Collectors.toMap(Seen::key, ack -> ack));
+        words = wordReaders.stream().flatMap(reader -> reading.of(reader).stream()).toList();
         memos = reading.of(memoReader);
     }
 
     @Override
     public boolean hasWork(ChannelState channel, ChannelTraits traits, DeliveryState state, long now) {
-        return !unsent(channel, state, now).isEmpty() || !acknowledged(channel, state, now).isEmpty();
+        return !unsent(channel, state, now).isEmpty() || !untold(channel, state, now).isEmpty();
     }
 
     private static String markKey(ChannelState channel, String about) {
@@ -107,21 +114,22 @@ final class MemoDuty implements Duty {
                 && state.marks.values().stream().noneMatch(mark -> mark.value().about().equals(memo.key()));
     }
 
-    private List<AlarmMessages> acknowledged(ChannelState channel, DeliveryState state, long now) {
-        return acks.isEmpty() || !channel.traits.isReadByPeople() ? List.of() : state.alarms.stream().filter(alarm -> {
-            Seen<Word> ack = acks.get(alarm.id());
-            Seen<DoneMark> mark = state.marks.get(markKey(channel, alarm.id()));
-            return ack != null && now < ack.since() + ACKNOWLEDGED_MS && !alarm.isOver() && channel.wasTold(alarm)
-                    && (mark == null || !mark.value().value().equals(ack.value().version()));
+    private List<Seen<Word>> untold(ChannelState channel, DeliveryState state, long now) {
+        List<Seen<Word>> fresh = !channel.traits.isReadByPeople() ? List.of() : words.stream().filter(word -> {
+            Seen<DoneMark> mark = state.marks.get(markKey(channel, word.value().mark()));
+            return now < word.since() + word.value().validMs() && (mark == null || !mark.value().value().equals(word.value().version()));
         }).toList();
+        Set<String> known = fresh.isEmpty() ? Set.of() : state.alarms.stream().filter(alarm -> !alarm.isOver() && channel.wasTold(alarm))
+                .map(AlarmMessages::id).collect(Collectors.toSet());
+        return fresh.stream().filter(word -> known.contains(word.value().alarm())).toList();
     }
 
     @Override
     public Optional<Errand> next(Lane lane, DeliveryState state, Wake wake) {
         ChannelState channel = state.channels.get(lane.spec.id());
-        List<AlarmMessages> alarms = acknowledged(channel, state, wake.now);
-        if (!alarms.isEmpty()) {
-            return wake.hasCome(acks.get(alarms.get(0).id()).at() + GATHER_MS) ? Optional.of(announce(channel, alarms)) : Optional.empty();
+        List<Seen<Word>> untold = untold(channel, state, wake.now);
+        if (!untold.isEmpty()) {
+            return wake.hasCome(untold.get(0).at() + GATHER_MS) ? Optional.of(announce(channel, untold)) : Optional.empty();
         }
         // The newest first, so that one which the service refuses blocks no later one.
         Optional<Memo> newest = unsent(channel, state, wake.now).stream()
@@ -136,17 +144,20 @@ final class MemoDuty implements Duty {
         ChannelState channel = state.channels.get(lane.spec.id());
         List<Memo> summaries = unsent(channel, state, wake.now).stream().filter(Memo::isSummary).toList();
         List<String> keys = Stream.concat(summaries.stream().map(Memo::key),
-                acknowledged(channel, state, wake.now).stream().map(AlarmMessages::id)).toList();
+                untold(channel, state, wake.now).stream().map(word -> word.value().mark())).toList();
         boolean hasReport = lane.spec.kind() == Kind.MAIL && summaries.stream().anyMatch(memo -> !memo.attachment().isEmpty());
         return keys.isEmpty() ? Optional.empty() : Optional.of(new Takeover.Owed(keys, hasReport ? REPORT_MS : Overdue.PATIENCE_MS));
     }
 
-    private Errand announce(ChannelState channel, List<AlarmMessages> alarms) {
-        records.put(channel.spec.id(), alarms.stream().map(AlarmMessages::id)
-                .map(id -> new DoneMark(id, acks.get(id).value().version()).edit(markKey(channel, id))).toList());
-        String text = alarms.stream().map(alarm -> acks.get(alarm.id()).value().line()).distinct()
-                .collect(Collectors.joining("\n"));
-        return new Errand.Tell(Memo.brief(Notice.digest(alarms.get(0).id() + text), "", "Acknowledged", text, channel.spec.id()));
+    /** All that have the title of the first. */
+    private Errand announce(ChannelState channel, List<Seen<Word>> untold) {
+        Word first = untold.get(0).value();
+        List<Word> told = untold.stream().map(Seen::value).filter(word -> word.title().equals(first.title())).toList();
+        records.put(channel.spec.id(),
+                told.stream().map(word -> new DoneMark(word.alarm(), word.version()).edit(markKey(channel, word.mark()))).toList());
+        String text = told.stream().map(Word::line).distinct().collect(Collectors.joining("\n"));
+        return new Errand.Tell(Memo.brief(Notice.digest(first.alarm() + first.version() + text), "", first.title(), text,
+                channel.spec.id()));
     }
 
     @Override

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import sensornet.alarm.Notice;
@@ -16,14 +18,17 @@ import sensornet.base.BoundedMap;
 import sensornet.notify.delivery.ChannelState.Due;
 
 /**
- * Spares people and their daily quota, so that there is room for a new alarm. Reminders go out in one round an hour. Once half of the
- * quota is used, an all-clear waits until its sensor has been calm: to the reader a hovering sensor stays in alarm, and its next alarm is
- * no news.
+ * Spares people and their daily quota, so that there is room for a new alarm. Reminders go out in one round an hour, and less often
+ * once nobody has answered for long. Once half of the quota is used, an all-clear waits until its sensor has been calm: to the reader a
+ * hovering sensor stays in alarm, and its next alarm is no news.
  */
 final class Pacing {
     /** Just under an hour, so that the hourly reminder of a single alarm does not wait. */
     private static final long ROUND_MS = 3_570_000;
     private static final int SLOWER_IN_RESERVE = 4;
+    private static final long HOUR_MS = 3_600_000;
+    /** From the reminder with that number on, which is about the alarm's age in hours: the hours between two rounds. */
+    private static final NavigableMap<Long, Long> HOURS = new TreeMap<>(Map.of(Long.MIN_VALUE, 1L, 13L, 4L, 49L, 24L));
     private static final int MAX_SUBJECTS = 1_000;
 
     /** The share of today's quota that is left; 1 for a service without one. */
@@ -72,7 +77,7 @@ final class Pacing {
             return Long.MIN_VALUE;
         }
         if (notices.stream().allMatch(notice -> notice.state() == State.REMINDER)) {
-            return lastRound + pause;
+            return ofSubject.stream().anyMatch(this::beginsRound) ? lastRound + pause : Long.MAX_VALUE;
         }
         if (quotaLeft >= SCARCE) {
             return Long.MIN_VALUE;
@@ -84,6 +89,17 @@ final class Pacing {
             return isOver ? last.at() + pause : Math.max(again, lastRound + pause);
         }
         return isOver ? again : Long.MIN_VALUE;
+    }
+
+    /**
+     * A slow round waits for a fresh reminder, so that its value is the present one. A host that has started since the last round does not
+     * know when that was, and goes by the number.
+     */
+    private boolean beginsRound(Due reminder) {
+        long number = reminder.notice().number();
+        long hours = HOURS.floorEntry(number).getValue();
+        return hours == 1
+                || (lastRound == Long.MIN_VALUE ? number % hours == 0 : reminder.at() >= lastRound + (hours - 1) * HOUR_MS + ROUND_MS);
     }
 
     /** The news of hovering sensors counts as a round too. */

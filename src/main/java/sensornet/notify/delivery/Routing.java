@@ -28,7 +28,7 @@ final class Routing {
         Notice explained(Notice n) {
             String note = Notice.line(" (The rule has lost its channel " + String.join(", ", lost) + ": no running host has it.)", 300);
             return new Notice(n.alarm(), n.state(), n.number(), n.rule(), n.sensor(), n.host(), n.value(), n.since(),
-                    Notice.line(n.text(), Notice.MAX_TEXT - note.length()) + note, n.to(), n.late(), n.unresolved());
+                    Notice.line(n.text(), Notice.MAX_TEXT - note.length()) + note, n.to(), n.late(), n.unresolved(), n.waitMs());
         }
     }
 

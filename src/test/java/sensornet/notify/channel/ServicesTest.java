@@ -99,6 +99,14 @@ class ServicesTest {
     }
 
     @Test
+    void equalRulesGiveOneLineThatAcknowledgesBoth() {
+        Bulletin bulletin = new Bulletin(Stream.of("f", "f*").map(rule -> new Notice(rule, State.RAISED, 0, rule + " above -15", "f", "",
+                null, 0, "f is warm", "")).toList());
+        assertEquals(new Bulletin.Excerpt("f is warm", List.of("f", "f*")), bulletin.excerpt(1_000));
+        assertEquals("Alarm", bulletin.title());
+    }
+
+    @Test
     void anExcerptFitsAndNamesOrCountsEveryAlarm() {
         Random random = new Random(1);
         for (int round = 0; round < 200; round++) {

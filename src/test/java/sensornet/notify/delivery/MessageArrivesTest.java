@@ -48,6 +48,23 @@ class MessageArrivesTest {
     }
 
     @Test
+    void unansweredRemindersSlowDownForPeopleOnlyAlsoWhenHostsRestart() {
+        group.start("a", HOOK, PHONE);
+        group.start("b", HOOK, PHONE);
+        for (int hour = 0; hour <= 120; hour++) {
+            group.hand(notice("f", hour == 0 ? State.RAISED : State.REMINDER, hour));
+            group.run(HOUR);
+            if (hour == 55 || hour == 80) {
+                group.kill("a");
+                group.start("a", HOOK, PHONE);
+            }
+        }
+        assertEquals(121, group.received("hook").size());
+        assertEquals(Stream.of(11, 12, 16, 20, 24, 28, 32, 36, 40, 44, 48, 72, 96, 120).map(hour -> "f reminder " + hour).toList(),
+                group.received("phone").stream().skip(11).toList());
+    }
+
+    @Test
     void theEndOfASnoozeWaitsForNoRound() {
         group.start("a", PHONE);
         group.hushed.add("g");

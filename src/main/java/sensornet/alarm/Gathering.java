@@ -1,0 +1,71 @@
+package sensornet.alarm;
+
+import java.util.List;
+
+/**
+ * The sensors behind one receiver fall silent together, but each rings at its own time, and each comes back at its own. This says how
+ * long a message to people may wait for the rest of such a trouble. The last one does not wait, and takes the others with it.
+ */
+final class Gathering {
+    private static final long LONGEST_MS = 10 * Spans.MINUTE;
+    /** Fewer further sensors may be chance, and must not delay the first word of a silence. */
+    private static final int CROWD = 2;
+
+    private final Tracker tracker;
+    private final Assessment result;
+    private final Now now;
+    /** Both are made when they are first needed. The tracks have used up half of their silence limit. */
+    private List<Track> overdue;
+    private List<Stamped<Alarm>> silent;
+
+    Gathering(Tracker tracker, Assessment result) {
+        this.tracker = tracker;
+        this.result = result;
+        this.now = result.now;
+    }
+
+    /** For a new alarm: whether other sensors are about to ring. */
+    long forAlarm(Alarm alarm) {
+        if (!isSilence(alarm)) {
+            return 0;
+        }
+        if (overdue == null) {
+            overdue = tracker.sensors().stream().flatMap(sensor -> sensor.tracks().stream())
+                    .filter(track -> isAlive(track, 0) && !isAlive(track, now.steady() - track.newest.heard())).toList();
+        }
+        boolean follows = silent().stream().anyMatch(open -> now.steady() - open.at(now) < LONGEST_MS);
+        long waitMs = follows ? LONGEST_MS : share(alarm);
+        int needed = follows ? 1 : CROWD;
+        return overdue.stream().filter(track -> !isAlive(track, waitMs)).map(track -> track.owner.sensor).distinct().limit(needed)
+                .count() == needed ? waitMs : 0;
+    }
+
+    /** For an all-clear: whether other sensors that fell silent with this one are still to be heard. */
+    long forAllClear(Alarm ending) {
+        return !isSilence(ending) ? 0 : silent().stream().map(Stamped::value)
+                .filter(other -> Math.abs(other.since() - ending.since()) <= Math.min(other.lastedMs(), 2 * LONGEST_MS))
+                .mapToLong(Gathering::share).max().orElse(0);
+    }
+
+    /** A silence is raised after two or three of the sensor's intervals, so half of that time holds one. */
+    private static long share(Alarm raised) {
+        return Math.min(LONGEST_MS, raised.lastedMs() / 2);
+    }
+
+    private boolean isAlive(Track track, long inMs) {
+        return SilenceCheck.isAlive(track, new Now(now.steady() + inMs, now.wall() + inMs));
+    }
+
+    private List<Stamped<Alarm>> silent() {
+        if (silent == null) {
+            silent = result.book.raised.all().stream()
+                    .filter(open -> isSilence(open.value()) && !result.endings.containsKey(open.value().id())).toList();
+        }
+        return silent;
+    }
+
+    private static boolean isSilence(Alarm alarm) {
+        return (alarm.source().kind() == Alarm.Kind.QUIET || alarm.source().kind() == Alarm.Kind.SILENT)
+                && !alarm.source().sensor().isEmpty();
+    }
+}
