@@ -64,4 +64,27 @@ class ButtonsIT {
             assertEquals(1, ntfy.titled("Status").stream().map(message -> message.get("sequence_id")).distinct().count());
         }
     }
+
+    @Test
+    void aTapCoversOnlyTheValueOfItsMessage() throws IOException {
+        try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
+            List<PeerProcess> all = start(ntfy, "reply=yes");
+            all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-14}"));
+            Peers.awaitSameRows(1, all);
+            assertEquals(0, Jar.run("alarm", "add", "freezer above -15", "--data-dir", peers.dir().resolve("data").toString(),
+                    "--broadcast-port", "" + peers.broadcastPort()).code());
+            Map<?, ?> alarm = await(ntfy, "Alarm: freezer");
+            all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":6}"));
+            Peers.awaitSameRows(2, all);
+            ntfy.tap(alarm, "Acknowledge");
+            Await.until("a second alarm", () -> ntfy.titled("Alarm: freezer").size() == 2);
+            Map<?, ?> worse = ntfy.titled("Alarm: freezer").get(1);
+            assertTrue(((String) worse.get("message")).matches("freezer is at 6 °C.*acknowledged at -14 °C"), worse.toString());
+
+            all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":7}"));
+            Peers.awaitSameRows(3, all);
+            ntfy.tap(worse, "Acknowledge");
+            assertTrue(((String) await(ntfy, "Acknowledged").get("message")).contains("freezer is at 7 °C"));
+        }
+    }
 }
