@@ -126,6 +126,7 @@ class ImportIntoPeerTest {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             run(peer, file(120, 180, "4.25"));
             run(peer, "--undo", "last");
+            assertFalse(peer.get("/sensors").contains("freezer"));
             run(peer, file(0, 60, "-19.5"));
             for (String route : List.of("/sensors", "/metrics")) {
                 assertTrue(peer.get(route).contains("-19.5"), peer.get(route));
