@@ -85,7 +85,7 @@ final class CalibrationRoutes {
         if (!given.isEmpty() && !given.contains(Derived.TEMPERATURE)) {
             throw new ChangeRefused(400, "an offset corrects only temperature_c, and " + sensor + " gives "
                     + WatchedColumns.of(Derived.TEMPERATURE, given).stream().findFirst()
-                            .map(column -> column + ": make that its temperature_c with --sensor-option map=, or leave out --offset")
+                            .map(column -> column + ": give its source the option map=FIELD:temperature_c, or leave out --offset")
                             .orElse("no temperature now: leave out --offset, or wait for one"));
         }
     }

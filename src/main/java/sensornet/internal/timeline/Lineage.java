@@ -115,14 +115,18 @@ final class Lineage {
             return target.stints().size() == others.size() ? others.get(0).from() : naming.time;
         }
         long last = before.get().latest();
-        if (own.isPresent() && own.get().latest() < before.get().earliest()
-                && naming.time < target.namedAt() + SensorTimeline.AT_ONCE_MS) {
+        if (own.isPresent() && own.get().latest() < before.get().earliest() && isTogether(target.namedAt(), naming.time)) {
             return Long.MIN_VALUE; // it is the predecessor, and was only typed second
         }
         long interval = last - rowsBefore(others, last).map(Extent::latest).orElse(last);
         boolean bothReport = own.isPresent() && own.get().earliest() <= last
                 && naming.time - last <= UsualInterval.quietAfter(interval);
         return bothReport ? naming.time : last + 1;
+    }
+
+    private boolean isTogether(long first, long second) {
+        return second < first + SensorTimeline.AT_ONCE_MS
+                && timeline.rules().stream().noneMatch(each -> each.tenure().from() >= first && each.tenure().from() < second);
     }
 
     /** The readings that a rule has judged as those of another sensor stay with that one. */
