@@ -44,7 +44,8 @@
     <test.forks>3</test.forks>
     <longTests>**/NewsTest.java, **/DefectsTest.java, **/ExplorerTest.java, **/ForgedWordsTest.java, **/FuzzTest.java, **/HeardModelTest.java,
       **/HistoryCheckerTest.java, **/MakeCertsTest.java, **/PoisonTest.java, **/PolledModelTest.java, **/StoreCrashTest.java,
-      **/LabWeekTest.java, **/TlsLinksTest.java, **/CrowdedAlarmTest.java, **/OldImportsTest.java, **/HalfHostTest.java</longTests>
+      **/LabWeekTest.java, **/TlsLinksTest.java, **/CrowdedAlarmTest.java, **/OldImportsTest.java, **/HalfHostTest.java,
+      **/RealSeriesTest.java</longTests>
     <longTests.skip>true</longTests.skip>
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <git.commit.time>unknown</git.commit.time>

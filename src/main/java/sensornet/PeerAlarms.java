@@ -154,7 +154,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         List<String> troubles = new ArrayList<>(board.troubles());
         troubles.add(logbook.roster().self() + ": " + trouble);
         return new AlarmBoard(board.rules(), board.alarms(), board.snoozes(), board.quiet(), board.retired(), troubles,
-                board.unwatched(), board.withinLimits());
+                board.unwatched(), board.withinLimits(), board.silenceLimits());
     }
 
     /** What only this host knows. It does not block. */

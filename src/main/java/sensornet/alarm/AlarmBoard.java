@@ -1,6 +1,7 @@
 package sensornet.alarm;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -11,9 +12,15 @@ import java.util.Set;
  * @param troubles why alarms may be missed, one line each
  * @param unwatched one id of each visible sensor that no rule watches
  * @param withinLimits how many sensors have limits, are alive and keep them
+ * @param silenceLimits by id, after how long each watched sensor rings if it falls silent; the shortest, if its quantities differ
  */
 public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> snoozes, List<QuietSensor> quiet, Set<String> retired,
-        List<String> troubles, List<String> unwatched, int withinLimits) {
+        List<String> troubles, List<String> unwatched, int withinLimits, Map<String, Long> silenceLimits) {
+    public AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> snoozes, List<QuietSensor> quiet, Set<String> retired,
+            List<String> troubles, List<String> unwatched, int withinLimits) {
+        this(rules, alarms, snoozes, quiet, retired, troubles, unwatched, withinLimits, Map.of());
+    }
+
 
     public AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> snoozes, List<QuietSensor> quiet, Set<String> retired,
             List<String> troubles) {

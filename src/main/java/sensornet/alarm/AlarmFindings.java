@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.series.SilenceLimit;
+import sensornet.internal.time.DurationText;
 
 /** The open alarms, and where the rules protect less than they seem to. Every member reaches the same. */
 record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
@@ -39,6 +41,7 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
                         "add one with peer alarm add (peer alarm suggest has some)"));
             }
             sensor.tracks().forEach(track -> farLimit(sensor.name, track).ifPresent(found::add));
+            longSilenceLimit(sensor).ifPresent(found::add);
         });
         // After the faults that nobody has chosen, since a view may show only the first few.
         board.snoozes().forEach(snooze -> found.add(Finding.trouble(Finding.SNOOZED, snooze.name(), snooze.name() + " is snoozed until "
@@ -50,6 +53,17 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
                     "add limits with peer alarm add (peer alarm suggest has some), or peer hide what does not matter"));
         }
         return found;
+    }
+
+    /** Learning keeps the phone quiet, at a price that the owner has to know. */
+    private Optional<Finding> longSilenceLimit(WatchedSensor sensor) {
+        return sensor.tracks().stream().filter(track -> track.newest != null && !track.rules.onValues().isEmpty()
+                        && !ColumnMeaning.of(track.column).isHousekeeping()
+                        && track.settingRules(result.now).noneMatch(rule -> rule.forMs() > 0))
+                .map(track -> track.silence().millis()).max(Long::compare).filter(ms -> ms > SilenceLimit.LONG_MS)
+                .map(ms -> Finding.advice("silence_limit_long", sensor.name, sensor.name + " has long pauses, so it rings only after "
+                        + Spans.words(DurationText.rounded(ms)) + " of silence", "let it report more often, or set the time with peer alarm add '"
+                        + new Selector(sensor.name) + " silent for 1h'"));
     }
 
     /** An acknowledgement ends the reminders, and not the thaw. */

@@ -182,6 +182,9 @@ public final class AlarmWatcher {
         Renewals renewals = new Renewals(tracker, lookback, result);
         new ValueCheck(tracker, renewals, result).run();
         renewals.finish();
+        if (tracker.isLearning()) {
+            result.lookAgainAt(now.steady() + LateCheck.REST_MS);
+        }
         SilenceCheck silence = new SilenceCheck(tracker, presence, result);
         silence.run();
         HostCheck hosts = new HostCheck(presence, result, hasChannel);

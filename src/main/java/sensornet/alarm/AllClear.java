@@ -25,7 +25,7 @@ final class AllClear {
 
     /** Whether one of its sensors has not been heard yet. Its next reading then leads to a step. */
     boolean awaitsSensors(Alarm.Source source) {
-        List<Track> unheard = concerned(source).filter(this::isMissed).toList();
+        List<Track> unheard = concerned(source).filter(track -> isMissed(track) || SilenceCheck.isOffPace(track, result.now)).toList();
         unheard.forEach(track -> track.isAwaited = true);
         return !unheard.isEmpty();
     }

@@ -38,6 +38,7 @@ final class BoardBuilder {
         List<AlarmBoard.QuietSensor> quiet = new ArrayList<>();
         Map<RuleSet, Integer> users = new IdentityHashMap<>();
         Set<String> watched = new HashSet<>();
+        Map<String, Long> silenceLimits = new LinkedHashMap<>();
         int withinLimits = 0;
         for (WatchedSensor sensor : tracker.sensors()) {
             List<Track> tracks = sensor.tracks().stream().filter(track -> track.lastSign() != null || track.isImportedOnly).toList();
@@ -46,6 +47,7 @@ final class BoardBuilder {
             Optional<Track> missed = tracks.stream().filter(track -> SilenceCheck.isQuiet(track, now)).findFirst();
             missed.ifPresent(track -> quiet.add(new AlarmBoard.QuietSensor(track.owner.id, sensor.name,
                     now.toWall(track.lastSign().heard()))));
+            tracks.forEach(track -> silenceLimits.merge(track.owner.id, ringsAfter(track), Math::min));
             if (!tracks.isEmpty()) {
                 watched.add(sensor.name);
             }
@@ -56,7 +58,13 @@ final class BoardBuilder {
         tracker.recorded(now).stream().filter(id -> !watched.contains(names.name(id)) && !names.isHidden(id)).forEach(id -> unwatched
                 .merge(names.name(id), id, (a, b) -> names.ids(id).indexOf(a) > names.ids(id).indexOf(b) ? a : b));
         return new AlarmBoard(rules(users), alarms, snoozes(), quiet, new TreeSet<>(book.retired.keys()), troubles(self, channels),
-                List.copyOf(unwatched.values()), withinLimits);
+                List.copyOf(unwatched.values()), withinLimits, silenceLimits);
+    }
+
+    /** Without rules about its values it rings only by its rules {@code silent}, be that in other hours. */
+    private long ringsAfter(Track track) {
+        return !track.rules.onValues().isEmpty() ? track.silence(now).millis() : track.rules.onSilence().stream()
+                .mapToLong(rule -> rule.forMs() > 0 ? rule.forMs() : track.silence().millis()).min().orElseThrow();
     }
 
     private List<AlarmBoard.Open> alarms() {

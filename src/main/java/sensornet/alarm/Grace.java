@@ -2,6 +2,7 @@ package sensornet.alarm;
 
 import java.util.List;
 import sensornet.feed.SensorClock;
+import sensornet.internal.series.SilenceLimit;
 
 /**
  * The time that a sensor gets to report after its host or the group was away. The logbook counts how often it was given, so that a host

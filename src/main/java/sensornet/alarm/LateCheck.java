@@ -18,7 +18,7 @@ final class LateCheck {
     /** After so many values the rest waits, so that present alarms get their turn. */
     private static final int VALUES_A_STEP = 20_000;
     private static final int ALARMS_A_STEP = 100;
-    private static final long REST_MS = 200;
+    static final long REST_MS = 200;
     private static final int MOST_EXCURSIONS = 10_000;
     /** More than these of one sensor and rule are one message. */
     private static final int MOST_APART = 3;

@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.ImportedRows;
 import sensornet.feed.PastReadings;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.WatchedColumns;
+import sensornet.internal.series.HeldState;
+import sensornet.internal.series.Rhythm;
 
 /**
  * Finds in the record what a member would know had it watched all along. That is why timers need no place in the logbook. Each method
@@ -24,7 +27,7 @@ import sensornet.internal.quantity.WatchedColumns;
  */
 public record Lookback(PastReadings past, ImportedRows imported, SensorNames names) {
     /** So many of a sensor's last rows are read at least, at most, and of all sensors together. */
-    private static final int LEAST_DEPTH = 32;
+    static final int LEAST_DEPTH = 32;
     private static final int MOST_DEPTH = 512;
     private static final int ALL_ROWS = 50_000;
     /** The start of an excursion is looked for in ever longer spans, until one holds this many readings. */
@@ -131,14 +134,24 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
     boolean replay(Track track, long from, Predicate<Sample> sink) {
         Sample newest = track.newest;
         AtomicInteger rows = new AtomicInteger();
+        HeldState state = new HeldState(ColumnMeaning.of(track.column));
         return inTimeOrder(track.owner.id, from, newest.time() + 1, row -> {
             long time = row.millis();
-            double value = value(row, track.rules.quantity(), track.column);
+            double value = state.next(time, value(row, track.rules.quantity(), track.column));
             boolean counts = !Double.isNaN(value) && !imported.contains(row.sensor(), time)
                     && (time < newest.time() || row.sequence() < newest.sequence());
             return rows.incrementAndGet() <= MOST_REPLAYED && (!counts || sink.test(new Sample(row.sequence(), time, value,
                     newest.heard() - (newest.time() - time), newest.arrived(), false)));
         }) && sink.test(newest);
+    }
+
+    /** What a track would have learned in that time before its newest value. */
+    Rhythm rhythm(Track track, long spanMs) {
+        Rhythm rhythm = new Rhythm();
+        return replay(track, track.newest.time() - spanMs, sample -> {
+            rhythm.take(sample.time());
+            return true;
+        }) ? rhythm : track.rhythm;
     }
 
     /**

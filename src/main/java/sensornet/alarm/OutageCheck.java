@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.series.SilenceLimit;
 import sensornet.internal.series.UsualInterval;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
@@ -152,7 +153,7 @@ final class OutageCheck {
             List<CommittedReading> rows = rows(id, Lookback.depth(ids.size()), now);
             // The gap itself must not teach what is usual.
             List<CommittedReading> before = rows.stream().filter(row -> row.millis() <= last).toList();
-            long allowed = tracker.allowedSilenceMs(id, before.size() > 1 ? before : rows);
+            long allowed = tracker.allowedSilenceMs(id, before.size() > 1 ? before : rows, SilenceLimit::paceMs);
             // It was due before the others. More than one interval may be a clock that is behind.
             long waited = before.isEmpty() ? 0 : Math.min(allowed / UsualInterval.MISSED, last - before.get(before.size() - 1).millis());
             return !rows.isEmpty() && waited + gapMs > allowed && rows.get(rows.size() - 1).millis() >= last - allowed;

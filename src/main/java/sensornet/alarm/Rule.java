@@ -46,6 +46,12 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return during == null ? since + lengthMs : during.firstAfter(since, lengthMs);
     }
 
+    /** Whether this rule {@code silent} applies at that wall time, and tells all whom the sensor's rules about values tell. */
+    boolean setsSilenceLimit(List<Rule> onValues, long time) {
+        return (during == null || during.contains(time)) && (channel == null
+                || onValues.stream().allMatch(other -> other.channel != null && channels().containsAll(other.channels())));
+    }
+
     /** Empty for all. */
     List<String> channels() {
         return channel == null ? List.of() : List.of(channel.split(","));

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
-import sensornet.internal.series.UsualInterval;
+import sensornet.internal.series.Rhythm;
 
 /**
  * Says when a rule would have rung in the record, by the sensors' own clocks. Imported rows count, so a logger's old files can tune a
@@ -99,7 +99,7 @@ public final class RuleTrial {
     private final class SensorTrial implements Predicate<CommittedReading> {
         private final String name;
         private final Streak streak = new Streak(rule);
-        private final UsualInterval interval = new UsualInterval();
+        private final Rhythm interval = new Rhythm();
         private final String column;
         private long first = OPEN;
         private long last = Long.MIN_VALUE;
@@ -135,7 +135,7 @@ public final class RuleTrial {
         private void pass(long time, long silenceEnd) {
             if (rule.condition() instanceof Condition.Silent) {
                 long rang = last == Long.MIN_VALUE ? OPEN
-                        : rule.due(last, rule.forMs() > 0 ? rule.forMs() : new SilenceLimit(interval.millis(), 0).millis());
+                        : rule.due(last, rule.forMs() > 0 ? rule.forMs() : interval.limit().millis());
                 if (rang < time) {
                     add(new Ring(name, last, rang, silenceEnd, Double.NaN));
                 }

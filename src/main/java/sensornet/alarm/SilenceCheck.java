@@ -6,8 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.series.SilenceLimit;
+import sensornet.internal.time.DurationText;
 
 /**
  * Finds sensors that have stopped: by a rule {@code silent}, or because any other rule names them. The sensors of a host that is gone are
@@ -73,32 +74,19 @@ final class SilenceCheck {
         return track.lastSign() != null && (track.owner.isTwin() || !track.owner.sensor.continues(track));
     }
 
-    /** Whether it has missed three readings. A rule that allows a long silence says that it is usual. */
     static boolean isQuiet(Track track, Now now) {
-        return isExpected(track) && now.steady() - track.lastSign().heard() > allowedMs(track, track.silence().quietMs(), now);
+        return isExpected(track) && now.steady() - track.lastSign().heard() > track.silence(now).quietMs();
+    }
+
+    /** Whether it has missed three readings, though its limit may allow more. */
+    static boolean isOffPace(Track track, Now now) {
+        SilenceLimit limit = track.silence(now);
+        return isExpected(track) && limit.terms().setMs() == 0 && now.steady() - track.lastSign().heard() > limit.paceMs();
     }
 
     /** Whether its newest value still says how the sensor is. */
     static boolean isAlive(Track track, Now now) {
-        return track.newest != null && now.steady() - track.newest.heard() < allowedMs(track, track.silence().millis(), now);
-    }
-
-    private static long allowedMs(Track track, long usualMs, Now now) {
-        return replacements(track, now).mapToLong(rule -> rule.forMs() > 0 ? rule.forMs() : usualMs).min().orElse(usualMs);
-    }
-
-    /** The rules by which the owner has set another time for this silence: they apply now, and tell all whom its other rules tell. */
-    private static Stream<Rule> replacements(Track track, Now now) {
-        boolean isWhole = !isPartial(track);
-        return track.owner.sensor.sets.stream().filter(set -> set == track.rules || isWhole && set.quantity().equals(Rule.ANY))
-                .flatMap(set -> set.onSilence().stream()).filter(rule -> rule.during() == null || rule.during().contains(now.wall()))
-                .filter(rule -> rule.channel() == null || track.rules.onValues().stream()
-                        .allMatch(other -> other.channel() != null && rule.channels().containsAll(other.channels())));
-    }
-
-    /** Whether the sensor has gone on without this column. */
-    private static boolean isPartial(Track track) {
-        return track.newest == null || track.owner.heard - track.newest.heard() >= track.silence().millis() / 2;
+        return track.newest != null && now.steady() - track.newest.heard() < track.silence(now).millis();
     }
 
     private void judge(Track track) {
@@ -125,7 +113,7 @@ final class SilenceCheck {
             }
         }
         if (!track.rules.onValues().isEmpty() && !isRetired(track.owner) && isOverdue(track, heard, usual)
-                && replacements(track, now).findAny().isEmpty()) {
+                && track.settingRules(now).findAny().isEmpty()) {
             if (gone == null) {
                 foundWithoutRule(track);
             } else {
@@ -136,7 +124,7 @@ final class SilenceCheck {
 
     /** The last value may have come late, or from a clock that is behind. */
     private boolean isOverdue(Track track, long from, long limitMs) {
-        long due = Math.max(from + limitMs, track.delivered + Math.min(limitMs, track.silence().millis()));
+        long due = Math.max(from + limitMs, track.delivered + Math.min(limitMs, track.silence().paceMs()));
         return result.isDue(Math.max(due, track.lastSign().countsFrom())) && !grace.covers(track, due, limitMs);
     }
 
@@ -157,12 +145,13 @@ final class SilenceCheck {
     private void foundWithoutRule(Track track) {
         WatchedId id = track.owner;
         List<Track> ringing = id.tracks.stream().filter(other -> other != track && other.lastSign() != null && isRinging(other)).toList();
-        if (!isRinging(track) && ringing.stream().anyMatch(other -> !isPartial(other)
+        if (!isRinging(track) && ringing.stream().anyMatch(other -> !other.isPartial()
                 || other.lastSign().heard() >= track.lastSign().heard())) {
             return;
         }
         String rule = new Selector(id.id) + (ringing.isEmpty() ? "" : " " + track.column) + " silent";
-        found(new Alarm.Source(Alarm.Kind.QUIET, rule, id.id, track.column, "", ""), "", track, isPartial(track));
+        found(new Alarm.Source(Alarm.Kind.QUIET, rule, id.id, track.column, "", ""), "", track, track.isPartial(),
+                track.silence().millis());
     }
 
     private boolean isRinging(Track track) {
@@ -188,10 +177,11 @@ final class SilenceCheck {
     }
 
     private void found(Rule rule, Track track) {
-        found(rule.source(track.owner.id, ""), result.book.identity(rule), track, !rule.quantity().isEmpty());
+        found(rule.source(track.owner.id, ""), result.book.identity(rule), track, !rule.quantity().isEmpty(),
+                rule.forMs() > 0 ? rule.forMs() : track.silence().millis());
     }
 
-    private void found(Alarm.Source source, String salt, Track track, boolean namesQuantity) {
+    private void found(Alarm.Source source, String salt, Track track, boolean namesQuantity, long limitMs) {
         Topic topic = Topic.of(source, result.names);
         Sample last = track.lastSign();
         if (result.isOutdated(topic, track.owner.id, last) || !result.admits(topic)) {
@@ -200,7 +190,8 @@ final class SilenceCheck {
         double value = track.column.isEmpty() ? Double.NaN : last.value();
         String text = track.owner.name() + (namesQuantity ? " has sent no " + ColumnMeaning.of(track.column).label() : " has been silent")
                 + " since " + result.clock(last.heard()) + (track.newest == null ? " or earlier" : "")
-                + (Double.isNaN(value) ? "" : "; it was last " + Sentences.at(value, track.rules.quantity(), result.scale));
+                + (Double.isNaN(value) ? "" : "; it was last " + Sentences.at(value, track.rules.quantity(), result.scale))
+                + " (silence limit " + Spans.words(DurationText.rounded(limitMs)) + ")";
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);
         result.found(alarm);

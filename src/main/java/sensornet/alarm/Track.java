@@ -5,7 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import sensornet.internal.series.UsualInterval;
+import java.util.stream.Stream;
+import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.series.HeldState;
+import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.SilenceLimit;
 
 /** One watched column of one id. */
 final class Track {
@@ -33,29 +37,31 @@ final class Track {
     boolean isAwaited;
     /** Its file has values, but none that was measured live. */
     boolean isImportedOnly;
-    private UsualInterval interval = new UsualInterval();
+    final HeldState state;
+    Rhythm rhythm = new Rhythm();
 
     Track(WatchedId owner, String column, RuleSet rules) {
         this.owner = owner;
         this.column = column;
         this.rules = rules;
+        state = new HeldState(ColumnMeaning.of(column));
     }
 
     /** Makes it the newest. A value of NaN stands for a reading without this column. */
     void note(Sample sample) {
         if (Double.isNaN(sample.value())) {
             if (newest == null) {
-                lacking = lacking == null ? sample : lacking;
-                interval.take(sample.time());
+                lacking = lacking == null || state.isHeld() ? sample : lacking;
+                rhythm.take(sample.time());
             }
             return;
         }
         if (newest == null) {
-            interval = new UsualInterval();
+            rhythm = new Rhythm();
         } else {
             long step = sample.time() - newest.time();
             long waited = newest.isLive() && sample.isLive() ? sample.heard() - newest.heard() : 0;
-            interval.pause(waited / 2 > Math.max(step, LEAST_WAIT_MS) ? waited : step); // its clock may stand still or crawl
+            rhythm.pause(waited / 2 > Math.max(step, LEAST_WAIT_MS) ? waited : step); // its clock may stand still or crawl
         }
         newest = sample;
         trend.take(sample);
@@ -67,8 +73,28 @@ final class Track {
         return newest != null || !owner.owes(this) ? newest : lacking;
     }
 
+    /** What it has learned, and what the {@code for} of its rules adds. */
     SilenceLimit silence() {
-        return owner.silence(interval);
+        return owner.silence(rhythm).under(new SilenceLimit.Terms(0, rules.shortestForMs()));
+    }
+
+    /** Its limit at present, which a rule {@code silent} may set. */
+    SilenceLimit silence(Now now) {
+        SilenceLimit learned = silence();
+        long set = settingRules(now).mapToLong(rule -> rule.forMs() > 0 ? rule.forMs() : learned.millis()).min().orElse(0);
+        return learned.under(new SilenceLimit.Terms(set, rules.shortestForMs()));
+    }
+
+    /** The rules by which the owner has set the limit. One about the whole sensor does not excuse a single column that stops. */
+    Stream<Rule> settingRules(Now now) {
+        boolean isWhole = !isPartial();
+        return owner.sensor.sets.stream().filter(set -> set == rules || isWhole && set.quantity().equals(Rule.ANY))
+                .flatMap(set -> set.onSilence().stream()).filter(rule -> rule.setsSilenceLimit(rules.onValues(), now.wall()));
+    }
+
+    /** Whether the sensor has gone on without this column. */
+    boolean isPartial() {
+        return newest == null || owner.heard - newest.heard() >= silence().paceMs() / 2;
     }
 
     /** Null if nothing is going on under that rule. */

@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +13,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.SensorClock;
-import sensornet.internal.series.UsualInterval;
+import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.SilenceLimit;
 
 /** Follows the readings of the sensors that rules name. Every member does, so that each can take over at once. */
 final class Tracker {
@@ -24,6 +28,10 @@ final class Tracker {
     static final int MAX_STREAKS = 50_000;
 
     private static final int MAX_ARRIVALS = 20_000;
+    /** So many rows are read to learn silence limits: in one step, of all sensors together, and of each at least. */
+    private static final long LEARNED_A_STEP = 70_000;
+    private static final long ALL_LEARNED = 2_000_000;
+    private static final long LEAST_LEARNED = 1_000;
     private static final long TROUBLE_MS = Spans.HOUR;
     /** How far back rows are looked for that the feed has skipped, if their times are not known. */
     private static final long SKIPPED_MS = 31 * Spans.DAY;
@@ -38,6 +46,8 @@ final class Tracker {
     private final Map<BitSet, List<RuleSet>> sharedSets = new HashMap<>();
     private final Map<String, WatchedSensor> byName = new LinkedHashMap<>();
     private Map<String, WatchedId> byId = new LinkedHashMap<>();
+    /** The tracks that were filled with less than a week of their rows, and the mean time between those. */
+    private final Map<Track, Long> unlearned = new LinkedHashMap<>();
     private List<Rule> rules = List.of();
     private long namesVersion;
     private int streaks;
@@ -62,6 +72,27 @@ final class Tracker {
             watch(next, now);
         }
         book.memos.keys().stream().map(byId::get).filter(Objects::nonNull).forEach(id -> id.recall(book.memos.get(id.id)));
+        learn(now);
+    }
+
+    /** Reads the last week of some tracks, so that neither a start nor a new rule forgets their routine gaps. */
+    private void learn(Now now) {
+        long each = Math.max(LEAST_LEARNED, Math.min(LEARNED_A_STEP, ALL_LEARNED / Math.max(1, byId.size())));
+        Iterator<Map.Entry<Track, Long>> waiting = unlearned.entrySet().iterator();
+        for (long rows = 0; rows < LEARNED_A_STEP && waiting.hasNext(); waiting.remove()) {
+            Map.Entry<Track, Long> next = waiting.next();
+            Track track = next.getKey();
+            long span = Math.min(Rhythm.MEMORY_MS + Spans.DAY, each * next.getValue());
+            if (track.newest != null && span > 0 && byId.get(track.owner.id) == track.owner) {
+                track.rhythm = orElse(() -> lookback.rhythm(track, span), () -> track.rhythm, now);
+                rows += span / next.getValue();
+            }
+        }
+    }
+
+    /** Whether another {@link #refresh} has more to read. */
+    boolean isLearning() {
+        return !unlearned.isEmpty();
     }
 
     private void watch(List<Rule> next, Now now) {
@@ -185,13 +216,20 @@ final class Tracker {
         for (CommittedReading row : measured) {
             long time = row.millis();
             long heard = Math.min(now.wall(), time + id.arrivals.clockError);
-            double value = lookback.value(row, track.rules.quantity(), track.column);
+            double value = track.state.next(time, lookback.value(row, track.rules.quantity(), track.column));
             id.sequence = Math.max(id.sequence, row.sequence());
             id.heard = Math.max(id.heard, now.toSteady(heard));
             track.note(new Sample(row.sequence(), time, value, now.toSteady(heard), started,
                     now.wall() - heard <= SensorClock.PUNCTUAL_MS));
             if (!Double.isNaN(value) && !track.rules.isCalm(value)) {
                 track.doubts.add(time, time, now.steady(), Sample.SETTLE_MS);
+            }
+        }
+        if (!measured.isEmpty()) {
+            CommittedReading last = measured.get(measured.size() - 1);
+            id.repeats.take(last, last.millis());
+            if (rows.size() >= Lookback.LEAST_DEPTH && last.millis() - measured.get(0).millis() < Rhythm.MEMORY_MS) {
+                unlearned.put(track, (last.millis() - measured.get(0).millis()) / measured.size());
             }
         }
         track.isImportedOnly = measured.isEmpty() && rows.stream()
@@ -217,6 +255,9 @@ final class Tracker {
         if (id == null || reading.sequence() <= id.sequence && !isSkippedPresent(id, reading, arrival, now)) {
             return Long.MAX_VALUE;
         }
+        if (arrival.isPresent() && id.repeats.take(reading, millis) && !reading.origin().isEmpty()) {
+            return Long.MAX_VALUE;
+        }
         long next = id.tracks.isEmpty() && book.memos.keys().size() < SensorMemo.MOST ? now.steady() : Long.MAX_VALUE;
         if (id.tracks.isEmpty() || !id.isCovered()) {
             id.cover(names.quantities(reading), names);
@@ -229,7 +270,8 @@ final class Tracker {
             id.sensor.speaker = id;
         }
         for (Track track : id.tracks) {
-            Sample sample = new Sample(reading.sequence(), time, lookback.value(reading, track.rules.quantity(), track.column), heard,
+            double value = lookback.value(reading, track.rules.quantity(), track.column);
+            Sample sample = new Sample(reading.sequence(), time, arrival.isPresent() ? track.state.next(time, value) : value, heard,
                     now.steady(), arrival.kind() == Arrival.Kind.LIVE);
             doubt(track, sample, reading.origin().isEmpty());
             // A device may report its battery now, and then hand in the temperatures of the last hour.
@@ -331,13 +373,15 @@ final class Tracker {
         return sensor == null ? List.of() : sensor.tracks();
     }
 
-    /** How long any sensor, watched or not, may be silent after these readings. */
-    long allowedSilenceMs(String id, List<CommittedReading> rows) {
-        UsualInterval interval = new UsualInterval();
-        rows.forEach(row -> interval.take(row.millis()));
+    /** How long any sensor, watched or not, may be silent after these readings, unless a rule {@code silent} allows more. */
+    long allowedSilenceMs(String id, List<CommittedReading> rows, ToLongFunction<SilenceLimit> which) {
+        Rhythm rhythm = new Rhythm();
+        rows.forEach(row -> rhythm.take(row.millis()));
         WatchedId watched = byId.get(id);
-        return watched == null ? new WatchedId(id, arrivals(id)).silence(interval).millis() : watched.sensor.sets.stream()
-                .flatMap(set -> set.onSilence().stream()).mapToLong(Rule::forMs).reduce(watched.silence(interval).millis(), Math::max);
+        return watched == null ? which.applyAsLong(new WatchedId(id, arrivals(id)).silence(rhythm)) : watched.sensor.sets.stream()
+                .flatMapToLong(set -> LongStream.concat(set.onSilence().stream().mapToLong(Rule::forMs),
+                        LongStream.of(which.applyAsLong(watched.silence(rhythm).under(new SilenceLimit.Terms(0, set.shortestForMs()))))))
+                .max().orElseThrow();
     }
 
     boolean isFull() {

@@ -8,7 +8,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.WatchedColumns;
-import sensornet.internal.series.UsualInterval;
+import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.SilenceLimit;
 
 /** One id of a watched sensor. Each has timers of its own, so that a cold probe cannot cancel a warm one of the same name. */
 final class WatchedId {
@@ -18,6 +19,7 @@ final class WatchedId {
 
     final String id;
     final Arrivals arrivals;
+    final Repeats repeats = new Repeats();
     final List<Track> tracks = new ArrayList<>(1);
     WatchedSensor sensor;
     /** The number of the last reading taken, so that one which was read from the files does not count again. */
@@ -63,8 +65,8 @@ final class WatchedId {
         return arrivals.uploadMs(remembered().uploadMs());
     }
 
-    SilenceLimit silence(UsualInterval interval) {
-        return new SilenceLimit(Math.max(interval.millis(), uploadMs()), uploadMs() > 0 ? 0 : arrivals.firstBatchMs());
+    SilenceLimit silence(Rhythm rhythm) {
+        return rhythm.limit(uploadMs(), uploadMs() > 0 ? 0 : arrivals.firstBatchMs());
     }
 
     boolean isTwin() {

@@ -30,7 +30,7 @@ final class WatchedSensor {
 
     private static boolean replaces(Track next, Track track) {
         return follows(next, track) && (track.newest == null
-                || next.newest.heard() - track.newest.heard() > (track.silence().isKnown() ? track : next).silence().quietMs());
+                || next.newest.heard() - track.newest.heard() > (track.silence().isKnown() ? track : next).silence().missedMs());
     }
 
     private static boolean follows(Track next, Track track) {

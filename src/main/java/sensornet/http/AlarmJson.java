@@ -41,7 +41,9 @@ final class AlarmJson {
         json.endArray().member("within_limits", board.withinLimits()).member("coverage", board.withinLimits() + " within limits"
                 + (board.unwatched().isEmpty() ? "" : ", " + board.unwatched().size() + " without a rule")).name("unwatched").beginArray();
         board.unwatched().forEach(json::value);
-        json.endArray().name("retired").beginArray();
+        json.endArray().name("silence_limits").beginObject();
+        board.silenceLimits().forEach((id, ms) -> json.member(id, (ms + 999) / 1000));
+        json.endObject().name("retired").beginArray();
         board.retired().forEach(json::value);
         json.endArray().name("channels").beginArray();
         channels.forEach(channel -> channel(json, channel));

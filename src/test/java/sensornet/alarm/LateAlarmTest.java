@@ -123,9 +123,9 @@ class LateAlarmTest extends FreezerScenario {
         g.reports("p1", -20);
         after(5 * MINUTE, "cleared");
         g.stops("p1");
-        after(MINUTE, "raised");
+        after(5 * MINUTE, "raised");
         acknowledge();
-        hears("cleared: The alarm for freezer has ended after 1 min without an all-clear: it goes on without p1");
+        hears("cleared: The alarm for freezer has ended after 5 min without an all-clear: it goes on without p1");
         g.kill("a");
         g.run(MINUTE);
         restartAll();

@@ -43,7 +43,7 @@ class RenamedAlarmTest {
         names.give("new", null);
         g.run(MINUTE);
         assertEquals(List.of("cleared: The alarm for new has ended without an all-clear: its rule does not name it any more",
-                "raised: Freezer has been silent since 03:05; it was last at -20 °C"),
+                "raised: Freezer has been silent since 03:05; it was last at -20 °C (silence limit 1 min)"),
                 g.news().stream().map(text -> text.replaceFirst(" after .* without", " without")).toList());
     }
 

@@ -41,7 +41,7 @@ class SilenceAlarmTest {
         g.stops("s2");
         after(40 * SECOND);
         assertEquals(List.of("s1"), g.board("b").quiet().stream().map(AlarmBoard.QuietSensor::id).toList());
-        after(20 * SECOND, "raised: s1 has been silent since 03:05; it was last at 4 °C");
+        after(20 * SECOND, "raised: s1 has been silent since 03:05; it was last at 4 °C (silence limit 1 min)");
         g.run(10 * MINUTE);
         g.reports("s1", 5);
         assertEquals(List.of("cleared: s1 reports again after 11 min of silence, and is at 5 °C"), g.news());
@@ -53,7 +53,7 @@ class SilenceAlarmTest {
         g.add("s1 silent for 1d");
         g.reports("c", "s1", "battery_pct", 80);
         g.run(2 * MINUTE);
-        assertEquals(List.of("raised: s1 has sent no temperature since 03:05; it was last at 4 °C"), g.news());
+        assertEquals(List.of("raised: s1 has sent no temperature since 03:05; it was last at 4 °C (silence limit 1 min)"), g.news());
     }
 
     @Test
@@ -65,7 +65,7 @@ class SilenceAlarmTest {
         assertEquals(List.of(), g.board("a").quiet());
         g.freeze("a", "b", "c");
         g.start("a", "b", "c");
-        after(10 * MINUTE, "raised: s1 has been silent since 03:05");
+        after(10 * MINUTE, "raised: s1 has been silent since 03:05 (silence limit 30 min)");
     }
 
     @Test
@@ -74,7 +74,7 @@ class SilenceAlarmTest {
         g.stops("s2");
         g.run(HOUR);
         g.add("s2 silent for 30m");
-        assertEquals(List.of("raised: s2 has been silent since 03:05"), g.news());
+        assertEquals(List.of("raised: s2 has been silent since 03:05 (silence limit 30 min)"), g.news());
     }
 
     @Test
@@ -128,7 +128,7 @@ class SilenceAlarmTest {
         g.run(10 * MINUTE);
         g.merge("a", "b", "c");
         g.run(20 * MINUTE);
-        assertEquals(List.of("raised: s1 has been silent since 03:06; it was last at 4 °C"),
+        assertEquals(List.of("raised: s1 has been silent since 03:06; it was last at 4 °C (silence limit 1 min)"),
                 g.news().stream().filter(text -> text.contains("silen")).toList());
     }
 

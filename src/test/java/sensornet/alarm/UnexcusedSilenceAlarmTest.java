@@ -30,7 +30,7 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
         g.run(MINUTE);
         hears("raised: The group recorded nothing from 03:05 to 04:05 (1 h): no host was running, as in a power cut",
                 "cleared: The group records again after 1 h; but freezer has given no value since 03:05",
-                "raised: freezer has been silent since 03:05; it was last at -20 °C");
+                "raised: freezer has been silent since 03:05; it was last at -20 °C (silence limit 1 min)");
     }
 
     @Test
@@ -52,7 +52,7 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
         }
         restartAll();
         g.run(MINUTE);
-        hears("raised: " + sensor + " has sent no temperature since 03:05 or earlier");
+        hears("raised: " + sensor + " has sent no temperature since 03:05 or earlier (silence limit 1 min)");
     }
 
     @Test
@@ -118,7 +118,7 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
         g.reports("c", "cold2", "uptime", 5);
         g.add("cold* above -15");
         g.run(2 * MINUTE);
-        hears("raised: cold2 has sent no temperature since 03:05 or earlier");
+        hears("raised: cold2 has sent no temperature since 03:05 or earlier (silence limit 1 min)");
     }
 
     @Test

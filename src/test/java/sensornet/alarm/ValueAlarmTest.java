@@ -51,7 +51,7 @@ class ValueAlarmTest extends FreezerScenario {
         g.stops("freezer");
         after(30 * SECOND, "raised");
         g.run(30 * MINUTE);
-        hears("raised: freezer has been silent since 03:01; it was last at -10 °C");
+        hears("raised: freezer has been silent since 03:01; it was last at -10 °C (silence limit 1 min)");
         assertEquals(2, g.board("b").alarms().size());
     }
 

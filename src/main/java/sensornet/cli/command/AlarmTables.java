@@ -4,16 +4,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import sensornet.alarm.Spans;
 import sensornet.cli.Table;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
+import sensornet.internal.time.DurationText;
 
 /** Shows the answers about alarms as text, with times in this host's zone. Each method throws a RuntimeException for a strange answer. */
 final class AlarmTables {
@@ -39,7 +42,19 @@ final class AlarmTables {
         return (objects(board, "rules").isEmpty() ? "The group has no rules. Add one, such as: alarm add 'freezer above -15 for 20m'\n"
                 : rules)
                 + "\n" + (objects(board, "alarms").isEmpty() ? "No alarm is open.\n" : "") + state(board, Integer.MAX_VALUE)
-                + troubles(board) + coverage(board);
+                + troubles(board) + silenceLimits(board) + coverage(board);
+    }
+
+    /** One line for each limit, the longest first. */
+    private static String silenceLimits(Map<?, ?> board) {
+        Map<?, ?> names = board.get("names") instanceof Map<?, ?> given ? given : Map.of();
+        Map<Long, List<String>> sensors = new TreeMap<>(Comparator.reverseOrder());
+        if (board.get("silence_limits") instanceof Map<?, ?> limits) {
+            limits.forEach((id, seconds) -> sensors.computeIfAbsent(DurationText.rounded(((Number) seconds).longValue() * 1000),
+                    ms -> new ArrayList<>()).add(String.valueOf(names.containsKey(id) ? names.get(id) : id)));
+        }
+        return sensors.entrySet().stream().map(each -> Table.printable("Silence limit " + Spans.words(each.getKey()) + ": "
+                + String.join(", ", each.getValue())) + "\n").collect(Collectors.joining());
     }
 
     private static String coverage(Map<?, ?> board) {

@@ -90,4 +90,10 @@ public final class DurationText {
     private static String rest(long amount, String unit) {
         return amount == 0 ? "" : " " + amount + unit;
     }
+
+    /** A length that was learned, as people should see it: to the second, and from ten minutes on to the minute. */
+    public static long rounded(long ms) {
+        long unit = ms >= 600_000 ? 60_000 : 1_000;
+        return ms < unit ? ms : (ms + unit / 2) / unit * unit;
+    }
 }

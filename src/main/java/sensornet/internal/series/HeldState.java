@@ -1,0 +1,55 @@
+package sensornet.internal.series;
+
+import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.quantity.ValueKind;
+
+/**
+ * A door or a leak contact may report only its changes. Then any other reading of its device says that it is still as it was. One that
+ * mostly repeats its value is polled, and a reading without it has lost it. Not thread-safe.
+ */
+public final class HeldState {
+    /** Radio sensors repeat each message within this time. */
+    static final long REPEAT_MS = 2_000;
+    private static final int POLLED = 3;
+    private static final int MOST_REPEATS = 8;
+
+    private final boolean canBeState;
+    private boolean isState;
+    private double last = Double.NaN;
+    private long lastTime;
+    private int repeats;
+
+    public HeldState(ColumnMeaning meaning) {
+        canBeState = KindEvidence.canBeState(meaning) && !meaning.isHousekeeping();
+        isState = canBeState && meaning.kind() == ValueKind.STATE;
+    }
+
+    /**
+     * Takes the readings of the device in the order of time.
+     *
+     * @param value NaN if this one lacks the state
+     * @return the value that the reading gives or confirms; NaN if none
+     */
+    public double next(long time, double value) {
+        if (!canBeState) {
+            return value;
+        }
+        if (Double.isNaN(value)) {
+            return isHeld() && KindEvidence.isBit(last) ? last : value;
+        }
+        if (Double.compare(value, last) != 0) {
+            isState |= KindEvidence.isBit(value) && KindEvidence.isBit(last);
+            repeats = Math.max(0, repeats - 2);
+        } else if (time - lastTime > REPEAT_MS) {
+            repeats = Math.min(MOST_REPEATS, repeats + 1);
+        }
+        last = value;
+        lastTime = time;
+        return value;
+    }
+
+    /** Whether the readings of its device are its signs of life, also while its value is not known. */
+    public boolean isHeld() {
+        return isState && repeats < POLLED;
+    }
+}

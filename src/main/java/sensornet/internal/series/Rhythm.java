@@ -1,0 +1,129 @@
+package sensornet.internal.series;
+
+import java.util.Arrays;
+
+/**
+ * Learns the {@link SilenceLimit} of one series from its pauses: its usual interval, and the gaps that a radio link leaves every day.
+ * Both are bounded by the pace that it has proven, so that a fading sensor cannot talk its limit up. Times are milliseconds. Not
+ * thread-safe.
+ */
+public final class Rhythm {
+    private static final long HOUR = 3_600_000;
+    private static final int DAYS = 7;
+    /** So that one gap is never routine. */
+    private static final int LEAST_PERIODS = 3;
+    private static final int HOURS = 24 * DAYS;
+    /** The readings of so long decide the limit. */
+    public static final long MEMORY_MS = HOURS * HOUR;
+
+    /** Learning ends at this time, or at so many proven intervals if that is longer. */
+    private static final long MOST_MS = 4 * HOUR;
+    private static final int MOST_INTERVALS = 6;
+    /** A gap that is longer than both is an outage, and never routine. */
+    private static final long LONGEST_ROUTINE_MS = HOUR / 2;
+    private static final int LONGEST_ROUTINE_INTERVALS = 24;
+    /** A slower pace is proven by so many readings, if they also fill the whole memory. */
+    private static final int PROOF = 24;
+
+    private final UsualInterval interval = new UsualInterval();
+    private long previous = Long.MIN_VALUE;
+
+    /** The usual interval once it has held for an hour; 0 until then. */
+    private long proven;
+    /** The usual interval has been near this one for so long, and for so many pauses. */
+    private long pace;
+    private long paceMs;
+    private long pacePauses;
+
+    /** Outages do not count, so that a sensor which comes back still knows its link. */
+    private long age;
+    /** A ring with the longest routine gap of each hour; null until there is one, as for most wired sensors. */
+    private int[] longest;
+    /** Negative if it has to be worked out again. */
+    private long routine;
+
+    /** Takes the time of the next reading. One that is not later than the last teaches nothing. */
+    public void take(long time) {
+        if (previous != Long.MIN_VALUE) {
+            pause(time - previous);
+        }
+        previous = time;
+    }
+
+    /** Takes the time between two readings, for a caller that knows it better than their timestamps do. */
+    public void pause(long length) {
+        if (length <= 0) {
+            return;
+        }
+        interval.pause(length);
+        long usual = interval.millis();
+        prove(usual, length);
+        if (length <= Math.max(LONGEST_ROUTINE_MS, LONGEST_ROUTINE_INTERVALS * usual)) {
+            // Twice a shorter one is within three usual intervals.
+            note(length, 2 * length > UsualInterval.quietAfter(usual) ? (int) Math.min(length, Integer.MAX_VALUE) : 0);
+        }
+    }
+
+    private void prove(long usual, long length) {
+        if (usual > 2 * pace || 2 * usual < pace) {
+            pace = usual;
+            paceMs = 0;
+            pacePauses = 0;
+        }
+        paceMs += Math.min(length, usual);
+        pacePauses++;
+        if (proven == 0 || pace <= proven ? paceMs >= HOUR && pacePauses > UsualInterval.MISSED
+                : paceMs >= MEMORY_MS && pacePauses >= PROOF) {
+            proven = pace;
+        }
+    }
+
+    private void note(long length, int gap) {
+        long from = age / HOUR;
+        age += length;
+        long hour = age / HOUR;
+        longest = longest == null && gap > 0 ? new int[HOURS] : longest;
+        if (longest != null && (hour > from || gap > longest[slot(hour)])) {
+            for (long passed = Math.max(from + 1, hour - HOURS + 1); passed <= hour; passed++) {
+                longest[slot(passed)] = 0;
+            }
+            longest[slot(hour)] = gap;
+            routine = -1;
+        }
+    }
+
+    private static int slot(long hour) {
+        return Math.floorMod(hour, HOURS);
+    }
+
+    /** Twice the median of the longest gaps of the last seven days. In its first three days, a sensor's life is cut into three. */
+    private long routine() {
+        if (routine < 0) {
+            long hour = age / HOUR;
+            int period = (int) Math.min(HOURS / DAYS, hour / LEAST_PERIODS + 1);
+            int[] gaps = new int[(int) Math.max(LEAST_PERIODS, Math.min(DAYS, hour / period + 1))];
+            for (int back = 0; back < gaps.length * period && back <= hour; back++) {
+                gaps[back / period] = Math.max(gaps[back / period], longest[slot(hour - back)]);
+            }
+            Arrays.sort(gaps);
+            routine = 2L * gaps[(gaps.length - 1) / 2];
+        }
+        return routine;
+    }
+
+    public SilenceLimit limit() {
+        return limit(0, 0);
+    }
+
+    /**
+     * @param uploadMs the time between its uploads, which timestamps do not show; 0 if it sends each reading at once
+     * @param extraMs more time for a new sensor that may turn out to upload
+     */
+    public SilenceLimit limit(long uploadMs, long extraMs) {
+        long most = proven == 0 ? Long.MAX_VALUE : Math.max(MOST_MS, MOST_INTERVALS * proven);
+        long usual = Math.max(Math.min(interval.millis(), most), uploadMs);
+        long missed = usual <= 0 ? SilenceLimit.LONG_MS : Math.max(Math.min(UsualInterval.quietAfter(usual), most),
+                UsualInterval.quietAfter(uploadMs)) + extraMs;
+        return new SilenceLimit(usual, missed, Math.min(routine(), most), most, SilenceLimit.Terms.NONE);
+    }
+}
