@@ -154,7 +154,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         List<String> troubles = new ArrayList<>(board.troubles());
         troubles.add(logbook.roster().self() + ": " + trouble);
         return new AlarmBoard(board.rules(), board.alarms(), board.snoozes(), board.quiet(), board.retired(), troubles,
-                board.unwatched(), board.withinLimits(), board.silenceLimits());
+                board.unwatched(), board.withinLimits(), board.silenceLimits(), board.names());
     }
 
     /** What only this host knows. It does not block. */
@@ -204,6 +204,11 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     }
 
     @Override
+    public long silenceLimit(String id) {
+        return lookback.names().ids(id).stream().mapToLong(watcher::silenceLimit).max().orElse(0);
+    }
+
+    @Override
     public TemperatureScale scale() {
         return watcher.scale();
     }
@@ -221,7 +226,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     @Override
     public RuleTrial.Result trial(Rule rule, long from) throws RuleException {
-        return RuleTrial.run(rule, from, lookback, thread.now());
+        return RuleTrial.run(rule, AlarmRecords.rules(logbook), from, lookback, thread.now());
     }
 
     @Override

@@ -13,12 +13,13 @@ import java.util.Set;
  * @param unwatched one id of each visible sensor that no rule watches
  * @param withinLimits how many sensors have limits, are alive and keep them
  * @param silenceLimits by id, after how long each watched sensor rings if it falls silent; the shortest, if its quantities differ
+ * @param names by id, of the recorded sensors that have one
  */
 public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> snoozes, List<QuietSensor> quiet, Set<String> retired,
-        List<String> troubles, List<String> unwatched, int withinLimits, Map<String, Long> silenceLimits) {
+        List<String> troubles, List<String> unwatched, int withinLimits, Map<String, Long> silenceLimits, Map<String, String> names) {
     public AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> snoozes, List<QuietSensor> quiet, Set<String> retired,
             List<String> troubles, List<String> unwatched, int withinLimits) {
-        this(rules, alarms, snoozes, quiet, retired, troubles, unwatched, withinLimits, Map.of());
+        this(rules, alarms, snoozes, quiet, retired, troubles, unwatched, withinLimits, Map.of(), Map.of());
     }
 
 

@@ -58,8 +58,7 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
     /** Learning keeps the phone quiet, at a price that the owner has to know. */
     private Optional<Finding> longSilenceLimit(WatchedSensor sensor) {
         return sensor.tracks().stream().filter(track -> track.newest != null && !track.rules.onValues().isEmpty()
-                        && !ColumnMeaning.of(track.column).isHousekeeping()
-                        && track.settingRules(result.now).noneMatch(rule -> rule.forMs() > 0))
+                        && !ColumnMeaning.of(track.column).isHousekeeping() && track.silence(result.now).terms().setMs() == 0)
                 .map(track -> track.silence().millis()).max(Long::compare).filter(ms -> ms > SilenceLimit.LONG_MS)
                 .map(ms -> Finding.advice("silence_limit_long", sensor.name, sensor.name + " has long pauses, so it rings only after "
                         + Spans.words(DurationText.rounded(ms)) + " of silence", "let it report more often, or set the time with peer alarm add '"

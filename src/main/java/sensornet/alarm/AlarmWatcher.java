@@ -48,6 +48,7 @@ public final class AlarmWatcher {
     private volatile boolean isInformed;
     private volatile Set<String> snoozed = Set.of();
     private volatile String recordTrouble;
+    private volatile Map<String, Long> silenceLimits = Map.of();
 
     /**
      * @param channels the names of all channels in the group
@@ -270,13 +271,24 @@ public final class AlarmWatcher {
         BoardBuilder builder = new BoardBuilder(tracker, checked.result());
         List<Finding> found = builder.troubles(channels.get());
         checked.missed().forEach(host -> found.add(Finding.hostMissing(host)));
-        found.addAll(new AlarmFindings(tracker, checked.result(), builder.build(roster.self(), channels.get())).all(isThermometer));
+        found.addAll(new AlarmFindings(tracker, checked.result(), board(builder)).all(isThermometer));
         return found;
     }
 
     /** The present state. It has alarms whose message is held back, and lacks those whose all-clear is. */
     public AlarmBoard board(Now now) {
         Assessment result = check(now).result();
-        return new BoardBuilder(tracker, result).build(roster.self(), channels.get());
+        return board(new BoardBuilder(tracker, result));
+    }
+
+    private AlarmBoard board(BoardBuilder builder) {
+        AlarmBoard board = builder.build(roster.self(), channels.get());
+        silenceLimits = board.silenceLimits();
+        return board;
+    }
+
+    /** No API. As the last board had it; 0 for an id that is not watched. Any thread. */
+    public long silenceLimit(String id) {
+        return silenceLimits.getOrDefault(id, 0L);
     }
 }

@@ -3,7 +3,7 @@ package sensornet.alarm;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** For how much of the last three times {@code for} a temperature was bad. Times are those of its {@link Streak}. */
+/** For how much of the last three times {@code for} a temperature was bad. Times are those of its {@link Judge}. */
 final class BadShare {
     static final int WINDOWS = 3;
 

@@ -55,10 +55,13 @@ final class BoardBuilder {
                     .allMatch(track -> SilenceCheck.isAlive(track, now) && track.brokenLimit(now).isEmpty()) ? 1 : 0;
         }
         Map<String, String> unwatched = new LinkedHashMap<>();
-        tracker.recorded(now).stream().filter(id -> !watched.contains(names.name(id)) && !names.isHidden(id)).forEach(id -> unwatched
+        List<String> recorded = tracker.recorded(now);
+        Map<String, String> given = new LinkedHashMap<>();
+        recorded.stream().filter(id -> !names.name(id).equals(id)).forEach(id -> given.put(id, names.name(id)));
+        recorded.stream().filter(id -> !watched.contains(names.name(id)) && !names.isHidden(id)).forEach(id -> unwatched
                 .merge(names.name(id), id, (a, b) -> names.ids(id).indexOf(a) > names.ids(id).indexOf(b) ? a : b));
         return new AlarmBoard(rules(users), alarms, snoozes(), quiet, new TreeSet<>(book.retired.keys()), troubles(self, channels),
-                List.copyOf(unwatched.values()), withinLimits, silenceLimits);
+                List.copyOf(unwatched.values()), withinLimits, silenceLimits, given);
     }
 
     /** Without rules about its values it rings only by its rules {@code silent}, be that in other hours. */

@@ -96,7 +96,7 @@ final class Decisions {
         fields.putAll(more);
         // Rows that come later can show that it went on most of the time. That alarm has the same first reading, and needs another id.
         Stamped<Rule> rule = book.rules.get(alarm.source().rule());
-        boolean mayGoOn = rule != null && Streak.canBeIntermittent(rule.value());
+        boolean mayGoOn = rule != null && Judge.canBeIntermittent(rule.value());
         if (!isRecovery || mayGoOn || isLate && alarm.source().sensor().isEmpty() || result.names.ids(alarm.source().sensor()).size() > 1) {
             edits.add(book.spent.put(alarm.id(), Map.of()));
         }

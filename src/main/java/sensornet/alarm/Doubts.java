@@ -37,6 +37,11 @@ final class Doubts {
         return all.isEmpty() ? Long.MAX_VALUE : Math.max(notBefore, Math.min(settled, waitingSince + LONGEST_WAIT_MS));
     }
 
+    /** The steady time at which the oldest was noted. */
+    long since() {
+        return waitingSince;
+    }
+
     long from() {
         return all.stream().mapToLong(Doubt::from).min().orElseThrow();
     }

@@ -1,5 +1,7 @@
 package sensornet.alarm;
 
+import sensornet.internal.series.SilenceLimit;
+
 /**
  * Readings that break a rule if they go on for long enough. Times are steady.
  *
@@ -11,8 +13,19 @@ package sensornet.alarm;
 record Excursion(Sample first, Sample last, double worst, long since, long end, long neededMs, boolean isIntermittent) {
     /** When it first breaks the rule, if it lasts; {@link Long#MAX_VALUE} if the rule's hours are too short. */
     long due(Rule rule, Now now) {
-        long due = rule.due(now.toWall(since), neededMs);
-        return due == Long.MAX_VALUE ? due : now.toSteady(due);
+        return rule.due(since, neededMs, now);
+    }
+
+    /**
+     * The steady time from which it may be told. If it is long enough only because its last value stands for a hole in late rows, the
+     * rest of those rows may be on their way. They get the time of the rule to come.
+     *
+     * @param holeEnd the steady time at which the hole after its last value ends
+     * @param paceMs no pause that is shorter is a hole
+     */
+    long believedFrom(Rule rule, long holeEnd, long arrived, long paceMs) {
+        boolean restsOnHole = last.heard() - since < neededMs && holeEnd - last.heard() >= paceMs;
+        return restsOnHole ? arrived + Math.min(rule.forMs(), SilenceLimit.LONG_MS) : Now.LONG_AGO;
     }
 
     Alarm.Evidence evidence() {

@@ -74,10 +74,10 @@ final class LateCheck {
         Pass pass = new Pass(track, rules);
         boolean reachedNewest = pass.from <= pass.to && lookback.replay(track, pass.from - pass.marginMs, pass);
         long next = Long.MAX_VALUE;
-        for (Map.Entry<Streak, List<Excursion>> each : pass.ended.entrySet()) {
+        for (Map.Entry<Judge, List<Excursion>> each : pass.ended.entrySet()) {
             next = Math.min(next, tell(track, each.getKey().rule, each.getValue()));
             if (reachedNewest) {
-                adoptIfEarlier(track, each.getKey());
+                adopt(track, each.getKey());
             }
         }
         if (next != Long.MAX_VALUE) {
@@ -90,20 +90,22 @@ final class LateCheck {
 
     /** Runs the rules over the doubtful rows, and on until no excursion is under way. */
     private final class Pass implements Predicate<Sample> {
-        private final Map<Streak, List<Excursion>> ended = new LinkedHashMap<>();
+        private final Map<Judge, List<Excursion>> ended = new LinkedHashMap<>();
         private final Track track;
         private final long from;
         private final long to;
         private final long marginMs;
+        private final long standsMs;
         private long reached = Long.MIN_VALUE;
         private int count;
 
         Pass(Track track, List<Rule> rules) {
             this.track = track;
-            rules.forEach(rule -> ended.put(new Streak(rule), new ArrayList<>()));
+            rules.forEach(rule -> ended.put(new Judge(rule, now), new ArrayList<>()));
             long watched = rules.stream().mapToLong(this::watchedFrom).min().orElseThrow();
             from = Math.max(track.doubts.from(), watched + track.newest.time() - track.newest.heard());
             to = track.doubts.to();
+            standsMs = track.standsMs(now);
             marginMs = rules.stream().mapToLong(Rule::memoryMs).max().orElseThrow() + track.silence().millis();
         }
 
@@ -115,24 +117,24 @@ final class LateCheck {
         public boolean test(Sample sample) {
             values++;
             reached = sample.time();
-            ended.forEach((streak, excursions) -> {
-                Excursion over = streak.take(sample);
-                if (over != null && reached >= from && over.last().heard() >= watchedFrom(streak.rule)
-                        && over.due(streak.rule, now) <= over.end()) {
+            ended.forEach((judge, excursions) -> {
+                Excursion over = judge.take(sample, standsMs);
+                if (over != null && reached >= from && over.last().heard() >= watchedFrom(judge.rule)
+                        && over.due(judge.rule, now) <= over.end()) {
                     excursions.add(over);
                     count++;
                 }
             });
             return count < MOST_EXCURSIONS
-                    && (reached <= to + marginMs || ended.keySet().stream().anyMatch(streak -> streak.present() != null));
+                    && (reached <= to + marginMs || ended.keySet().stream().anyMatch(judge -> judge.present() != null));
         }
     }
 
-    /** Late rows can show that the present excursion began earlier than it seemed. */
-    private void adoptIfEarlier(Track track, Streak replayed) {
-        Streak live = track.streak(replayed.rule);
-        if (replayed.present() != null && (live == null ? !tracker.isFull() : !live.covers(replayed.present().first().time()))) {
-            tracker.put(track, replayed);
+    /** Late rows can show that the present excursion began earlier or later than it seemed. */
+    private void adopt(Track track, Judge replayed) {
+        Judge live = track.judge(replayed.rule);
+        if (live == null ? replayed.present() != null && !tracker.isFull() : live.isDoubted() && !live.hasAlarm()) {
+            tracker.put(track, live == null ? replayed : live.or(replayed));
             result.lookAgainAt(now.steady());
         }
     }
@@ -141,7 +143,8 @@ final class LateCheck {
     private long tell(Track track, Rule rule, List<Excursion> excursions) {
         Alarm.Source source = rule.source(track.owner.id, "");
         List<Excursion> open = told.notLately(rule, source, excursions);
-        long held = open.stream().mapToLong(excursion -> result.lateHeldUntil(source, excursion.evidence())).min().orElse(Now.LONG_AGO);
+        long held = open.stream().mapToLong(excursion -> Math.max(result.lateHeldUntil(source, excursion.evidence()),
+                excursion.believedFrom(rule, excursion.end(), track.doubts.since(), track.silence().paceMs()))).min().orElse(Now.LONG_AGO);
         if (held > now.steady()) {
             return held;
         }

@@ -8,10 +8,11 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.past.Stint;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.internal.quantity.WatchedColumns;
 import sensornet.internal.rules.RuleSuggestion;
+import sensornet.internal.series.Episode;
 
 /**
  * Proposes a rule from one sensor's temperatures of the last month. The limit keeps a margin outside the usual band, and the delay outlasts
@@ -66,10 +67,11 @@ final class LimitSearch {
         this.scale = scale;
         long end = Math.min(now.wall(), ids.stream().flatMap(each -> lookback.lately(each, 1, now).stream())
                 .mapToLong(CommittedReading::millis).reduce(0, Math::max));
-        for (String each : ids) {
-            for (String column : WatchedColumns.of(Rule.TEMPERATURE, lookback.columns(each, Lookback.depth(1), now))) {
+        for (Stint each : lookback.names().stints(id)) {
+            for (String column : WatchedId.watched(each.id(), Rule.TEMPERATURE, lookback.columns(each.id(), Lookback.depth(1), now),
+                    lookback.names())) {
                 List<Slot> slots = new ArrayList<>();
-                lookback.inTimeOrder(each, end - PAST_MS, end + 1, row -> {
+                lookback.inTimeOrder(each.id(), Math.max(each.from(), end - PAST_MS), Math.min(each.to(), end + 1), row -> {
                     add(slots, row.millis(), meaning.shown(lookback.value(row, Rule.TEMPERATURE, column), scale));
                     return true;
                 });
@@ -155,20 +157,17 @@ final class LimitSearch {
     private long excursions(double low, double high, long delayMin) {
         Condition.Limits limits = new Condition.Limits(low, high, low, high);
         Rule rule = new Rule("", new Selector(id), Rule.TEMPERATURE, limits, delayMin * Spans.MINUTE, null, null);
-        long count = 0;
+        List<Episode> found = new ArrayList<>();
         for (List<Slot> slots : series) {
-            Streak streak = new Streak(rule);
+            Judge judge = new Judge(rule, Now.SAME, found::add);
             for (Slot slot : slots) {
-                count += streak.take(sample(slot.from(), limits.worse(slot.min(), slot.max()))) == null ? 0 : 1;
-                count += slot.to() == slot.from() || streak.take(sample(slot.to(), slot.last())) == null ? 0 : 1;
+                judge.take(Sample.at(slot.from(), limits.worse(slot.min(), slot.max())), Long.MAX_VALUE);
+                if (slot.to() != slot.from()) {
+                    judge.take(Sample.at(slot.to(), slot.last()), Long.MAX_VALUE);
+                }
             }
-            Excursion open = streak.present();
-            count += open != null && open.last().time() - open.since() >= open.neededMs() ? 1 : 0;
+            judge.finish(0, Long.MAX_VALUE, Long.MAX_VALUE);
         }
-        return count;
-    }
-
-    private static Sample sample(long time, double value) {
-        return new Sample(0, time, value, time, time, false);
+        return found.size();
     }
 }

@@ -155,30 +155,38 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
     }
 
     /**
-     * The streak that ends with the track's newest value.
+     * The judge that ends with the track's newest value.
      *
      * @param alarmFrom on the sensor's clock, when an alarm began that is still open; {@link Long#MAX_VALUE} if none is
      */
-    Streak streak(Track track, Rule rule, long alarmFrom) {
+    Judge judge(Track track, Rule rule, long alarmFrom, Now now) {
         Sample newest = track.newest;
+        long standsMs = track.standsMs(now);
         long span = Math.max(rule.memoryMs(), alarmFrom < newest.time() ? newest.time() - alarmFrom : 0);
         boolean mayWiden = true;
         for (int i = 0; span > 0; i++) {
-            Streak streak = new Streak(rule);
+            Judge judge = new Judge(rule, now);
             LongSummaryStatistics times = new LongSummaryStatistics();
             boolean isWhole = replay(track, newest.time() - span, sample -> {
                 times.accept(sample.time());
-                streak.hasAlarm(sample.time() >= alarmFrom);
-                streak.take(sample);
+                judge.hasAlarm(sample.time() >= alarmFrom);
+                judge.take(sample, standsMs);
                 return true;
             });
-            boolean mayBeLonger = times.getCount() == 1 || streak.present() != null && streak.present().first().time() == times.getMin();
+            boolean mayBeLonger = times.getCount() == 1 || judge.present() != null && judge.present().first().time() == times.getMin();
             if (isWhole && (!mayBeLonger || !mayWiden || times.getCount() >= ENOUGH || i == WIDENINGS)) {
-                return streak;
+                return judge;
             }
             mayWiden = isWhole;
             span = isWhole ? span * WIDER : span / (WIDER * WIDER);
         }
-        return Streak.of(rule, newest);
+        return judgeNewest(track, rule, now);
+    }
+
+    /** One that knows nothing before the track's newest value. */
+    static Judge judgeNewest(Track track, Rule rule, Now now) {
+        Judge judge = new Judge(rule, now);
+        judge.take(track.newest, Long.MAX_VALUE);
+        return judge;
     }
 }

@@ -10,6 +10,9 @@ public record Now(long steady, long wall) {
     /** Long before any steady time, and far enough from overflow for sums. */
     static final long LONG_AGO = Long.MIN_VALUE / 4;
 
+    /** For rows of the past, whose steady time is their wall time. */
+    static final Now SAME = new Now(0, 0);
+
     long toSteady(long wallTime) {
         return steady - (wall - wallTime);
     }

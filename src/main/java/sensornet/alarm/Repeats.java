@@ -21,8 +21,9 @@ final class Repeats {
             return false;
         }
         List<CommittedReading.Value> news = reading.values().stream().filter(value -> !values.contains(value)).toList();
-        boolean isRepeat = news.stream().allMatch(value -> ColumnMeaning.of(value.quantity()).isHousekeeping()
-                && values.stream().anyMatch(known -> known.quantity().equals(value.quantity())));
+        boolean isRepeat = news.isEmpty() || news.size() < reading.values().size() && news.stream().allMatch(value ->
+                ColumnMeaning.of(value.quantity()).isHousekeeping()
+                    && values.stream().anyMatch(known -> known.quantity().equals(value.quantity())));
         if (!isRepeat) {
             List<CommittedReading.Value> all = new ArrayList<>(news);
             values.stream().filter(known -> news.stream().noneMatch(value -> value.quantity().equals(known.quantity()))).limit(MOST_VALUES)

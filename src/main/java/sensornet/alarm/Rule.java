@@ -41,9 +41,10 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return (BadShare.WINDOWS + 1) * forMs + Spans.MINUTE;
     }
 
-    /** The first wall time from {@code since} on at which it has applied for that long without a break, or {@link Long#MAX_VALUE}. */
-    long due(long since, long lengthMs) {
-        return during == null ? since + lengthMs : during.firstAfter(since, lengthMs);
+    /** The first steady time from {@code since} on at which it has applied for that long without a break, or {@link Long#MAX_VALUE}. */
+    long due(long since, long lengthMs, Now now) {
+        long wall = during == null ? now.toWall(since) + lengthMs : during.firstAfter(now.toWall(since), lengthMs);
+        return wall == Long.MAX_VALUE ? wall : now.toSteady(wall);
     }
 
     /** Whether this rule {@code silent} applies at that wall time, and tells all whom the sensor's rules about values tell. */

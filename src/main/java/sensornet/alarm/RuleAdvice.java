@@ -130,7 +130,7 @@ final class RuleAdvice {
         // Hosts say whether they keep their data only once there is a channel.
         String who = hasChannel || watcher.logbook.roster().members().size() < 2 ? "no host has --keep-data, so"
                 : "unless another host has --keep-data,";
-        return (rule.due(now.wall(), rule.forMs()) == Long.MAX_VALUE
+        return (rule.due(now.steady(), rule.forMs(), now) == Long.MAX_VALUE
                 ? "\nWarning: it can never ring, since \"for\" is longer than its hours, or as long." : "")
                 + (rule.isAboutHosts() && rule.forMs() > RuleParser.MISSING_MS
                         ? "\nWatched sensors that go with the host still ring at their own time, which a rule \"silent for\" sets." : "")

@@ -55,6 +55,6 @@ final class RuleEdit {
         Alarm.Source source = rule.source(old.sensor(), old.host());
         return source.kind() == old.kind() && source.quantity().equals(old.quantity()) && source.channel().equals(old.channel())
                 && (result.findings.containsKey(Topic.of(source, result.names)) || tracker.tracks(old.sensor()).stream()
-                        .map(track -> track.streak(rule)).anyMatch(streak -> streak != null && streak.present() != null));
+                        .map(track -> track.judge(rule)).anyMatch(judge -> judge != null && judge.present() != null));
     }
 }

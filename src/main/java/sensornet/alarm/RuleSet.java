@@ -1,6 +1,8 @@
 package sensornet.alarm;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.internal.series.SilenceLimit;
 
@@ -33,6 +35,28 @@ record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, doubl
         return new RuleSet(rules.get(0).quantity(), rules.stream().filter(r -> !(r.condition() instanceof Condition.Silent)).toList(),
                 rules.stream().filter(r -> r.condition() instanceof Condition.Silent).toList(), low, high, silence,
                 rules.stream().filter(r -> r.condition() instanceof Condition.Limits).mapToLong(Rule::forMs).min().orElse(0));
+    }
+
+    /** The rules of one sensor, a set for each quantity. */
+    static List<RuleSet> byQuantity(Stream<Rule> rules) {
+        return rules.collect(Collectors.groupingBy(Rule::quantity, LinkedHashMap::new, Collectors.toList())).values().stream()
+                .map(RuleSet::of).toList();
+    }
+
+    /** Of these sets of its sensor, the rules by which the owner has set the silence limit of its quantity at that wall time. */
+    Stream<Rule> settingRules(List<RuleSet> sets, long time) {
+        return sets.stream().filter(set -> set.quantity.equals(quantity) || set.quantity.equals(Rule.ANY))
+                .flatMap(set -> set.onSilence.stream()).filter(rule -> rule.setsSilenceLimit(onValues, time));
+    }
+
+    SilenceLimit.Terms terms(List<RuleSet> sets, long time) {
+        return new SilenceLimit.Terms(settingRules(sets, time).mapToLong(Rule::forMs).min().orElse(0), learning(sets).forMs());
+    }
+
+    /** The terms without any rule {@code silent}. The silence of a whole sensor goes by the limits of all its quantities. */
+    SilenceLimit.Terms learning(List<RuleSet> sets) {
+        return new SilenceLimit.Terms(0, !quantity.equals(Rule.ANY) ? shortestForMs
+                : sets.stream().filter(set -> !set.onValues.isEmpty()).mapToLong(RuleSet::shortestForMs).min().orElse(0));
     }
 
     Stream<Rule> all() {

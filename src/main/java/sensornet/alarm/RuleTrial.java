@@ -5,12 +5,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.past.Stint;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
+import sensornet.internal.series.Episode;
+import sensornet.internal.series.HeldState;
 import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.SeriesJudge;
+import sensornet.internal.series.SilenceLimit;
 
 /**
  * Says when a rule would have rung in the record, by the sensors' own clocks. Imported rows count, so a logger's old files can tune a
@@ -50,6 +59,11 @@ public final class RuleTrial {
      * @throws java.io.UncheckedIOException the record cannot be read
      */
     public static Result run(Rule typed, long from, Lookback lookback, Now now) throws RuleException {
+        return run(typed, List.of(), from, lookback, now);
+    }
+
+    /** No API. The rules of the group have a say in each sensor's silence limit. */
+    public static Result run(Rule typed, List<Rule> others, long from, Lookback lookback, Now now) throws RuleException {
         RuleSubjects subjects = new RuleSubjects(lookback);
         Rule rule = subjects.withWholeName(typed);
         if (rule.isAboutHosts()) {
@@ -59,12 +73,15 @@ public final class RuleTrial {
         Map<String, List<String>> sensors = subjects.of(rule, now).stream()
                 .collect(Collectors.groupingBy(lookback.names()::name, TreeMap::new, Collectors.toCollection(ArrayList::new)));
         sensors.forEach((name, ids) -> {
+            List<Rule> own = Stream.concat(Stream.of(rule), others.stream()
+                    .filter(other -> !other.isAboutHosts() && lookback.names().selects(other.subject(), ids.get(0)))).toList();
             List<SensorTrial> probes = new ArrayList<>();
-            for (String id : ids) {
-                List<String> columns = subjects.columns(rule, id, sensors.size(), now);
+            for (Stint stint : lookback.names().stints(ids.get(0))) {
+                List<String> columns = subjects.columns(rule, stint.id(), sensors.size(), now);
                 for (String column : columns.isEmpty() ? List.of(rule.quantity()) : columns) {
-                    SensorTrial probe = trial.new SensorTrial(name, column);
-                    lookback.inTimeOrder(id, from, now.wall() + Spans.DAY, probe);
+                    SensorTrial probe = trial.new SensorTrial(name, column, own, from, stint.to());
+                    lookback.inTimeOrder(stint.id(), Math.max(stint.from(), from - Rhythm.MEMORY_MS),
+                            Math.min(stint.to(), now.wall() + Spans.DAY), probe);
                     probes.add(probe);
                 }
             }
@@ -76,7 +93,7 @@ public final class RuleTrial {
     }
 
     /**
-     * For each sensor, the tightest round limit and delay that would have stayed quiet.
+     * For each sensor, a round limit and delay that a healthy month does not break.
      *
      * @param sensor an id, a name or a pattern
      * @throws java.io.UncheckedIOException the record cannot be read
@@ -96,83 +113,73 @@ public final class RuleTrial {
         rings.subList(Math.min(MAX_LISTED, rings.size()), rings.size()).clear();
     }
 
+    /** No API. The judge of the alarms, for past readings of the rule's quantity. */
+    public static SeriesJudge judge(Rule rule, LongFunction<SilenceLimit.Terms> terms, Consumer<Episode> found) {
+        return new PastJudge(rule, terms, found);
+    }
+
+    /** No API. What these rules of a sensor say about the silence limit of that quantity, at each time. */
+    public static LongFunction<SilenceLimit.Terms> terms(List<Rule> rules, String quantity) {
+        List<RuleSet> sets = RuleSet.byQuantity(rules.stream());
+        RuleSet own = sets.stream().filter(set -> set.quantity().equals(quantity) || set.quantity().equals(Rule.ANY))
+                .max(Comparator.comparing(RuleSet::quantity)).orElse(null);
+        SilenceLimit.Terms always = own == null ? SilenceLimit.Terms.NONE : own.terms(sets, 0);
+        return own != null && rules.stream().anyMatch(rule -> rule.during() != null) ? time -> own.terms(sets, time) : time -> always;
+    }
+
+    /** One column of one id. The rows before the trial only teach its silence limit. */
     private final class SensorTrial implements Predicate<CommittedReading> {
-        private final String name;
-        private final Streak streak = new Streak(rule);
-        private final Rhythm interval = new Rhythm();
+        private final SeriesJudge judge;
+        private final HeldState state;
         private final String column;
+        private final long from;
+        private final long to;
         private long first = OPEN;
         private long last = Long.MIN_VALUE;
-        private Ring open;
 
-        SensorTrial(String name, String column) {
+        /** @param rules of its sensor, with the one on trial */
+        SensorTrial(String name, String column, List<Rule> rules, long from, long to) {
             this.column = column;
-            this.name = name;
+            this.from = from;
+            this.to = to;
+            state = new HeldState(ColumnMeaning.of(column));
+            // A rule about silence has its own time, whatever other such rules say. Without one, the limit that the sensor has anyway.
+            SilenceLimit.Terms own = new SilenceLimit.Terms(rule.forMs(), terms(rules, rule.quantity()).apply(0).forMs());
+            judge = judge(rule, rule.condition() instanceof Condition.Silent ? time -> own : terms(rules, rule.quantity()),
+                    episode -> add(name, episode));
         }
 
         @Override
         public boolean test(CommittedReading reading) {
             long time = reading.millis();
-            double value = lookback.value(reading, rule.quantity(), column);
-            if (time < last || Double.isNaN(value)) {
+            double value = time < last ? Double.NaN : state.next(time, lookback.value(reading, rule.quantity(), column));
+            if (Double.isNaN(value)) {
                 return true;
             }
-            readings++;
-            first = Math.min(first, time);
-            pass(time, time);
             last = time;
-            interval.take(time);
-            if (!(rule.condition() instanceof Condition.Silent)) {
-                streak.take(new Sample(reading.sequence(), time, value, time, time, false));
-                if (open != null && rule.condition() instanceof Condition.Unchanged && streak.present() == null) {
-                    close(time);
-                }
+            if (time < from) {
+                judge.learn(time);
+            } else {
+                readings++;
+                first = Math.min(first, time);
+                judge.take(time, value);
             }
             return true;
         }
 
-        /** Lets the timers run up to that time. */
-        private void pass(long time, long silenceEnd) {
-            if (rule.condition() instanceof Condition.Silent) {
-                long rang = last == Long.MIN_VALUE ? OPEN
-                        : rule.due(last, rule.forMs() > 0 ? rule.forMs() : interval.limit().millis());
-                if (rang < time) {
-                    add(new Ring(name, last, rang, silenceEnd, Double.NaN));
-                }
-                return;
-            }
-            Excursion present = streak.present();
-            long due = present == null ? OPEN : rule.due(present.since(), present.neededMs());
-            if (open == null && due <= time) {
-                open = new Ring(name, present.since(), due, OPEN, present.last().value());
-                streak.hasAlarm(true);
-            }
-            if (open != null && rule.condition() instanceof Condition.Limits && present == null && streak.firstGood() != null
-                    && streak.goodSince() + streak.clearingMs() <= time) {
-                close(streak.goodSince());
-            }
-        }
-
-        private void close(long until) {
-            add(new Ring(name, open.since(), open.rang(), until,
-                    Double.isNaN(streak.worstOfAlarm()) ? open.worst() : streak.worstOfAlarm()));
-            open = null;
-            streak.hasAlarm(false);
-        }
-
-        private void add(Ring ring) {
-            count++;
-            rings.add(ring);
-            if (rings.size() > 2 * MAX_LISTED) {
-                trim();
-            }
-        }
-
         /** @param replaced when another id took its place, or {@link #OPEN} */
         void finish(long now, long replaced) {
-            pass(replaced == OPEN ? Math.max(now, last) : replaced, replaced);
-            if (open != null) {
-                close(replaced);
+            long end = Math.min(replaced, to);
+            judge.finish(end == OPEN ? now : end, end);
+        }
+    }
+
+    private void add(String sensor, Episode episode) {
+        if (episode.kind() == Episode.Kind.UNKNOWN == rule.condition() instanceof Condition.Silent) {
+            count++;
+            rings.add(new Ring(sensor, episode.since(), episode.due(), episode.until(), episode.worst()));
+            if (rings.size() > 2 * MAX_LISTED) {
+                trim();
             }
         }
     }

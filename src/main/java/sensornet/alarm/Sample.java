@@ -11,9 +11,20 @@ package sensornet.alarm;
 record Sample(long sequence, long time, double value, long heard, long arrived, boolean isLive) {
     /** How long a reading that is not live must stay the newest before it counts. */
     static final long SETTLE_MS = 3_000;
+    private static final long JITTER_MS = 2_000;
+
+    /** A row of the record, on the sensor's own clock. */
+    static Sample at(long time, double value) {
+        return new Sample(0, time, value, time, time, false);
+    }
 
     long countsFrom() {
         return isLive ? Now.LONG_AGO : arrived + SETTLE_MS;
+    }
+
+    /** Whether it is live, but later than timestamps in whole seconds explain. */
+    boolean lags() {
+        return isLive && arrived - heard > JITTER_MS;
     }
 
     Alarm.Mark mark() {

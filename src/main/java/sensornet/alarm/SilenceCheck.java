@@ -113,7 +113,7 @@ final class SilenceCheck {
             }
         }
         if (!track.rules.onValues().isEmpty() && !isRetired(track.owner) && isOverdue(track, heard, usual)
-                && track.settingRules(now).findAny().isEmpty()) {
+                && track.rules.settingRules(track.settingSets(), now.wall()).findAny().isEmpty()) {
             if (gone == null) {
                 foundWithoutRule(track);
             } else {

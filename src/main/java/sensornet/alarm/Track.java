@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.HeldState;
 import sensornet.internal.series.Rhythm;
@@ -15,14 +14,15 @@ import sensornet.internal.series.SilenceLimit;
 final class Track {
     /** Below it, readings with one timestamp are parts of one measurement. */
     private static final long LEAST_WAIT_MS = 250;
+    /** The rows of one upload follow each other within this time. */
+    private static final long UPLOAD_MS = 1_000;
 
     final WatchedId owner;
     /** The quantity of its rules, or one that stands in for it. */
     final String column;
     /** Only for the rules under which something is going on. */
-    final List<Streak> streaks = new ArrayList<>(0);
+    final List<Judge> judges = new ArrayList<>(0);
     final Doubts doubts = new Doubts();
-    final Rush rush = new Rush();
     final Trend trend = new Trend();
     /** By the id of an acknowledged alarm. */
     final Map<String, Worsening> worsenings = new HashMap<>(0);
@@ -37,6 +37,8 @@ final class Track {
     boolean isAwaited;
     /** Its file has values, but none that was measured live. */
     boolean isImportedOnly;
+    /** The last rows of an upload each pass for live, but lag. */
+    private long uploadEnds = Now.LONG_AGO;
     final HeldState state;
     Rhythm rhythm = new Rhythm();
 
@@ -61,7 +63,12 @@ final class Track {
         } else {
             long step = sample.time() - newest.time();
             long waited = newest.isLive() && sample.isLive() ? sample.heard() - newest.heard() : 0;
-            rhythm.pause(waited / 2 > Math.max(step, LEAST_WAIT_MS) ? waited : step); // its clock may stand still or crawl
+            rhythm.pause(waited / 2 > Math.max(step, LEAST_WAIT_MS) ? waited : step, sample.time()); // its clock may crawl
+        }
+        if (!sample.lags()) {
+            uploadEnds = Now.LONG_AGO;
+        } else if (newest == null || !newest.lags() || sample.arrived() - newest.arrived() > Sample.SETTLE_MS) {
+            uploadEnds = sample.arrived() + UPLOAD_MS; // only once: a clock that is a little behind lags for ever
         }
         newest = sample;
         trend.take(sample);
@@ -75,21 +82,27 @@ final class Track {
 
     /** What it has learned, and what the {@code for} of its rules adds. */
     SilenceLimit silence() {
-        return owner.silence(rhythm).under(new SilenceLimit.Terms(0, rules.shortestForMs()));
+        return owner.silence(rhythm).under(rules.learning(owner.sensor.sets));
     }
 
     /** Its limit at present, which a rule {@code silent} may set. */
     SilenceLimit silence(Now now) {
-        SilenceLimit learned = silence();
-        long set = settingRules(now).mapToLong(rule -> rule.forMs() > 0 ? rule.forMs() : learned.millis()).min().orElse(0);
-        return learned.under(new SilenceLimit.Terms(set, rules.shortestForMs()));
+        return owner.silence(rhythm).under(rules.terms(settingSets(), now.wall()));
     }
 
-    /** The rules by which the owner has set the limit. One about the whole sensor does not excuse a single column that stops. */
-    Stream<Rule> settingRules(Now now) {
-        boolean isWhole = !isPartial();
-        return owner.sensor.sets.stream().filter(set -> set == rules || isWhole && set.quantity().equals(Rule.ANY))
-                .flatMap(set -> set.onSilence().stream()).filter(rule -> rule.setsSilenceLimit(rules.onValues(), now.wall()));
+    /** A rule about the silence of the whole sensor does not excuse a single column that stops. */
+    List<RuleSet> settingSets() {
+        return isPartial() ? List.of(rules) : owner.sensor.sets;
+    }
+
+    /** For how long a value stands if no other comes. */
+    long standsMs(Now now) {
+        return owner.silence(rhythm).under(rules.terms(owner.sensor.sets, now.wall())).millis();
+    }
+
+    /** The steady time until which newer readings may be just behind the newest. */
+    long settlesAt() {
+        return Math.max(newest.countsFrom(), uploadEnds);
     }
 
     /** Whether the sensor has gone on without this column. */
@@ -98,18 +111,18 @@ final class Track {
     }
 
     /** Null if nothing is going on under that rule. */
-    Streak streak(Rule rule) {
-        for (Streak streak : streaks) {
-            if (streak.rule.text().equals(rule.text())) {
-                return streak;
+    Judge judge(Rule rule) {
+        for (Judge judge : judges) {
+            if (judge.rule.text().equals(rule.text())) {
+                return judge;
             }
         }
         return null;
     }
 
     /** Whether that value begins something under that rule. */
-    boolean needsStreak(Rule rule, double value) {
-        return (!(rule.condition() instanceof Condition.Limits limits) || limits.isBad(value)) && streak(rule) == null;
+    boolean needsJudge(Rule rule, double value) {
+        return (!(rule.condition() instanceof Condition.Limits limits) || limits.isBad(value)) && judge(rule) == null;
     }
 
     /** Its sensor's name, and what tells it from that sensor's other probes. */

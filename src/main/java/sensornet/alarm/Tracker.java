@@ -25,11 +25,11 @@ import sensornet.internal.series.SilenceLimit;
 /** Follows the readings of the sensors that rules name. Every member does, so that each can take over at once. */
 final class Tracker {
     /** Bounds memory when many rules meet many bad sensors. */
-    static final int MAX_STREAKS = 50_000;
+    static final int MAX_JUDGES = 50_000;
 
     private static final int MAX_ARRIVALS = 20_000;
     /** So many rows are read to learn silence limits: in one step, of all sensors together, and of each at least. */
-    private static final long LEARNED_A_STEP = 70_000;
+    private static final long LEARNED_A_STEP = Rhythm.MOST_ROWS;
     private static final long ALL_LEARNED = 2_000_000;
     private static final long LEAST_LEARNED = 1_000;
     private static final long TROUBLE_MS = Spans.HOUR;
@@ -50,7 +50,7 @@ final class Tracker {
     private final Map<Track, Long> unlearned = new LinkedHashMap<>();
     private List<Rule> rules = List.of();
     private long namesVersion;
-    private int streaks;
+    private int judges;
     private String trouble;
     private long troubleEnds = Now.LONG_AGO;
     /** Rows from the files count as having arrived then: only after a start may newer ones be just behind them. */
@@ -107,7 +107,7 @@ final class Tracker {
         byName.clear();
         unwatched.clear();
         sharedSets.clear();
-        streaks = 0;
+        judges = 0;
         for (String id : ids) {
             WatchedId known = before.get(id);
             WatchedSensor was = known == null ? null : known.sensor;
@@ -157,7 +157,8 @@ final class Tracker {
                 unwatched.add(id);
                 return null;
             }
-            byName.put(name, new WatchedSensor(name, sharedSets.computeIfAbsent(own, this::byQuantity)));
+            byName.put(name, new WatchedSensor(name,
+                    sharedSets.computeIfAbsent(own, chosen -> RuleSet.byQuantity(chosen.stream().mapToObj(rules::get)))));
         }
         WatchedId watched = known != null ? known : new WatchedId(id, arrivals(id));
         watched.sensor = byName.get(name);
@@ -178,12 +179,6 @@ final class Tracker {
         return known;
     }
 
-    private List<RuleSet> byQuantity(BitSet chosen) {
-        return chosen.stream().mapToObj(rules::get)
-                .collect(Collectors.groupingBy(Rule::quantity, LinkedHashMap::new, Collectors.toList())).values().stream()
-                .map(RuleSet::of).toList();
-    }
-
     /** @param upTo the record is read up to this number */
     private void equip(WatchedId id, long upTo, int depth, Now now) {
         List<Track> known = List.copyOf(id.tracks);
@@ -194,15 +189,15 @@ final class Tracker {
             id.cover(rows.stream().flatMap(row -> names.quantities(row).stream()).collect(Collectors.toSet()), names);
         }
         for (Track track : id.tracks) {
-            track.streaks.removeIf(streak -> !track.rules.onValues().contains(streak.rule));
-            streaks += track.streaks.size();
+            track.judges.removeIf(judge -> !track.rules.onValues().contains(judge.rule));
+            judges += track.judges.size();
             if (!known.contains(track)) {
                 fill(track, rows.stream().filter(row -> row.sequence() <= upTo).toList(), now);
             }
             for (Rule rule : track.newest == null ? List.<Rule>of() : track.rules.onValues()) {
                 boolean wasBadLately = track.doubts.due() != Long.MAX_VALUE
                         && track.doubts.to() > track.newest.time() - BadShare.WINDOWS * rule.forMs();
-                if (!isFull() && (track.needsStreak(rule, track.newest.value()) || wasBadLately && track.streak(rule) == null)) {
+                if (!isFull() && (track.needsJudge(rule, track.newest.value()) || wasBadLately && track.judge(rule) == null)) {
                     put(track, replay(track, rule, Long.MAX_VALUE, now));
                 }
             }
@@ -276,7 +271,7 @@ final class Tracker {
             doubt(track, sample, reading.origin().isEmpty());
             // A device may report its battery now, and then hand in the temperatures of the last hour.
             if (arrival.isPresent() || (track.newest == null ? id.heard - heard < Spans.DAY : time > track.newest.time())) {
-                next = Math.min(next, take(track, sample, isCatchingUp && id.foundAfter != Now.LONG_AGO));
+                next = Math.min(next, take(track, sample, isCatchingUp && id.foundAfter != Now.LONG_AGO, now));
             }
             next = Math.min(next, track.doubts.due());
         }
@@ -289,20 +284,22 @@ final class Tracker {
                 && id.tracks.stream().allMatch(track -> track.newest == null || reading.millis() > track.newest.time());
     }
 
-    /** Streaks judge only rows that come one by one and in order. The others are judged from the record, once they have all come. */
+    /** A row in order only extends what the judges have found. After any other, they read the record again once all have come. */
     private static void doubt(Track track, Sample sample, boolean followsSkip) {
+        long known = track.newest == null ? sample.time() : track.newest.time();
         if (followsSkip && !track.rules.onValues().isEmpty()) {
-            track.streaks.forEach(Streak::skipped);
-            long known = track.newest == null ? sample.time() : track.newest.time();
+            track.judges.forEach(Judge::doubt);
             track.doubts.add(track.newest != null && known <= sample.time() ? known : sample.time() - SKIPPED_MS,
                     Math.max(known, sample.time()), sample.arrived(), 2 * Sample.SETTLE_MS);
-        } else if (!Double.isNaN(sample.value()) && (track.rush.take(sample) || !sample.isLive())
-                && (!track.rules.isCalm(sample.value()) || track.doubts.due() != Long.MAX_VALUE)) {
+        } else if (!Double.isNaN(sample.value()) && (sample.time() < known || !sample.isLive())
+                && (!track.rules.isCalm(sample.value()) || !track.judges.isEmpty() || track.doubts.due() != Long.MAX_VALUE)) {
+            track.judges.stream().filter(judge -> sample.time() < known).forEach(Judge::doubt);
             track.doubts.add(sample.time(), sample.time(), sample.arrived(), Sample.SETTLE_MS);
         }
     }
 
-    private long take(Track track, Sample sample, boolean isCatchingUp) {
+    private long take(Track track, Sample sample, boolean isCatchingUp, Now now) {
+        long standsMs = track.judges.isEmpty() ? Long.MAX_VALUE : track.standsMs(now);
         track.note(sample);
         if (Double.isNaN(sample.value())) {
             return sample.arrived() + track.rules.leastSilenceMs();
@@ -312,40 +309,40 @@ final class Tracker {
         track.isAwaited = false;
         if (!track.rules.isCalm(sample.value())) {
             for (Rule rule : track.rules.onValues()) {
-                if (streaks < MAX_STREAKS && track.needsStreak(rule, sample.value())) {
-                    put(track, new Streak(rule));
+                if (judges < MAX_JUDGES && track.needsJudge(rule, sample.value())) {
+                    put(track, new Judge(rule, now));
                 }
             }
         }
-        for (int i = 0; i < track.streaks.size(); i++) {
-            Streak streak = track.streaks.get(i);
-            Excursion ended = streak.take(sample);
+        for (int i = 0; i < track.judges.size(); i++) {
+            Judge judge = track.judges.get(i);
+            Excursion ended = judge.take(sample, standsMs);
             if (ended != null) { // it may have been too brief for a step, or held back, or the watcher may have just died
                 track.doubts.add(Math.min(ended.first().time(), sample.time()), sample.time(), sample.arrived(),
                         sample.isLive() ? 0 : Sample.SETTLE_MS);
             }
-            next = Math.min(next, streak.nextDecision());
+            next = Math.min(next, judge.nextDecision());
         }
         tidy(track);
         return next;
     }
 
-    Streak replay(Track track, Rule rule, long alarmFrom, Now now) {
-        return orElse(() -> lookback.streak(track, rule, alarmFrom), () -> Streak.of(rule, track.newest), now);
+    Judge replay(Track track, Rule rule, long alarmFrom, Now now) {
+        return orElse(() -> lookback.judge(track, rule, alarmFrom, now), () -> Lookback.judgeNewest(track, rule, now), now);
     }
 
     /** In place of the one that the track has for that rule. */
-    Streak put(Track track, Streak streak) {
-        streaks += track.streaks.remove(track.streak(streak.rule)) ? 0 : 1;
-        track.streaks.add(streak);
-        return streak;
+    Judge put(Track track, Judge judge) {
+        judges += track.judges.remove(track.judge(judge.rule)) ? 0 : 1;
+        track.judges.add(judge);
+        return judge;
     }
 
     void tidy(Track track) {
-        if (!track.streaks.isEmpty()) {
-            streaks -= track.streaks.size();
-            track.streaks.removeIf(Streak::isIdle);
-            streaks += track.streaks.size();
+        if (!track.judges.isEmpty()) {
+            judges -= track.judges.size();
+            track.judges.removeIf(Judge::isIdle);
+            judges += track.judges.size();
         }
     }
 
@@ -380,11 +377,11 @@ final class Tracker {
         WatchedId watched = byId.get(id);
         return watched == null ? which.applyAsLong(new WatchedId(id, arrivals(id)).silence(rhythm)) : watched.sensor.sets.stream()
                 .flatMapToLong(set -> LongStream.concat(set.onSilence().stream().mapToLong(Rule::forMs),
-                        LongStream.of(which.applyAsLong(watched.silence(rhythm).under(new SilenceLimit.Terms(0, set.shortestForMs()))))))
+                        LongStream.of(which.applyAsLong(watched.silence(rhythm).under(set.learning(watched.sensor.sets))))))
                 .max().orElseThrow();
     }
 
     boolean isFull() {
-        return streaks >= MAX_STREAKS;
+        return judges >= MAX_JUDGES;
     }
 }

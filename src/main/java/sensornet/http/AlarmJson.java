@@ -43,6 +43,8 @@ final class AlarmJson {
         board.unwatched().forEach(json::value);
         json.endArray().name("silence_limits").beginObject();
         board.silenceLimits().forEach((id, ms) -> json.member(id, (ms + 999) / 1000));
+        json.endObject().name("names").beginObject();
+        board.names().forEach(json::member);
         json.endObject().name("retired").beginArray();
         board.retired().forEach(json::value);
         json.endArray().name("channels").beginArray();

@@ -59,4 +59,9 @@ public interface AlarmService {
     default List<RuleSuggestion> suggest(String sensor, TemperatureScale scale) throws RuleException {
         throw new RuleException("this peer suggests no rules: ask another");
     }
+
+    /** No API. In milliseconds, as it was some seconds ago at most; 0 if that sensor is not watched. It does not block. */
+    default long silenceLimit(String id) {
+        return 0;
+    }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.Note;
@@ -51,6 +52,7 @@ final class HistoryHandler implements HttpHandler {
     private final SensorHistory history;
     private final HistoryQuestions questions;
     private final Supplier<Catalog> catalog;
+    private final ToLongFunction<String> silenceLimits;
 
     private record Wanted(List<String> sensors, Set<String> quantities, Long from, long to, int points, boolean about) {
         static Wanted of(HttpExchange exchange) throws Query.Refused {
@@ -72,7 +74,8 @@ final class HistoryHandler implements HttpHandler {
         }
     }
 
-    HistoryHandler(SensorHistory history, HistoryQuestions questions, Supplier<Catalog> catalog) {
+    HistoryHandler(SensorHistory history, HistoryQuestions questions, Supplier<Catalog> catalog, ToLongFunction<String> silenceLimits) {
+        this.silenceLimits = silenceLimits;
         this.catalog = catalog;
         this.history = history;
         this.questions = questions;
@@ -101,7 +104,8 @@ final class HistoryHandler implements HttpHandler {
                         .forEach((quantity, parts) -> {
                             line(json.name(quantity).beginObject(), parts);
                             if (wanted.about) {
-                                about(json, ColumnMeaning.of(quantity), parts, (wanted.to - from) / (double) wanted.points);
+                                about(json, ColumnMeaning.of(quantity), parts, (wanted.to - from) / (double) wanted.points,
+                                        silenceLimits.applyAsLong(sensor));
                             }
                             json.endObject();
                         });
@@ -162,7 +166,7 @@ final class HistoryHandler implements HttpHandler {
         }
     }
 
-    private static void about(JsonWriter json, ColumnMeaning meaning, Consumer<SensorHistory.Sink> parts, double partMs) {
+    private static void about(JsonWriter json, ColumnMeaning meaning, Consumer<SensorHistory.Sink> parts, double partMs, long limitMs) {
         KindEvidence evidence = new KindEvidence(meaning);
         LongStream.Builder counts = LongStream.builder();
         parts.accept((time, count, mean, least, greatest) -> {
@@ -173,7 +177,8 @@ final class HistoryHandler implements HttpHandler {
         });
         MeaningJson.one(json.name("about"), meaning, evidence.kind());
         json.name("gaps").beginArray();
-        Gaps.inParts(counts.build().toArray(), partMs).forEach(gap -> json.beginArray().value(gap.first()).value(gap.end()).endArray());
+        Gaps.inParts(counts.build().toArray(), partMs, limitMs)
+                .forEach(gap -> json.beginArray().value(gap.first()).value(gap.end()).endArray());
         json.endArray();
     }
 }

@@ -23,9 +23,9 @@ final class OutageParts implements SensorHistory.Sink {
     }
 
     /** Passes on the parts with values, and the first empty part of each outage between them. */
-    void passTo(SensorHistory.Sink sink) {
+    void passTo(SensorHistory.Sink sink, long limitMs) {
         double partMs = parts.size() < 2 ? 0 : parts.get(1).time() - parts.get(0).time();
-        Set<Integer> breaks = Gaps.inParts(parts.stream().mapToLong(Part::count).toArray(), partMs).stream()
+        Set<Integer> breaks = Gaps.inParts(parts.stream().mapToLong(Part::count).toArray(), partMs, limitMs).stream()
                 .filter(gap -> gap.first() > 0 && gap.end() < parts.size()).map(Gaps.Hole::first).collect(Collectors.toSet());
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);

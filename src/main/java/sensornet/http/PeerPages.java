@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.LiveCatalog;
@@ -98,9 +99,10 @@ public final class PeerPages {
         }
         front.serve("/readings", new ReadingsHandler(sources.feed(), history, sensors, () -> status.snapshot().isInView(), System::nanoTime));
         HistoryQuestions questions = new HistoryQuestions();
-        front.serve("/query", new QueryHandler(history, questions, sources.catalog()));
+        ToLongFunction<String> silenceLimits = alarms == null ? id -> 0 : alarms::silenceLimit;
+        front.serve("/query", new QueryHandler(history, questions, sources.catalog(), silenceLimits));
         front.serve("/series", new SeriesHandler(sources.directory(), sources.history()::mask, questions));
-        front.serve("/history", new HistoryHandler(history, questions, sources.catalog()));
+        front.serve("/history", new HistoryHandler(history, questions, sources.catalog(), silenceLimits));
     }
 
     /** No API. The list goes on with the paths that need the logbook, which {@link Sources} lacks. */

@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import sensornet.catalog.Catalog;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.json.JsonWriter;
@@ -32,8 +33,10 @@ final class QueryHandler implements HttpHandler {
     private final SensorHistory history;
     private final HistoryQuestions questions;
     private final Supplier<Catalog> catalog;
+    private final ToLongFunction<String> silenceLimits;
 
-    QueryHandler(SensorHistory history, HistoryQuestions questions, Supplier<Catalog> catalog) {
+    QueryHandler(SensorHistory history, HistoryQuestions questions, Supplier<Catalog> catalog, ToLongFunction<String> silenceLimits) {
+        this.silenceLimits = silenceLimits;
         this.catalog = catalog;
         this.history = history;
         this.questions = questions;
@@ -76,7 +79,7 @@ final class QueryHandler implements HttpHandler {
         OutageParts parts = new OutageParts();
         SensorTimeline timeline = SensorTimeline.of(catalog.get(), history, () -> { });
         history.ask(question, timeline.sensor(question.sensor()).selection(), WAIT_MS, gaps ? parts : sink);
-        parts.passTo(sink);
+        parts.passTo(sink, silenceLimits.applyAsLong(question.sensor()));
     }
 
     /** Empty if it is not a number. */

@@ -33,7 +33,7 @@ final class AllowedRange {
         }
     }
 
-    private record Limit(Bound bound, Tenure tenure, Span column) {
+    private record Limit(Rule rule, Bound bound, Tenure tenure, Span column) {
         boolean isOnColumn(long time) {
             return time >= column.from() && time < column.to();
         }
@@ -52,15 +52,19 @@ final class AllowedRange {
 
     /** By their beginning. Together they cover the period. */
     private final NavigableMap<Long, Term> terms = new TreeMap<>();
+    private final List<Breaches.InForce> inForce;
     /** Nearly every question is about the same term as the one before. */
     private Term last;
 
     /** @param service outside it the sensor has no readings, so no limit begins or ends there */
     AllowedRange(List<PastRules.Limit> rules, List<Span> service, ReportPeriod period) {
         List<Limit> limits = rules.stream()
-                .flatMap(each -> Bound.of(each.rule()).map(bound -> new Limit(bound, each.tenure(), each.column())))
+                .flatMap(each -> Bound.of(each.rule()).map(bound -> new Limit(each.rule(), bound, each.tenure(), each.column())))
                 .sorted(Comparator.comparingLong(limit -> limit.tenure.from())).toList();
         List<Limit> first = first(limits);
+        inForce = limits.stream().map(each -> new Breaches.InForce(each.rule,
+                Math.max(each.column.from(), first.contains(each) ? Long.MIN_VALUE : each.tenure.from()),
+                Math.min(each.column.to(), each.tenure.to()))).distinct().toList();
         long firstSet = first.isEmpty() ? Long.MIN_VALUE : first.get(0).tenure.from();
         NavigableMap<Long, String> changes = new TreeMap<>();
         service.forEach(span -> changes.put(span.from(), ""));
@@ -103,6 +107,10 @@ final class AllowedRange {
 
     private static List<Bound> inOrder(Stream<Bound> bounds) {
         return bounds.distinct().sorted(Comparator.comparing(Bound::isUpper).thenComparingDouble(Bound::value)).toList();
+    }
+
+    List<Breaches.InForce> rules() {
+        return inForce;
     }
 
     List<Term> terms() {

@@ -1,9 +1,11 @@
 package sensornet.report;
 
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
 import sensornet.export.table.CellText;
 import sensornet.export.table.Exclusions;
 import sensornet.export.table.NamedSensor;
@@ -16,6 +18,7 @@ import sensornet.internal.series.Gaps;
 import sensornet.internal.series.HeldValues;
 import sensornet.internal.series.HeldValues.Held;
 import sensornet.internal.series.KindEvidence;
+import sensornet.internal.series.SilenceLimit;
 import sensornet.query.Selection.Span;
 import sensornet.report.Excursions.Ending;
 
@@ -33,6 +36,7 @@ final class QuantitySummary {
     private final Envelope envelope;
     private final Excursions excursions;
     private final HeldValues held;
+    private final Breaches breaches;
     private final KindEvidence evidence;
     /** By id: another meter has another level. */
     private final Map<String, CounterGrowth> counters = new HashMap<>();
@@ -51,10 +55,12 @@ final class QuantitySummary {
     private double excludedMin = Double.POSITIVE_INFINITY;
     private double excludedMax = Double.NEGATIVE_INFINITY;
 
-    QuantitySummary(NamedSensor sensor, String quantity, ReportPeriod period, AllowedRange range, int mostExcursions) {
+    QuantitySummary(NamedSensor sensor, String quantity, ReportPeriod period, AllowedRange range, int mostExcursions) throws IOException {
         this.sensor = sensor;
         meaning = ColumnMeaning.of(quantity);
-        held = new HeldValues(meaning, this::hold);
+        LongFunction<SilenceLimit.Terms> terms = sensor.life().rules().silence(quantity, period.to());
+        held = new HeldValues(meaning, terms, this::hold);
+        breaches = new Breaches(range.rules(), terms, period);
         evidence = new KindEvidence(meaning);
         open = AT_REST.contains(states().one()) ? 0 : 1;
         this.period = period;
@@ -75,11 +81,19 @@ final class QuantitySummary {
                 .mapToLong(span -> Math.min(to, span.to()) - Math.max(from, span.from())).sum());
     }
 
-    /** Readings around the period are needed too: they tell the value at its beginning, and the sensor's pace. */
+    /**
+     * Readings around the period are needed too: they tell the value at its beginning, and the sensor's pace.
+     *
+     * @param value NaN if the reading lacks this quantity
+     */
     void add(String id, long time, double value) {
         held.add(time, value);
+        if (Double.isNaN(value)) {
+            return;
+        }
         readingsAfter += time >= period.to() ? 1 : 0;
         boolean isExcluded = excludedReadings.contains(time);
+        breaches.add(id, time, value, isExcluded);
         CounterGrowth counter = counters.computeIfAbsent(id, same -> new CounterGrowth());
         double grown = counter.next(time, value);
         boolean opens = value == open && !wasOpen;
@@ -120,6 +134,9 @@ final class QuantitySummary {
 
     void finish(long now) {
         held.finish(now);
+        if (breaches.finish(isComplete() ? period.to() : now) && total.outOfRangeMs() > 0) {
+            total.breakRule();
+        }
         excursions.end(period.to(), Ending.PERIOD_OVER);
     }
 

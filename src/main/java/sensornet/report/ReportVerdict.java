@@ -11,7 +11,7 @@ import sensornet.internal.quantity.ValueKind;
  * A report in one sentence. It never calls a sensor good that was not measured or had no limits.
  *
  * @param sentence as HTML
- * @param isBad whether a measured value was out of range
+ * @param isBad whether a measured value was out of range for as long as its rule needs
  */
 record ReportVerdict(String sentence, boolean isBad) {
     private static final int MOST_NAMED = 2;
@@ -21,15 +21,14 @@ record ReportVerdict(String sentence, boolean isBad) {
         Predicate<QuantitySummary> isOut = each -> each.excursions().count() > 0;
         List<String> judged = names(measured, each -> each.range().hasLimits() && each.total().countedMs() > 0);
         List<String> limited = names(measured, each -> each.range().hasLimits());
-        // A door with a rule opens every day, and must not bury a thaw in hundreds of excursions.
+        // A door with a rule opens every day, and so does a freezer. Neither must bury a thaw in hundreds of excursions.
         Map<Boolean, List<QuantitySummary>> byIsState = measured.stream().filter(isOut)
                 .collect(Collectors.partitioningBy(each -> each.kind() == ValueKind.STATE));
-        List<QuantitySummary> bad = byIsState.get(false);
-        List<String> out = names(bad, isOut);
+        List<String> out = names(byIsState.get(false), each -> each.total().hasBrokenRule());
         List<String> parts = new ArrayList<>();
-        add(parts, out, (out.size() == 1 ? "was" : "were") + " out of range, with "
-                + ReportText.count(bad.stream().mapToLong(each -> each.excursions().count()).sum(), "excursion") + " and "
-                + ReportText.minutes(bad.stream().mapToLong(each -> each.total().outOfRangeMs()).sum()) + " minutes in all");
+        addOutOfRange(parts, byIsState.get(false).stream().filter(each -> out.contains(each.sensor().name())).toList(), "");
+        addOutOfRange(parts, byIsState.get(false).stream().filter(each -> !out.contains(each.sensor().name())).toList(),
+                ", but never for long enough to break a rule");
         add(parts, names(byIsState.get(true), isOut), "spent "
                 + ReportText.minutes(byIsState.get(true).stream().mapToLong(each -> each.total().outOfRangeMs()).sum())
                 + " minutes in a state that a rule watches");
@@ -45,6 +44,13 @@ record ReportVerdict(String sentence, boolean isBad) {
                 && each.range().terms().stream().anyMatch(term -> term.bounds().isEmpty())), "had no limits for a time");
         add(parts, names(devices, isOut), "had a battery or signal beyond its limit");
         return new ReportVerdict(String.join("; ", parts) + ".", !out.isEmpty());
+    }
+
+    private static void addOutOfRange(List<String> parts, List<QuantitySummary> bad, String remark) {
+        List<String> names = names(bad, any -> true);
+        add(parts, names, (names.size() == 1 ? "was" : "were") + " out of range, with "
+                + ReportText.count(bad.stream().mapToLong(each -> each.excursions().count()).sum(), "excursion") + " and "
+                + ReportText.minutes(bad.stream().mapToLong(each -> each.total().outOfRangeMs()).sum()) + " minutes in all" + remark);
     }
 
     private static List<String> names(List<QuantitySummary> all, Predicate<QuantitySummary> which) {

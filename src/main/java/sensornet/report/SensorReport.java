@@ -116,9 +116,7 @@ public final class SensorReport {
         SensorRows rows = record.rowsAround(sensor, period.from(), period.to());
         for (; !rows.isDone() && (rows.time() < period.to() || !summaries.stream().allMatch(QuantitySummary::isComplete)); rows.advance()) {
             for (int q = 0; q < summaries.size(); q++) {
-                if (!Double.isNaN(rows.value(q))) {
-                    summaries.get(q).add(rows.id(), rows.time(), rows.value(q));
-                }
+                summaries.get(q).add(rows.id(), rows.time(), rows.value(q));
             }
         }
         summaries.forEach(summary -> summary.finish(source.now()));

@@ -152,9 +152,9 @@ class AcknowledgedAlarmTest extends FreezerScenario {
 
     @Test
     void aThawIsNotBornAcknowledgedWhileFlappingHoldsTheAllClearBack() throws RuleException {
-        g.run(9 * MINUTE);
+        g.run(7 * MINUTE);
         goesTo(-20, "cleared");
-        g.run(MINUTE);
+        g.run(3 * MINUTE);
         goesTo(-14, "raised");
         acknowledge();
         goesTo(-20);

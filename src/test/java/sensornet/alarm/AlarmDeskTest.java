@@ -99,8 +99,8 @@ class AlarmDeskTest {
         assertEquals(RuleTrial.OPEN, trial("s above 8").get(2).until());
         assertEquals(List.of(day + 75 * MINUTE), trial("s above 8 during 04:15-05:00 UTC").stream().map(RuleTrial.Ring::rang).toList());
         assertEquals(List.of(new RuleTrial.Ring("s", day + 119 * MINUTE, day + 179 * MINUTE, BEGIN, Double.NaN)), trial("s silent for 1h"));
-        assertEquals(List.of(day + 55 * MINUTE, day + 130 * MINUTE),
-                trial("s unchanged for 40m").stream().map(RuleTrial.Ring::rang).toList());
+        assertEquals(List.of(day + 55 * MINUTE), trial("s unchanged for 40m").stream().map(RuleTrial.Ring::rang).toList(),
+                "its last value stands for three minutes, and then it is silent");
     }
 
     @ParameterizedTest

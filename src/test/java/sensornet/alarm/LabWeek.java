@@ -7,6 +7,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,9 @@ final class LabWeek {
 
     private enum Habit { STEADY, ON_CHANGE, BURSTY, BATCHING }
 
-    private enum Mishap { NONE, DOOR, THAW, WORSENS, HOVERS, DIES, PROBE_DIES, RETURNS_WARM, LAST_GASP, BUFFERS, BUFFERS_NEWEST_FIRST }
+    private enum Mishap {
+        NONE, DOOR, DEFROST, THAW, WORSENS, HOVERS, DIES, PROBE_DIES, RETURNS_WARM, LAST_GASP, BUFFERS, BUFFERS_NEWEST_FIRST
+    }
 
     private final class Freezer {
         private final Habit habit;
@@ -33,16 +36,20 @@ final class LabWeek {
         private long length;
         private double last;
         private int count;
+        private boolean wasLost;
+        private long lastSent;
 
         Freezer(Habit habit) {
             this.habit = habit;
             course = new WeekJudge.Course(habit.name().toLowerCase(Locale.ROOT), HOSTS.get(random.nextInt(HOSTS.size())),
-                    habit == Habit.STEADY ? MINUTE : 10 * MINUTE, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+                    habit == Habit.STEADY ? MINUTE : 10 * MINUTE, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
+                    new HashMap<>());
         }
 
         private double temperature(long into) {
             return into < 0 || into >= length ? -20 : switch (mishap) {
                 case DOOR -> into < 2 * MINUTE ? -10 : -20;
+                case DEFROST -> into < 8 * MINUTE ? -8 : -20;
                 case THAW -> -5;
                 case WORSENS -> into < length / 2 ? -14 : 20;
                 case HOVERS -> count % 10 == 0 ? -15.1 : -5;
@@ -53,6 +60,7 @@ final class LabWeek {
         }
 
         void tick(long now) {
+            noteLimit(now);
             long into = now - begins;
             Mishap present = into >= 0 && into < length ? mishap : Mishap.NONE;
             double value = temperature(into);
@@ -64,6 +72,9 @@ final class LabWeek {
             };
             if (!measures || present == Mishap.DIES || present == Mishap.RETURNS_WARM && into < length / 2
                     || present == Mishap.LAST_GASP && (into - length / 2 < 0 || into - length / 2 >= course.period())) {
+                return;
+            }
+            if (habit != Habit.BATCHING && isLost(now)) {
                 return;
             }
             if (present == Mishap.PROBE_DIES) {
@@ -78,6 +89,22 @@ final class LabWeek {
                         && (habit != Habit.BATCHING || buffer.size() >= 5)) {
                     upload(now);
                 }
+            }
+        }
+
+        /** The radios lose packets, often several in a row, but not for so long that it would be an outage. */
+        private boolean isLost(long now) {
+            wasLost = habit != Habit.ON_CHANGE && now - lastSent < 11 * MINUTE
+                    && random.nextInt(10) < (wasLost ? 6 : 1);
+            lastSent = wasLost ? lastSent : now;
+            return wasLost;
+        }
+
+        /** Notes the silence limit that the group shows when this one has missed its first readings. */
+        private void noteLimit(long now) {
+            long last = course.rows().isEmpty() ? now : course.rows().get(course.rows().size() - 1).arrived();
+            if (now - last > 2 * course.period() && !course.limits().containsKey(last) && g.member("a") != null) {
+                course.limits().put(last, g.board("a").silenceLimits().getOrDefault(course.sensor(), 0L));
             }
         }
 
@@ -101,7 +128,7 @@ final class LabWeek {
     private final List<Freezer> freezers;
     private final Set<String> keys = new HashSet<>();
 
-    /** @param isHealthy only doors are opened, hosts rebooted and sensors renamed */
+    /** @param isHealthy only packets are lost, doors opened, coils defrosted, hosts rebooted and sensors renamed */
     LabWeek(long seed, boolean isHealthy) throws RuleException {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
         freezers = Arrays.stream(Habit.values()).map(Freezer::new).toList();
@@ -112,7 +139,7 @@ final class LabWeek {
         for (int shift = 0; shift < SHIFTS; shift++) {
             long end = now() + SHIFT;
             for (Freezer freezer : freezers) {
-                freezer.mishap = Mishap.values()[random.nextInt(isHealthy ? 2 : Mishap.values().length)];
+                freezer.mishap = Mishap.values()[random.nextInt(isHealthy ? 3 : Mishap.values().length)];
                 freezer.begins = now() + upTo(HOUR);
                 freezer.length = HOUR + upTo(2 * HOUR);
             }

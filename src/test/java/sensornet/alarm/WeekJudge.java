@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Says from what really happened which messages must come and which must not: the promises A5 to A8 of docs/guarantees.md, for the one
@@ -39,8 +40,15 @@ final class WeekJudge {
         }
     }
 
-    /** @param period the longest that it pauses while it is healthy */
-    record Course(String sensor, String host, long period, List<Measured> rows, List<Long> acks, List<Interval> snoozes) {
+    /**
+     * @param period how often it reports
+     * @param limits the silence limit that was shown after the row that arrived at that time
+     */
+    record Course(String sensor, String host, long period, List<Measured> rows, List<Long> acks, List<Interval> snoozes,
+                  Map<Long, Long> limits) {
+        long limit(long after) {
+            return Math.max(Math.max(FOR, 3 * period), limits.getOrDefault(after, 0L));
+        }
     }
 
     final List<Heard> heard = new ArrayList<>();
@@ -85,7 +93,8 @@ final class WeekJudge {
     private void silences(Course course) {
         for (int i = 1; i < course.rows().size(); i++) {
             long last = course.rows().get(i - 1).arrived();
-            long due = last + 3 * course.period();
+            long due = last + course.limit(last);
+            check("A6: the limit is too long", course, last, course.limit(last) <= Math.min(4 * 60 * 60_000, 60 * course.period()));
             if (course.rows().get(i).arrived() > due + SLACK && !isSnoozed(course, due)) {
                 String fault = "A6: a silence until " + Instant.ofEpochMilli(course.rows().get(i).arrived()) + " is not told";
                 check(fault, course, last, heard.stream().anyMatch(one -> one.rings() && !one.isOfRule()
@@ -97,7 +106,7 @@ final class WeekJudge {
 
     private void justify(Course course, List<Measured> rows, List<Heard> own, Heard one) {
         Measured newest = newest(rows, one.time());
-        boolean isAlive = one.time() - newest.arrived() <= 3 * course.period();
+        boolean isAlive = one.time() - newest.arrived() <= course.limit(newest.arrived());
         if (one.isAllClear()) {
             check("A8: not true: " + one.text(), course, one.time(), isAlive && !newest.isBad());
         } else if (!one.rings()) {
@@ -109,7 +118,7 @@ final class WeekJudge {
                     && other.time() < one.time() && other.since() == one.since() && badTime(known, end(other), one.time()) == 0
                     && course.acks().stream().noneMatch(new Interval(other.time(), one.time())::has)));
         } else {
-            check("false alarm: " + one.text(), course, one.time(), one.time() - newest.time() >= 2 * course.period());
+            check("false alarm: " + one.text(), course, one.time(), one.time() - newest.time() >= Math.max(FOR, 2 * course.period()));
         }
         check("A8: never ends: " + one.text(), course, one.time(), end(one) < Long.MAX_VALUE);
     }

@@ -12,7 +12,7 @@ class OutagePartsTest {
             outages.part(i * 60_000L, parts.charAt(i) == 'x' ? 1 : 0, 1, 1, 1);
         }
         StringBuilder passed = new StringBuilder();
-        outages.passTo((time, count, mean, min, max) -> passed.append(parts.charAt((int) time / 60_000)));
+        outages.passTo((time, count, mean, min, max) -> passed.append(parts.charAt((int) time / 60_000)), 0);
         return passed.toString();
     }
 

@@ -79,7 +79,7 @@ class SummaryFiguresTest {
             assertTrue(heading(record).contains("1 sensor out of range"), () -> heading(record));
             assertTrue(lineOf("thawed", record.run("summary", "show")).contains("out of range 3 h"), () -> record.run("summary", "show"));
             record.run("alarm", "add", "twice above -10 for 30m");
-            assertTrue(heading(record).contains("2 sensors out of range"), () -> heading(record));
+            assertTrue(heading(record).contains("1 sensor out of range"), "only a first rule judges the past");
         }
     }
 

@@ -11,9 +11,11 @@ import java.util.Optional;
 import sensornet.catalog.Catalog;
 import sensornet.feed.CommittedReading.Value;
 import sensornet.internal.past.Stint;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
+import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Extent;
-import sensornet.internal.series.Gaps;
+import sensornet.internal.series.Rhythm;
 import sensornet.internal.text.SensorPattern;
 import sensornet.internal.text.UserText;
 import sensornet.internal.timeline.SensorLife;
@@ -27,9 +29,10 @@ import sensornet.query.TimeOrderedRows;
 public record RecordView(SensorHistory history, long lastSequence, Catalog catalog, Heartbeat heartbeat) {
     /** For the rows that wait for their turn, of all sensors together. */
     private static final int MEMORY = 6 << 20;
-    /** How far around a period readings are looked for, for most sensors and for slow ones. */
+    /** How far around a period readings are looked for, for very fast sensors, for others, and for a state that has not changed. */
     private static final long NEAR_MS = 12 * 3_600_000L;
     private static final long FAR_MS = 10 * Intervals.DAY;
+    private static final long STATE_MS = 400 * Intervals.DAY;
 
     /**
      * The chosen sensors: in the order of the choice, and otherwise of their names.
@@ -139,13 +142,23 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
         return rows;
     }
 
+    /** How far before a period the readings begin that tell the silence limit, and the state of a contact that reports only changes. */
     private long lead(NamedSensor sensor, long from) throws IOException {
+        List<String> states = sensor.quantities().stream().filter(column -> ColumnMeaning.of(column).kind() == ValueKind.STATE).toList();
+        if (!states.isEmpty() && from - sensor.earliest() > FAR_MS && fewest(sensor.with(states), from - FAR_MS, from) == 0) {
+            return STATE_MS;
+        }
+        return Math.max(NEAR_MS, Math.min(FAR_MS, NEAR_MS * Rhythm.MOST_ROWS / Math.max(1, fewest(sensor, from - NEAR_MS, from))));
+    }
+
+    /** How many readings the rarest quantity has in that time. */
+    private long fewest(NamedSensor sensor, long from, long to) throws IOException {
         long[] counts = new long[sensor.quantities().size()];
-        for (SensorRows rows = rows(List.of(sensor), from - NEAR_MS, from).get(0); !rows.isDone(); rows.advance()) {
+        for (SensorRows rows = rows(List.of(sensor), from, to).get(0); !rows.isDone(); rows.advance()) {
             for (int q = 0; q < counts.length; q++) {
                 counts[q] += Double.isNaN(rows.value(q)) ? 0 : 1;
             }
         }
-        return Arrays.stream(counts).allMatch(count -> count > Gaps.NEIGHBOURS) ? NEAR_MS : FAR_MS;
+        return Arrays.stream(counts).min().orElse(0);
     }
 }

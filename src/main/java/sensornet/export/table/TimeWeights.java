@@ -2,6 +2,7 @@ package sensornet.export.table;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import sensornet.internal.quantity.ColumnMeaning;
@@ -24,11 +25,12 @@ final class TimeWeights {
     private final Deque<Stood> waiting = new ArrayDeque<>();
     private final HeldValues held;
 
-    private TimeWeights(SensorRows rows) {
+    private TimeWeights(SensorRows rows, long to) throws IOException {
         this.rows = rows;
         excludedTime = new Exclusions(rows.sensor());
         Exclusions excludedReadings = new Exclusions(rows.sensor());
-        held = new HeldValues(ColumnMeaning.of(rows.sensor().quantities().get(0)), (reading, until) -> {
+        String column = rows.sensor().quantities().get(0);
+        held = new HeldValues(ColumnMeaning.of(column), rows.sensor().life().rules().silence(column, to), (reading, until) -> {
             if (!excludedReadings.contains(reading.time())) {
                 waiting.add(new Stood(reading.time(), until, reading.mean()));
             }
@@ -42,7 +44,11 @@ final class TimeWeights {
         }
         List<NamedSensor> columns = sensors.stream().flatMap(s -> s.quantities().stream().map(quantity -> new NamedSensor(s.name(), s.ids(),
                 List.of(quantity), s.earliest(), s.latest(), s.life().notes(), s.life()))).toList();
-        return record.rows(columns, request.start(), request.end(), request.scale(), true).stream().map(TimeWeights::new).toList();
+        List<TimeWeights> all = new ArrayList<>();
+        for (SensorRows rows : record.rows(columns, request.start(), request.end(), request.scale(), true)) {
+            all.add(new TimeWeights(rows, request.end()));
+        }
+        return all;
     }
 
     /** Returns how many decimals the values have that stood in this interval. */

@@ -18,6 +18,7 @@ public final class Figures {
     private long countedMs;
     private long excludedMs;
     private long outOfRangeMs;
+    private boolean hasBrokenRule;
     private double weightedSum;
     private double kineticSum;
     private double amount;
@@ -137,6 +138,15 @@ public final class Figures {
 
     public long excludedMs() {
         return excludedMs;
+    }
+
+    public void breakRule() {
+        hasBrokenRule = true;
+    }
+
+    /** Whether it was out of range for as long as a rule needs. Known only for a whole period. */
+    public boolean hasBrokenRule() {
+        return hasBrokenRule;
     }
 
     public long outOfRangeMs() {

@@ -72,8 +72,9 @@ public final class Gaps {
      * The gaps of a line that is known only by equal parts of time, those at its two ends included.
      *
      * @param counts the readings in each part
+     * @param limitMs the silence limit of a watched sensor; else 0
      */
-    public static List<Hole> inParts(long[] counts, double partMs) {
+    public static List<Hole> inParts(long[] counts, double partMs, long limitMs) {
         int[] at = IntStream.rangeClosed(-1, counts.length).filter(i -> i < 0 || i == counts.length || counts[i] > 0).toArray();
         int filled = at.length - 2;
         long holes = IntStream.range(1, filled).filter(i -> at[i + 1] - at[i] > 1).count();
@@ -81,7 +82,9 @@ public final class Gaps {
         boolean isDense = filled > RECURRENCES && holes <= Math.max(1, filled / DENSE_RUN)
                 && Arrays.stream(counts).sum() > (long) UsualInterval.MISSED * filled;
         return IntStream.rangeClosed(0, filled).filter(i -> at[i + 1] - at[i] > 1)
-                .filter(i -> filled < 2 || isDense && (at[i + 1] - at[i] - 1) * partMs >= LEAST_MS
+                .filter(i -> filled < 2 || (at[i + 1] - at[i]) * partMs > limitMs)
+                .filter(i -> filled < 2 || limitMs > 0 && (at[i + 1] - at[i] - 1) * partMs > Math.max(limitMs, Rhythm.MOST_MS)
+                        || isDense && (at[i + 1] - at[i] - 1) * partMs >= LEAST_MS
                         || isGap(k -> (at[i + k + 1] - at[i + k]) * Math.round(partMs), Math.max(0, i - 1), Math.max(0, filled - 1 - i)))
                 .mapToObj(i -> new Hole(at[i] + 1, at[i + 1])).toList();
     }

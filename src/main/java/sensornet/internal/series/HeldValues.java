@@ -1,19 +1,18 @@
 package sensornet.internal.series;
 
 import java.util.Arrays;
+import java.util.function.LongFunction;
 import sensornet.internal.quantity.ColumnMeaning;
 
 /**
- * Decides how long each reading of a quantity stands for its value: until the next one, or for one interval if one of the {@link Gaps}
- * follows. Times are milliseconds since 1970, and must not fall.
+ * Decides how long each reading of a quantity stands for its value: until the next one, or for one interval if a gap
+ * longer than its {@link SilenceLimit} follows. Times are milliseconds since 1970, and must not fall.
  */
 public final class HeldValues {
     /** A daily reading on the longest day, with some slack. */
     private static final long MAX_HOLD_MS = 26 * 3_600_000L;
     /** A door may stay shut over the holidays, but a dead contact must show in a month's report. */
     private static final long MAX_STATE_MS = 7 * 24 * 3_600_000L;
-    /** Radio sensors repeat each message within this time. */
-    private static final long REPEAT_MS = 2_000;
     /** A power of two, above the readings on both sides. */
     private static final int RING = 256;
 
@@ -25,6 +24,8 @@ public final class HeldValues {
         private double low;
         private double high;
         private double last;
+        /** The last reading of its device that has confirmed it as a state. */
+        private long confirmed;
 
         public double last() {
             return last;
@@ -55,14 +56,20 @@ public final class HeldValues {
 
     private final Held[] ring = new Held[RING];
     private final ColumnMeaning meaning;
+    private final LongFunction<SilenceLimit.Terms> terms;
     private final Sink sink;
+    private final Rhythm rhythm = new Rhythm();
+    private final HeldState state;
     private long taken;
     private long passed;
     /** The longest of the last pauses that were no gap, and the time in shorter ones since. */
     private long interval;
     private long sinceInterval;
 
-    public HeldValues(ColumnMeaning meaning, Sink sink) {
+    /** @param terms what the sensor's rules said at each time */
+    public HeldValues(ColumnMeaning meaning, LongFunction<SilenceLimit.Terms> terms, Sink sink) {
+        this.terms = terms;
+        state = new HeldState(meaning);
         this.meaning = meaning;
         this.sink = sink;
         Arrays.setAll(ring, i -> new Held());
@@ -72,13 +79,22 @@ public final class HeldValues {
         return ring[(int) (index & RING - 1)];
     }
 
+    /** @param value NaN for a reading of the device that lacks this quantity */
     public void add(long time, double value) {
+        double confirmed = state.next(time, value);
+        if (Double.isNaN(value)) {
+            if (!Double.isNaN(confirmed) && time - at(taken - 1).confirmed <= MAX_STATE_MS) {
+                at(taken - 1).confirmed = time;
+            }
+            return;
+        }
         if (taken == 0 || at(taken - 1).time != time) {
             if (taken - passed > Gaps.NEIGHBOURS + 1) {
                 pass(at(passed + 1).time);
             }
             Held next = at(taken++);
             next.time = time;
+            next.confirmed = time;
             next.sum = 0;
             next.count = 0;
             next.low = value;
@@ -110,15 +126,19 @@ public final class HeldValues {
         long length = next - held.time;
         int before = (int) Math.min(Gaps.NEIGHBOURS, passed);
         int after = (int) Math.max(0, Math.min(Gaps.NEIGHBOURS, taken - passed - 2));
-        boolean isGap = taken == 1 || Gaps.isGap(k -> k == 0 ? length : pause(k), before, after);
-        long most = isGap ? Math.min(MAX_HOLD_MS, oneInterval(after)) : MAX_HOLD_MS;
-        if (length > most && isStateThatReportsChanges(before, after)) {
-            most = MAX_STATE_MS;
-        } else if (length > MAX_HOLD_MS) {
-            most = Math.min(most, oneInterval(after));
+        boolean missedThree = taken == 1 || Gaps.isGap(k -> k == 0 ? length : pause(k), before, after);
+        rhythm.take(held.time);
+        SilenceLimit limit = rhythm.limit().under(terms.apply(held.time));
+        boolean isGap = limit.isGap(length, missedThree);
+        long most = length;
+        if (limit.terms().setMs() > 0) {
+            most = isGap ? Math.min(limit.millis(), oneInterval(after)) : length;
+        } else if (isGap || length > MAX_HOLD_MS) {
+            most = isStateThatReportsChanges(before, after) ? MAX_STATE_MS : Math.min(MAX_HOLD_MS, oneInterval(after));
         }
-        sinceInterval += isGap ? 0 : length;
-        if (!isGap && sinceInterval >= interval) {
+        most = held.confirmed > held.time ? held.confirmed - held.time + Math.max(most, MAX_HOLD_MS) : most;
+        sinceInterval += isGap || missedThree ? 0 : length;
+        if (!isGap && !missedThree && sinceInterval >= interval) {
             interval = length;
             sinceInterval = 0;
         }
@@ -147,7 +167,7 @@ public final class HeldValues {
                 return false;
             }
             boolean isChange = Double.compare(at(i - 1).last, at(i).last) != 0;
-            if (isChange || at(i).time - counted > REPEAT_MS) {
+            if (isChange || at(i).time - counted > HeldState.REPEAT_MS) {
                 changes += isChange ? 1 : 0;
                 repeats += isChange ? 0 : 1;
                 counted = at(i).time;

@@ -15,9 +15,11 @@ public final class Rhythm {
     private static final int HOURS = 24 * DAYS;
     /** The readings of so long decide the limit. */
     public static final long MEMORY_MS = HOURS * HOUR;
+    /** Whoever has to read them from the record reads no more than these. That is a week of one in ten seconds. */
+    public static final long MOST_ROWS = 70_000;
 
     /** Learning ends at this time, or at so many proven intervals if that is longer. */
-    private static final long MOST_MS = 4 * HOUR;
+    static final long MOST_MS = 4 * HOUR;
     private static final int MOST_INTERVALS = 6;
     /** A gap that is longer than both is an outage, and never routine. */
     private static final long LONGEST_ROUTINE_MS = HOUR / 2;
@@ -35,8 +37,8 @@ public final class Rhythm {
     private long paceMs;
     private long pacePauses;
 
-    /** Outages do not count, so that a sensor which comes back still knows its link. */
-    private long age;
+    /** The hours of the clock that it has lived through. Outages do not count, so that a sensor which comes back still knows its link. */
+    private long hour;
     /** A ring with the longest routine gap of each hour; null until there is one, as for most wired sensors. */
     private int[] longest;
     /** Negative if it has to be worked out again. */
@@ -45,13 +47,13 @@ public final class Rhythm {
     /** Takes the time of the next reading. One that is not later than the last teaches nothing. */
     public void take(long time) {
         if (previous != Long.MIN_VALUE) {
-            pause(time - previous);
+            pause(time - previous, time);
         }
         previous = time;
     }
 
     /** Takes the time between two readings, for a caller that knows it better than their timestamps do. */
-    public void pause(long length) {
+    public void pause(long length, long end) {
         if (length <= 0) {
             return;
         }
@@ -60,7 +62,8 @@ public final class Rhythm {
         prove(usual, length);
         if (length <= Math.max(LONGEST_ROUTINE_MS, LONGEST_ROUTINE_INTERVALS * usual)) {
             // Twice a shorter one is within three usual intervals.
-            note(length, 2 * length > UsualInterval.quietAfter(usual) ? (int) Math.min(length, Integer.MAX_VALUE) : 0);
+            note(Math.floorDiv(end, HOUR) - Math.floorDiv(end - length, HOUR),
+                    2 * length > UsualInterval.quietAfter(usual) ? (int) Math.min(length, Integer.MAX_VALUE) : 0);
         }
     }
 
@@ -78,10 +81,9 @@ public final class Rhythm {
         }
     }
 
-    private void note(long length, int gap) {
-        long from = age / HOUR;
-        age += length;
-        long hour = age / HOUR;
+    private void note(long hours, int gap) {
+        long from = hour;
+        hour += hours;
         longest = longest == null && gap > 0 ? new int[HOURS] : longest;
         if (longest != null && (hour > from || gap > longest[slot(hour)])) {
             for (long passed = Math.max(from + 1, hour - HOURS + 1); passed <= hour; passed++) {
@@ -92,14 +94,13 @@ public final class Rhythm {
         }
     }
 
-    private static int slot(long hour) {
-        return Math.floorMod(hour, HOURS);
+    private static int slot(long of) {
+        return Math.floorMod(of, HOURS);
     }
 
     /** Twice the median of the longest gaps of the last seven days. In its first three days, a sensor's life is cut into three. */
     private long routine() {
         if (routine < 0) {
-            long hour = age / HOUR;
             int period = (int) Math.min(HOURS / DAYS, hour / LEAST_PERIODS + 1);
             int[] gaps = new int[(int) Math.max(LEAST_PERIODS, Math.min(DAYS, hour / period + 1))];
             for (int back = 0; back < gaps.length * period && back <= hour; back++) {

@@ -51,9 +51,10 @@ public record SilenceLimit(long usualMs, long missedMs, long routineMs, long mos
     /**
      * Whether a past pause was a gap.
      *
-     * @param wasNewPace whether the readings after it show that it was the first of a slower pace
+     * @param missedThree as {@link Gaps} sees it, which knows a change of pace from its first pause on
      */
-    boolean isGap(long lengthMs, boolean wasNewPace) {
-        return lengthMs > millis() && (!wasNewPace || terms.setMs() > 0 || lengthMs > mostMs);
+    boolean isGap(long lengthMs, boolean missedThree) {
+        return terms.setMs() > 0 ? lengthMs > terms.setMs()
+                : lengthMs > mostMs || missedThree && lengthMs > Math.max(routineMs, Math.min(terms.forMs(), LONG_MS));
     }
 }

@@ -15,19 +15,15 @@ import sensornet.internal.series.Figures;
 record SummaryFacts(long from, long to, List<Watched> watched, List<String> unwatched, List<AlarmRecords.PastAlarm> ended,
         FindingList findings) {
 
-    /**
-     * One quantity that a rule watches.
-     *
-     * @param toleratedMs how long its rules let it be out of range
-     */
-    record Watched(String sensor, ColumnMeaning quantity, Figures figures, long toleratedMs) {
+    /** One quantity that a rule watches. */
+    record Watched(String sensor, ColumnMeaning quantity, Figures figures) {
         boolean hasGaps() {
             return figures.withoutDataMs() > 0;
         }
 
-        /** Also without an alarm: in several short spells, in imported rows, or during a snooze. */
+        /** Also without an alarm: in imported rows, or during a snooze. */
         boolean wasOutOfRange() {
-            return figures.outOfRangeMs() > toleratedMs;
+            return figures.hasBrokenRule();
         }
     }
 }

@@ -6,13 +6,14 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import sensornet.alarm.Alarm;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.AlarmRecords.PastAlarm;
-import sensornet.alarm.Condition;
 import sensornet.alarm.Rule;
 import sensornet.export.table.NamedSensor;
 import sensornet.export.table.SensorChoice;
@@ -35,10 +36,10 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
     private static final int MAX_ALARMS = 10_000;
 
     SummaryFacts facts(FindingList findings) throws IOException {
-        Map<NamedSensor, Map<String, Long>> watched = new LinkedHashMap<>();
+        Map<NamedSensor, Set<String>> watched = new LinkedHashMap<>();
         List<String> unwatched = new ArrayList<>();
         for (NamedSensor sensor : source.record().sensors(new SensorChoice(List.of(), List.of(), true))) {
-            Map<String, Long> quantities = watchedQuantities(sensor);
+            Set<String> quantities = watchedQuantities(sensor);
             if (quantities.isEmpty()
                     && (sensor.life().isHidden(SensorTimeline.TODAY) || sensor.life().idsAt(SensorTimeline.TODAY).isEmpty())) {
                 continue;
@@ -52,34 +53,31 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         return new SummaryFacts(from, to, figures(watched), unwatched, ended(), findings);
     }
 
-    /** For each, how long its rules let it be out of range. */
-    private Map<String, Long> watchedQuantities(NamedSensor sensor) throws IOException {
+    private Set<String> watchedQuantities(NamedSensor sensor) throws IOException {
         PastRules watch = sensor.life().rules();
-        Map<String, Long> tolerated = new LinkedHashMap<>();
+        Set<String> quantities = new LinkedHashSet<>();
         for (Rule rule : watch.today()) {
             // A rule on silence watches no column. The one that the sensor is there for stands in.
             List<String> meant = !rule.quantity().equals(Rule.ANY) ? watch.columns(rule.quantity(), Long.MAX_VALUE).entrySet().stream()
                     .filter(column -> column.getValue().stream().anyMatch(span -> span.to() > from)).map(Map.Entry::getKey).toList()
                     : sensor.quantities().stream().sorted(Comparator.comparing(column -> ColumnMeaning.of(column).isHousekeeping()))
                             .limit(1).toList();
-            long ms = rule.condition() instanceof Condition.Limits ? rule.forMs() : Long.MAX_VALUE;
-            meant.forEach(column -> tolerated.merge(column, ms, Math::min));
+            quantities.addAll(meant);
         }
-        return tolerated;
+        return quantities;
     }
 
-    private List<Watched> figures(Map<NamedSensor, Map<String, Long>> watched) throws IOException {
+    private List<Watched> figures(Map<NamedSensor, Set<String>> watched) throws IOException {
         if (watched.isEmpty()) {
             return List.of(); // to the report, no choice means all sensors
         }
         SensorChoice choice = new SensorChoice(watched.keySet().stream().map(NamedSensor::name).toList(),
-                watched.values().stream().flatMap(columns -> columns.keySet().stream()).distinct().toList(), true);
+                watched.values().stream().flatMap(Set::stream).distinct().toList(), true);
         Map<String, Map<String, Figures>> totals =
                 new SensorReport(new ReportRequest(choice, from, to, zone, true, false), source).totals();
         List<Watched> all = new ArrayList<>();
-        watched.forEach((sensor, columns) -> columns.forEach((column, tolerated) -> all.add(new Watched(sensor.name(),
-                ColumnMeaning.of(column), totals.getOrDefault(sensor.name(), Map.of()).getOrDefault(column, new Figures(to - from)),
-                tolerated))));
+        watched.forEach((sensor, columns) -> columns.forEach(column -> all.add(new Watched(sensor.name(),
+                ColumnMeaning.of(column), totals.getOrDefault(sensor.name(), Map.of()).getOrDefault(column, new Figures(to - from))))));
         return all;
     }
 

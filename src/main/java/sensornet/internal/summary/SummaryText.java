@@ -94,8 +94,8 @@ public record SummaryText(String title, String text) {
 
     private static String figures(List<Watched> sensor, TemperatureScale scale) {
         String ranges = sensor.stream().map(each -> range(each, scale)).collect(Collectors.joining("; "));
-        return ranges + longest(sensor, "out of range", Figures::outOfRangeMs) + longest(sensor, "gaps", Figures::withoutDataMs)
-                + longest(sensor, "left out", Figures::excludedMs);
+        return ranges + longest(sensor, sensor.stream().anyMatch(Watched::wasOutOfRange) ? "out of range" : "tolerated peaks",
+                Figures::outOfRangeMs) + longest(sensor, "gaps", Figures::withoutDataMs) + longest(sensor, "left out", Figures::excludedMs);
     }
 
     private static String longest(List<Watched> sensor, String what, ToLongFunction<Figures> time) {

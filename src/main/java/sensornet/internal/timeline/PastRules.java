@@ -7,18 +7,22 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import sensornet.alarm.Condition;
 import sensornet.alarm.Rule;
+import sensornet.alarm.RuleTrial;
 import sensornet.alarm.SensorNames;
 import sensornet.internal.past.Stint;
 import sensornet.internal.past.Tenure;
 import sensornet.internal.quantity.WatchedColumns;
 import sensornet.internal.series.Extent;
+import sensornet.internal.series.SilenceLimit;
 import sensornet.internal.text.SensorPattern;
 import sensornet.internal.timeline.SensorTimeline.PastRule;
 import sensornet.internal.timeline.SensorTimeline.Said;
@@ -127,6 +131,21 @@ public final class PastRules {
         return fitting.stream().filter(part -> part.tenure.from() - SensorTimeline.AT_ONCE_MS >= first || !wasCorrected(part, fitting))
                 .flatMap(part -> meant.get(part.whole.rule().quantity()).stream()
                         .map(span -> new Limit(part.whole.rule().onColumn(column), part.tenure, span))).toList();
+    }
+
+    /** What its rules said at each time about the silence limit of a column. As with limits, the first ones speak for the time before. */
+    public LongFunction<SilenceLimit.Terms> silence(String column, long before) {
+        Map<String, Boolean> meant = new HashMap<>(Map.of(Rule.ANY, true, column, true));
+        List<Part> fitting = parts.stream().filter(part -> meant.computeIfAbsent(part.whole.rule().quantity(),
+                quantity -> columns(quantity, before).containsKey(column))).toList();
+        long first = fitting.stream().filter(part -> !wasCorrected(part, fitting)).mapToLong(part -> part.tenure.from()).min().orElse(0)
+                + SensorTimeline.AT_ONCE_MS;
+        NavigableMap<Long, LongFunction<SilenceLimit.Terms>> terms = new TreeMap<>();
+        Stream.concat(Stream.of(first), fitting.stream().flatMap(part -> Stream.of(part.tenure.from(), part.tenure.to())))
+                .filter(time -> time >= first).distinct().forEach(time -> terms.put(time, RuleTrial.terms(fitting.stream()
+                        .filter(part -> part.tenure.contains(time)).map(part -> part.whole.rule())
+                        .map(rule -> rule.quantity().equals(Rule.ANY) ? rule : rule.onColumn(column)).toList(), column)));
+        return time -> terms.floorEntry(Math.max(first, time)).getValue().apply(time);
     }
 
     /** Such a slip must not become the first rule, which judges all earlier time. */

@@ -16,7 +16,8 @@ class GapsTest {
     /** Of a day with readings at these seconds. */
     private static long minutesWithoutData(IntPredicate isRead) {
         long[] held = {0};
-        HeldValues values = new HeldValues(ColumnMeaning.of("temperature_c"), (reading, until) -> held[0] += until - reading.time());
+        HeldValues values = new HeldValues(ColumnMeaning.of("temperature_c"), time -> SilenceLimit.Terms.NONE,
+                (reading, until) -> held[0] += until - reading.time());
         IntStream.range(0, DAY).filter(isRead).forEach(second -> values.add(second * 1_000L, 4));
         values.finish(DAY * 1_000L);
         return Math.round((DAY - held[0] / 1_000.0) / 60);
@@ -25,7 +26,7 @@ class GapsTest {
     private static int gapsInChart(int parts, IntPredicate isRead) {
         long[] counts = new long[parts];
         IntStream.range(0, DAY).filter(isRead).forEach(second -> counts[second * parts / DAY]++);
-        return Gaps.inParts(counts, DAY * 1_000.0 / parts).size();
+        return Gaps.inParts(counts, DAY * 1_000.0 / parts, 0).size();
     }
 
     @ParameterizedTest

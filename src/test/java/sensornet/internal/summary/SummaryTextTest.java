@@ -27,7 +27,10 @@ class SummaryTextTest {
         figures.reading(1, -18);
         figures.hold(DAY - gapMs - warmMs, -20, 0, false);
         figures.hold(warmMs, -18, 0, true);
-        return new Watched(name, ColumnMeaning.of("temperature_c"), figures, 1_200_000);
+        if (figures.outOfRangeMs() > 1_200_000) {
+            figures.breakRule();
+        }
+        return new Watched(name, ColumnMeaning.of("temperature_c"), figures);
     }
 
     private static SummaryText text(List<Watched> watched, Finding... found) {

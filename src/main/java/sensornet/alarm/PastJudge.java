@@ -1,0 +1,47 @@
+package sensornet.alarm;
+
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import sensornet.internal.series.Episode;
+import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.SeriesJudge;
+import sensornet.internal.series.SilenceLimit;
+
+/** Hands rows of the record to a {@link Judge}, each with the silence limit that the rows before it have taught. */
+final class PastJudge implements SeriesJudge {
+    private final Rule rule;
+    private final LongFunction<SilenceLimit.Terms> terms;
+    private final Consumer<Episode> found;
+    private final Rhythm rhythm = new Rhythm();
+    private Judge judge;
+    private long last;
+
+    PastJudge(Rule rule, LongFunction<SilenceLimit.Terms> terms, Consumer<Episode> found) {
+        this.rule = rule;
+        this.terms = terms;
+        this.found = found;
+        judge = new Judge(rule, Now.SAME, found);
+    }
+
+    @Override
+    public void learn(long time) {
+        rhythm.take(time);
+        last = time;
+    }
+
+    @Override
+    public void take(long time, double value) {
+        judge.take(Sample.at(time, value), limitMs());
+        learn(time);
+    }
+
+    @Override
+    public void finish(long time, long until) {
+        judge.finish(time, limitMs(), until);
+        judge = new Judge(rule, Now.SAME, found);
+    }
+
+    private long limitMs() {
+        return rhythm.limit().under(terms.apply(last)).millis();
+    }
+}

@@ -1,0 +1,57 @@
+package sensornet.report;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+import sensornet.alarm.Rule;
+import sensornet.alarm.RuleTrial;
+import sensornet.internal.series.Episode;
+import sensornet.internal.series.SeriesJudge;
+import sensornet.internal.series.SilenceLimit;
+
+/** Asks the judge of the alarms whether one quantity broke a rule in a period. A door that is open for a minute does not. */
+final class Breaches {
+    /** A rule, and the time in which it judges the quantity. The end is exclusive. */
+    record InForce(Rule rule, long from, long to) {
+    }
+
+    private final List<InForce> rules;
+    private final LongFunction<SilenceLimit.Terms> terms;
+    private final ReportPeriod period;
+    /** By id, so that a cold probe cannot cancel a warm one. */
+    private final Map<String, List<SeriesJudge>> judges = new HashMap<>();
+    private boolean isBroken;
+
+    Breaches(List<InForce> rules, LongFunction<SilenceLimit.Terms> terms, ReportPeriod period) {
+        this.rules = rules.stream().filter(each -> each.from < period.to() && each.to > period.from()).toList();
+        this.terms = terms;
+        this.period = period;
+    }
+
+    void add(String id, long time, double value, boolean isExcluded) {
+        if (isBroken) {
+            return;
+        }
+        for (SeriesJudge judge : judges.computeIfAbsent(id, any -> rules.stream().map(this::judge).toList())) {
+            if (isExcluded) {
+                judge.finish(time, time);
+                judge.learn(time);
+            } else {
+                judge.take(time, value);
+            }
+        }
+    }
+
+    private SeriesJudge judge(InForce each) {
+        return RuleTrial.judge(each.rule, terms, episode -> isBroken |= episode.kind() == Episode.Kind.BAD && episode.due() < each.to
+                && episode.since() < period.to() && episode.until() > Math.max(each.from, period.from()));
+    }
+
+    /** @param time up to then the last values stand */
+    boolean finish(long time) {
+        judges.values().forEach(own -> own.forEach(judge -> judge.finish(time, Long.MAX_VALUE)));
+        judges.clear();
+        return isBroken;
+    }
+}

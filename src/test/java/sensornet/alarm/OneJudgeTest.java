@@ -1,0 +1,139 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.BEGIN;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.AlarmGroup.SECOND;
+
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** However rows arrive, and whoever asks, the same values give the same episodes. */
+class OneJudgeTest extends FreezerScenario {
+    private static final String RULE = "freezer above -15 for 20m";
+    private static final int DOOR_SHUTS = 34;
+
+    private void minutes(int count, double value) {
+        for (int i = 0; i < count; i++) {
+            upload(0, value);
+            g.settle();
+            g.run(MINUTE);
+        }
+    }
+
+    /** Minutes of the backlog that began at that time. */
+    private void backlog(long began, int from, int to) {
+        for (int minute = from; minute < to; minute++) {
+            g.record("c", "freezer", began + minute * MINUTE, Rule.TEMPERATURE, minute >= DOOR_SHUTS - 4 && minute < DOOR_SHUTS ? -5 : -20);
+        }
+    }
+
+    private List<Notice> ofTheRule(Notice.State state) {
+        return g.received.stream().filter(notice -> notice.rule().startsWith("freezer above") && notice.state() == state).toList();
+    }
+
+    private long awayForHours(boolean isExcused) throws RuleException {
+        minutes(10, -20);
+        g.add(RULE);
+        if (isExcused) {
+            g.add("freezer silent for 2d");
+        }
+        long began = g.wall("c");
+        g.run(210 * MINUTE);
+        return began;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aBacklogInTwoPartsMakesNoThawOfADoor(boolean isExcused, boolean isPresentFirst) throws RuleException {
+        long began = awayForHours(isExcused);
+        if (isPresentFirst) {
+            upload(0, -20);
+        }
+        backlog(began, 0, DOOR_SHUTS);
+        g.run(5 * MINUTE);
+        backlog(began, DOOR_SHUTS, 210);
+        minutes(60, -20);
+        assertEquals(List.of(), ofTheRule(Notice.State.RAISED));
+    }
+
+    @Test
+    void ifTheRestNeverComesTheLastValueStandsForTheLimit() throws RuleException {
+        long began = awayForHours(false);
+        upload(0, -20);
+        backlog(began, 0, DOOR_SHUTS);
+        minutes(30, -20);
+        assertEquals(List.of("freezer was above -15 °C from 03:40 to 04:03; the worst was -5 °C"),
+                ofTheRule(Notice.State.RAISED).stream().map(Notice::text).toList());
+    }
+
+    @Test
+    void lateGoodRowsRestartTheTimer() throws RuleException {
+        minutes(10, -20);
+        g.add(RULE);
+        minutes(1, -5);
+        g.run(14 * MINUTE);
+        upload(0, -5);
+        g.record("c", "freezer", g.wall("c") - 5 * MINUTE, Rule.TEMPERATURE, -20);
+        minutes(19, -5);
+        heard();
+        minutes(1, -5);
+        heard("raised");
+    }
+
+    @Test
+    void timeWithoutAValueNeitherCountsNorEndsAnExcursion() throws RuleException {
+        minutes(10, -20);
+        g.add("freezer above -15 for 3h");
+        minutes(60, -5);
+        g.run(5 * HOUR);
+        minutes(60, -5);
+        assertEquals(List.of(), ofTheRule(Notice.State.RAISED), "59 minutes, an hour in which the last value stood, and 60 minutes");
+        minutes(2, -5);
+        assertEquals(List.of(BEGIN + 10 * MINUTE), ofTheRule(Notice.State.RAISED).stream().map(Notice::since).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20m, 34, 6", "20m, 51, 9", "10m, 170, 30", "0s, 17, 3"})
+    void aFreezerThatIsBadMostOfTheTimeGetsOneAllClearBeforeItsLast(String delay, int bad, int good) throws RuleException {
+        minutes(10, -20);
+        g.add("freezer above -15 for " + delay);
+        for (int cycle = 0; cycle < 10; cycle++) {
+            minutes(bad, -10);
+            minutes(good + cycle % 2, -20);
+        }
+        assertEquals(1, ofTheRule(Notice.State.CLEARED).size());
+        minutes(good, -20);
+        assertEquals(2, ofTheRule(Notice.State.CLEARED).size());
+        minutes(2, -10);
+        minutes(10, -20);
+        assertEquals(delay.equals("0s") ? 3 : 2, ofTheRule(Notice.State.RAISED).size(), "a door after it is not more of it");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void aTrialFindsTheAlarmsThatRang(long seed) throws RuleException {
+        Random random = new Random(seed);
+        minutes(10, -20);
+        g.add(RULE);
+        for (int spell = 0; spell < 40; spell++) {
+            minutes(1 + random.nextInt(random.nextBoolean() ? 15 : 90), -14 + random.nextInt(10));
+            g.run(random.nextInt(8) == 0 ? random.nextInt(120) * MINUTE : 0);
+            minutes(1 + random.nextInt(random.nextBoolean() ? 12 : 90), -20);
+        }
+        minutes(150, -20);
+        List<RuleTrial.Ring> rings = RuleTrial.run(RuleParser.parse(RULE), BEGIN, g.lookback("a"), g.member("a").now()).rings();
+        List<AlarmRecords.PastAlarm> rang = AlarmRecords.history(g.member("a").logbook, alarm -> alarm.source().rule().equals(RULE), 100);
+        assertTrue(rings.size() > 5, rings::toString);
+        assertEquals(rang.stream().map(past -> List.of(past.alarm().since() / SECOND, past.ending().lastedMs() / SECOND,
+                        (long) past.ending().evidence().worst())).toList(),
+                rings.stream().map(ring -> List.of(ring.since() / SECOND, (ring.until() - ring.since()) / SECOND, (long) ring.worst()))
+                        .toList());
+    }
+}

@@ -1,0 +1,169 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.BEGIN;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.AlarmGroup.SECOND;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.feed.CommittedReading;
+import sensornet.internal.health.Finding;
+
+/** Each watched sensor has one silence limit, and the owner can see it. */
+class SilenceLimitTest extends FreezerScenario {
+    private long shown(String id) {
+        assertEquals(g.board("a").silenceLimits(), g.board("b").silenceLimits());
+        return g.board("a").silenceLimits().get(id);
+    }
+
+    private void send(String sensor, String quantity, double value, long thenWait) {
+        g.record("c", sensor, g.wall("c"), quantity, value);
+        g.settle();
+        g.run(thenWait);
+    }
+
+    /** A reading each two minutes, but for one gap a day. It ends with a reading. */
+    private void radio(int days, long gap) {
+        for (long end = g.wall("c") + days * 24 * HOUR; g.wall("c") < end; ) {
+            send("radio", Rule.TEMPERATURE, -20, g.wall("c") % (24 * HOUR) == 12 * HOUR ? gap : 2 * MINUTE);
+        }
+        send("radio", Rule.TEMPERATURE, -20, 0);
+    }
+
+    private List<String> advice() {
+        return g.member("a").watcher.groupFindings(id -> true, g.member("a").now()).stream()
+                .filter(finding -> finding.kind().equals("silence_limit_long")).map(Finding::line).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"above -15, 1", "above -15 for 20m, 20", "above -15 for 2d, 60", "unchanged for 2d, 1"})
+    void theForOfARuleAddsAnHourAtMost(String condition, long minutes) throws RuleException {
+        watch("freezer " + condition);
+        g.run(5 * MINUTE);
+        g.stops("freezer");
+        assertEquals(minutes * MINUTE, shown("freezer"));
+        after(minutes * MINUTE, "raised");
+        assertTrue(last().text().endsWith("(silence limit " + Spans.words(minutes * MINUTE) + ")"), last().text());
+        assertEquals(List.of(), advice());
+    }
+
+    @Test
+    void theStrictestRuleCountsAndASilentRuleOverrulesAll() throws RuleException {
+        watch("freezer above -15 for 30m");
+        g.add("freezer above -5 for 5m");
+        g.run(MINUTE);
+        assertEquals(5 * MINUTE, shown("freezer"));
+        g.add("freezer silent for 2m");
+        assertEquals(Map.of("freezer", 2 * MINUTE), g.board("a").silenceLimits());
+    }
+
+    @Test
+    void routineGapsAreLearnedFromTheRecordAndSurviveARestart() throws RuleException {
+        g.reports("other", 1);
+        radio(7, 40 * MINUTE);
+        g.add("radio above -15 for 20m");
+        assertEquals(80 * MINUTE, shown("radio"));
+        assertEquals(1, advice().size());
+        assertTrue(advice().get(0).contains("1 h 20 min") && advice().get(0).contains("'radio silent for 1h'"), advice().get(0));
+        restartAll();
+        radio(1, 40 * MINUTE);
+        after(80 * MINUTE, "raised");
+        assertEquals(List.of(g.wall("a")), RuleTrial.run(RuleParser.parse("radio silent"), AlarmRecords.rules(g.member("a").logbook),
+                BEGIN + 7 * 24 * HOUR, g.lookback("a"), new Now(0, g.wall("a") + 1)).rings().stream().map(RuleTrial.Ring::rang).toList());
+        g.add("radio silent for 1h");
+        assertEquals(List.of(), advice());
+    }
+
+    @Test
+    void anOutageEachDayIsNoRoutine() throws RuleException {
+        radio(5, 2 * HOUR);
+        g.add("radio above -15");
+        assertEquals(6 * MINUTE, shown("radio"));
+    }
+
+    @Test
+    void aFadingSensorCannotTalkItsLimitUp() throws RuleException {
+        radio(1, 2 * MINUTE);
+        g.add("radio above -15");
+        for (long pause = 2 * MINUTE; pause < 20 * HOUR; pause += pause / 8) {
+            send("radio", Rule.TEMPERATURE, -20, pause);
+        }
+        assertEquals(4 * HOUR, shown("radio"));
+        restartAll();
+        assertEquals(4 * HOUR, shown("radio"));
+    }
+
+    @Test
+    void theSameTimeWithTheSameValueIsNoSignOfLife() throws RuleException {
+        watch("freezer above -15");
+        g.run(5 * MINUTE);
+        g.stops("freezer");
+        long died = g.wall("c");
+        for (int poll = 0; poll < 30; poll++) {
+            g.run(10 * SECOND);
+            g.record("c", "freezer", died, Rule.TEMPERATURE, -20);
+            if (poll == 15) {
+                restartAll();
+            }
+        }
+        g.settle();
+        heard("raised");
+        assertEquals(0, g.board("a").withinLimits());
+        g.reports("freezer", -20);
+        g.run(MINUTE);
+        heard("cleared");
+    }
+
+    @Test
+    void theSignalOfAGatewayMakesNoRepeatNew() {
+        Repeats repeats = new Repeats();
+        assertFalse(repeats.take(reading("-20", "-70"), 5));
+        assertTrue(repeats.take(reading("-20", "-71"), 5));
+        assertFalse(repeats.take(reading("-19", "-71"), 5), "a clock that stands still");
+        assertFalse(repeats.take(reading("-20", "-71"), 5));
+        assertFalse(repeats.take(reading("-20", "-71"), 6));
+    }
+
+    private static CommittedReading reading(String celsius, String signal) {
+        return new CommittedReading(1, "s", "", List.of(new CommittedReading.Value(Rule.TEMPERATURE, celsius),
+                new CommittedReading.Value("rssi", signal)), "c/1", 1);
+    }
+
+    @Test
+    void aContactThatReportsChangesIsAliveWhileItsDeviceSendsAnything() throws RuleException {
+        g.reports("other", 1);
+        send("hatch", "door_open", 1, MINUTE);
+        send("hatch", "door_open", 0, 0);
+        g.add("hatch door_open above 0 for 30m");
+        for (int i = 0; i < 600; i++) {
+            send("hatch", "battery_v", 3, 10 * MINUTE);
+            if (i == 20 || i == 580) { // the second time, its last change is further back than a start reads
+                assertEquals(1, g.board("a").withinLimits());
+                restartAll();
+            }
+        }
+        heard();
+        send("hatch", "door_open", 1, 0);
+        for (int i = 0; i < 4; i++) {
+            send("hatch", "battery_v", 3, 10 * MINUTE);
+        }
+        heard("raised");
+        after(20 * MINUTE, "raised");
+    }
+
+    @Test
+    void aContactThatIsPolledCanBeLost() throws RuleException {
+        g.reports("c", "hatch", "door_open", 0);
+        g.add("hatch door_open above 0");
+        g.run(5 * MINUTE);
+        g.reports("c", "hatch", "battery_v", 3);
+        after(MINUTE, "raised");
+    }
+}

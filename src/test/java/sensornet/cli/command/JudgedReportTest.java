@@ -1,0 +1,99 @@
+package sensornet.cli.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.cli.UsageException;
+import sensornet.logbook.Edit;
+
+/** The report goes by the silence limit and the judge of the alarms. The probe reports every five minutes, from 20 May to July. */
+class JudgedReportTest {
+    private static final int DAY = 288;
+    private static final int JUNE = 12 * DAY;
+    private static final String BEFORE = "2025-05-01T00:00:00Z";
+
+    private ServedRecord record;
+
+    @BeforeEach
+    void serve(@TempDir Path dir) throws IOException {
+        record = new ServedRecord(dir);
+    }
+
+    @AfterEach
+    void stop() {
+        record.close();
+    }
+
+    private void probe(IntFunction<String> values) throws IOException {
+        record.add("freezer", "2025-05-20T00:00:00Z", Duration.ofMinutes(5), 44 * DAY, values);
+    }
+
+    private void rule(String time, String text) {
+        record.change(time, "anna", Edit.put("rule", text, Map.of()));
+    }
+
+    private long minutesWithoutData(String quantity, String... period) throws IOException, UsageException {
+        List<List<String>> rows = record.run(new ReportCommand(), "--from", period[0], "--to", period[1], "--format", "csv").lines()
+                .map(row -> List.of(row.split(",", -1))).toList();
+        return Math.round(rows.stream().filter(row -> row.contains(quantity))
+                .mapToDouble(row -> Double.parseDouble("0" + row.get(rows.get(0).indexOf("minutes_without_data")))).sum());
+    }
+
+    private long withoutDataInJune() throws IOException, UsageException {
+        return minutesWithoutData("temperature_c", "2025-06-01T00:00:00Z", "2025-07-01T00:00:00Z");
+    }
+
+    @Test
+    void sixReadingsInFourDaysAreNoNewPace() throws IOException, UsageException {
+        probe(i -> i > JUNE + DAY && i < JUNE + 5 * DAY && (i - JUNE - DAY) % 165 != 0 ? null : "-20");
+        assertEquals(4 * 24 * 60 - 7 * 5, withoutDataInJune());
+    }
+
+    @Test
+    void aRoutineGapIsNoneHoweverShortThePeriodAndALongerOneIs() throws IOException, UsageException {
+        probe(i -> i % DAY > 100 && i % DAY < (i / DAY == 20 ? 120 : 108) ? null : "-20");
+        assertEquals(95, withoutDataInJune());
+        assertEquals(0, minutesWithoutData("temperature_c", "2025-06-03T00:00:00Z", "2025-06-04T00:00:00Z"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"above -15, 25", "above -15 for 45m, 0", "silent for 1h, 0", "silent for 20m, 25"})
+    void theRulesOfThatTimeSetTheLimit(String condition, long minutes) throws IOException, UsageException {
+        probe(i -> i > JUNE + 100 && i < JUNE + 106 ? null : "-20");
+        rule(BEFORE, "freezer " + condition);
+        assertEquals(minutes, withoutDataInJune());
+        rule("2025-08-01T00:00:00Z", "freezer silent for " + (minutes == 0 ? "10m" : "2d"));
+        assertEquals(minutes, withoutDataInJune());
+    }
+
+    @Test
+    void aContactIsKnownWhileItsDeviceReports() throws IOException, UsageException {
+        record.fourth = "leak";
+        probe(i -> i == 0 ? "20,,,0" : "20");
+        assertEquals(0, minutesWithoutData("leak", "2025-06-01T00:00:00Z", "2025-07-01T00:00:00Z"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, false", "4, true"})
+    void theVerdictTellsDoorsFromAThaw(int readings, boolean breaksRule) throws IOException, UsageException {
+        probe(i -> i % 24 < (i / 24 == 200 ? readings : 1) ? "-5" : "-20");
+        rule(BEFORE, "freezer above -15 for 20m");
+        String page = record.run(new ReportCommand(), "--month", "2025-06");
+        assertTrue(page.contains("was out of range, with 360 excursions"), "the figures count every one");
+        assertEquals(!breaksRule, page.contains("but never for long enough to break a rule"));
+        assertFalse(page.contains("stayed within"));
+    }
+}
