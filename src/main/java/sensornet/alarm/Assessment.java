@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
@@ -22,10 +21,6 @@ final class Assessment {
     static final int MAX_OPEN = 2_000;
     static final int MAX_OPEN_PER_RULE = 1_000;
     static final long FLAPPING_MS = 10 * Spans.MINUTE;
-    /** The field of an open alarm for {@link #calmMs}. */
-    static final String CALM = "calm";
-    /** A trouble that has paused for less than a third of its length has not ended. */
-    private static final int PAUSES = 3;
 
 
     /**
@@ -274,25 +269,9 @@ final class Assessment {
         return rule != null && rule.value().isWorseBy(1, evidence.worst(), before.evidence().worst());
     }
 
-    /** The steady time before which that recovery gets no all-clear. */
-    long allClearHeldUntil(Stamped<Alarm> open, Ending ending) {
-        long calmMs = Alarm.whole(open.event(), CALM);
-        return recoveries(topic(open.value())).mapToLong(last -> last.at(now) + FLAPPING_MS)
-                .reduce(calmMs == 0 ? Now.LONG_AGO : since(open) + ending.alarm().lastedMs() + calmMs, Math::max);
-    }
-
-    /**
-     * How long a new alarm will have to be good for its all-clear. If the last all-clear was only a pause, this one outlasts such pauses:
-     * it stays one alarm, and so reaches its escalation.
-     */
-    long calmMs(Alarm alarm) {
-        LongStream pauses = recoveries(topic(alarm)).map(Stamped::value).filter(last -> last.source().kind() == Alarm.Kind.LIMIT)
-                .mapToLong(last -> {
-                    long calmMs = PAUSES * (alarm.since() - last.since() - last.lastedMs());
-                    return calmMs <= last.lastedMs() ? Math.min(calmMs, 2 * FLAPPING_MS) : 0;
-                });
-        return LongStream.concat(pauses, open(topic(alarm)).stream().mapToLong(renewed -> Alarm.whole(renewed.event(), CALM)))
-                .reduce(0, Math::max);
+    /** The steady time before which the topic gets no further all-clear. */
+    long allClearHeldUntil(Topic topic) {
+        return recoveries(topic).mapToLong(last -> last.at(now) + FLAPPING_MS).max().orElse(Now.LONG_AGO);
     }
 
     private Stream<Stamped<Alarm>> recoveries(Topic topic) {

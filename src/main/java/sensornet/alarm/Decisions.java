@@ -80,10 +80,6 @@ final class Decisions {
         if (step > 0) {
             fields.put("step", Long.toString(step));
         }
-        long calmMs = result.calmMs(alarm);
-        if (calmMs > 0) {
-            fields.put(Assessment.CALM, Long.toString(calmMs));
-        }
         edits.add(book.raised.put(alarm.id(), fields));
     }
 
@@ -114,8 +110,7 @@ final class Decisions {
             if (result.open(topic).get(0) == open) {
                 remind(open);
             }
-        } else if (!ending.isRecovery() || result.isDue(result.allClearHeldUntil(open, ending))
-                && !allClear.waits(open.value().source())) {
+        } else if (!ending.isRecovery() || result.isDue(result.allClearHeldUntil(topic)) && !allClear.waits(open.value().source())) {
             clear(ending.alarm(), ending.isRecovery(),
                     Map.of("open", Long.toString(now.steady() - open.at(now)), "recovered", Boolean.toString(ending.isRecovery())));
         }

@@ -15,6 +15,8 @@ final class Judge {
     /** An episode is a relapse if the good time before it was no longer than this, and than a quarter of the last episode. */
     private static final long LONGEST_RESPITE_MS = Spans.HOUR;
     private static final int RESPITES = 4;
+    /** The rows of so long before an episode tell whether it is one. */
+    static final long RELAPSE_MS = (RESPITES + 1) * LONGEST_RESPITE_MS;
 
     /** The start of an excursion that has good readings in it. It is over only after a longer good time than those. */
     private record Intermittent(Sample first, long from, long neededMs, long clearingMs) {

@@ -162,7 +162,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
     Judge judge(Track track, Rule rule, long alarmFrom, Now now) {
         Sample newest = track.newest;
         long standsMs = track.standsMs(now);
-        long span = Math.max(rule.memoryMs(), alarmFrom < newest.time() ? newest.time() - alarmFrom : 0);
+        long span = Math.max(rule.memoryMs(), alarmFrom <= newest.time() ? newest.time() - alarmFrom + Judge.RELAPSE_MS : 0);
         boolean mayWiden = true;
         for (int i = 0; span > 0; i++) {
             Judge judge = new Judge(rule, now);

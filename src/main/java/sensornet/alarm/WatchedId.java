@@ -19,7 +19,7 @@ final class WatchedId {
 
     final String id;
     final Arrivals arrivals;
-    final Repeats repeats = new Repeats();
+    final RepeatedRows repeats = new RepeatedRows();
     final List<Track> tracks = new ArrayList<>(1);
     WatchedSensor sensor;
     /** The number of the last reading taken, so that one which was read from the files does not count again. */

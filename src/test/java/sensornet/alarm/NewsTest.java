@@ -124,8 +124,8 @@ class NewsTest {
             g.run(3 * MINUTE);
         }
         g.run(7 * MINUTE);
-        assertEquals(Map.of("1 raised", 2L, "1 cleared", 2L, "1 reminder", 2L), counted("phone"));
-        assertEquals(List.of("1 raised", "1 reminder", "1 reminder", "1 cleared"), got("boss"));
+        assertEquals(Map.of("1 raised", 2L, "1 cleared", 2L, "1 reminder", 3L), counted("phone"));
+        assertEquals(List.of("1 raised", "1 reminder", "1 reminder", "1 reminder", "1 cleared"), got("boss"));
     }
 
     /** Two freezers report every half hour. */

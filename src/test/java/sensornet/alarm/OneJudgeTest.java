@@ -106,7 +106,11 @@ class OneJudgeTest extends FreezerScenario {
         g.add("freezer above -15 for " + delay);
         for (int cycle = 0; cycle < 10; cycle++) {
             minutes(bad, -10);
-            minutes(good + cycle % 2, -20);
+            minutes(1, -20);
+            if (cycle == 5) {
+                restartAll();
+            }
+            minutes(good - 1 + cycle % 2, -20);
         }
         assertEquals(1, ofTheRule(Notice.State.CLEARED).size());
         minutes(good, -20);

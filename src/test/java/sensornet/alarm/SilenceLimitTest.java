@@ -123,7 +123,7 @@ class SilenceLimitTest extends FreezerScenario {
 
     @Test
     void theSignalOfAGatewayMakesNoRepeatNew() {
-        Repeats repeats = new Repeats();
+        RepeatedRows repeats = new RepeatedRows();
         assertFalse(repeats.take(reading("-20", "-70"), 5));
         assertTrue(repeats.take(reading("-20", "-71"), 5));
         assertFalse(repeats.take(reading("-19", "-71"), 5), "a clock that stands still");

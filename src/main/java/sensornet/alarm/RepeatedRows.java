@@ -6,7 +6,7 @@ import sensornet.feed.CommittedReading;
 import sensornet.internal.quantity.ColumnMeaning;
 
 /** A gateway that is polled gives a dead probe's last time and values for ever. This tells such a repeat from a sign of life. */
-final class Repeats {
+final class RepeatedRows {
     private static final int MOST_VALUES = 64;
 
     private long time = CommittedReading.NO_TIME;
