@@ -61,7 +61,8 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
                         && !ColumnMeaning.of(track.column).isHousekeeping() && track.silence(result.now).terms().setMs() == 0)
                 .map(track -> track.silence().millis()).max(Long::compare).filter(ms -> ms > SilenceLimit.LONG_MS)
                 .map(ms -> Finding.advice("silence_limit_long", sensor.name, sensor.name + " has long pauses, so it rings only after "
-                        + Spans.words(DurationText.rounded(ms)) + " of silence", "let it report more often, or set the time with peer alarm add '"
+                        + Spans.words(DurationText.rounded(ms))
+                        + " of silence", "let it report more often, or set the time with peer alarm add '"
                         + new Selector(sensor.name) + " silent for 1h'"));
     }
 
