@@ -283,7 +283,7 @@ final class Judge {
 
     /** While an alarm is open, its worst value is kept across good readings. */
     void hasAlarm(boolean isOpen) {
-        if (hasAlarm && !isOpen) {
+        if (hasAlarm ? !isOpen : isOpen && present() == null) { // the worst of an earlier episode is not this alarm's
             worstOfAlarm = worst;
         }
         hasAlarm = isOpen;

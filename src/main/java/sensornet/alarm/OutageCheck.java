@@ -153,7 +153,7 @@ final class OutageCheck {
             List<CommittedReading> rows = rows(id, Lookback.depth(ids.size()), now);
             // The gap itself must not teach what is usual.
             List<CommittedReading> before = rows.stream().filter(row -> row.millis() <= last).toList();
-            long allowed = tracker.allowedSilenceMs(id, before.size() > 1 ? before : rows, SilenceLimit::paceMs);
+            long allowed = tracker.allowedSilenceMs(id, before.size() > 1 ? before : rows);
             // It was due before the others. More than one interval may be a clock that is behind.
             long waited = before.isEmpty() ? 0 : Math.min(allowed / UsualInterval.MISSED, last - before.get(before.size() - 1).millis());
             return !rows.isEmpty() && waited + gapMs > allowed && rows.get(rows.size() - 1).millis() >= last - allowed;

@@ -1,7 +1,5 @@
 package sensornet.alarm;
 
-import sensornet.internal.series.SilenceLimit;
-
 /** Finds out that the group records nothing: it is below its quorum, or no sensor reports. */
 final class RecordingCheck {
     static final long LEAST_MS = 2 * Spans.MINUTE;
@@ -73,7 +71,7 @@ final class RecordingCheck {
     private long usualMs(Now now) {
         if (usualMs == 0 && lastSensor != null) {
             usualMs = tracker.orElse(() -> tracker.allowedSilenceMs(lastSensor, lookback.lately(lastSensor, Lookback.depth(1), now).stream()
-                    .filter(lookback::isMeasured).toList(), SilenceLimit::millis), () -> LEAST_MS, now); // better too early than never
+                    .filter(lookback::isMeasured).toList()), () -> LEAST_MS, now); // better a message too early than none
         }
         return usualMs;
     }

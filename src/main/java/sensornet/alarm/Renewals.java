@@ -69,7 +69,7 @@ final class Renewals {
         } else if (excursion.since() > result.book.lastMessage(open).at(now) && all.stream().anyMatch(other -> other != probe
                 && other.excursion().since() < excursion.since() && other.track().newest.heard() >= excursion.since())) {
             result.renew(probe.alarm().apply(excursion.since()), "another of its probes is bad too", 0);
-        } else if (rule.condition() instanceof Condition.Limits) {
+        } else if (rule.condition() instanceof Condition.Limits limits && limits.isBad(probe.track().newest.value())) {
             Worsening course = course(open, ack, rule, probe.track());
             if (result.isDue(course.due())) {
                 Alarm next = probe.alarm().apply(result.since(open));

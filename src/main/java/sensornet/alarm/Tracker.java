@@ -13,14 +13,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.SensorClock;
 import sensornet.internal.series.Rhythm;
-import sensornet.internal.series.SilenceLimit;
 
 /** Follows the readings of the sensors that rules name. Every member does, so that each can take over at once. */
 final class Tracker {
@@ -371,13 +369,13 @@ final class Tracker {
     }
 
     /** How long any sensor, watched or not, may be silent after these readings, unless a rule {@code silent} allows more. */
-    long allowedSilenceMs(String id, List<CommittedReading> rows, ToLongFunction<SilenceLimit> which) {
+    long allowedSilenceMs(String id, List<CommittedReading> rows) {
         Rhythm rhythm = new Rhythm();
         rows.forEach(row -> rhythm.take(row.millis()));
         WatchedId watched = byId.get(id);
-        return watched == null ? which.applyAsLong(new WatchedId(id, arrivals(id)).silence(rhythm)) : watched.sensor.sets.stream()
+        return watched == null ? new WatchedId(id, arrivals(id)).silence(rhythm).millis() : watched.sensor.sets.stream()
                 .flatMapToLong(set -> LongStream.concat(set.onSilence().stream().mapToLong(Rule::forMs),
-                        LongStream.of(which.applyAsLong(watched.silence(rhythm).under(set.learning(watched.sensor.sets))))))
+                        LongStream.of(watched.silence(rhythm).under(set.learning(watched.sensor.sets)).millis())))
                 .max().orElseThrow();
     }
 

@@ -49,8 +49,7 @@ class AlarmTakeoverTest extends FreezerScenario {
         g.kill("a", "b", "c");
         g.pause(5 * MINUTE);
         g.start("a", "b", "c");
-        after(10 * SECOND, "raised", "cleared"); // the outage
-        after(5 * MINUTE - 10 * SECOND, "raised");
+        after(5 * MINUTE, "raised"); // the outage was within the silence limit
         g.reports("freezer", 4);
         g.reports("freezer", -10);
         g.run(10 * MINUTE);

@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static sensornet.alarm.AlarmGroup.BEGIN;
 import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
 import static sensornet.alarm.AlarmGroup.SECOND;
@@ -49,7 +50,8 @@ final class LabWeek {
         private double temperature(long into) {
             return into < 0 || into >= length ? -20 : switch (mishap) {
                 case DOOR -> into < 2 * MINUTE ? -10 : -20;
-                case DEFROST -> into < 8 * MINUTE ? -8 : -20;
+                // If a reboot swallows the burst after a warm one, nobody can know that it was only a defrost.
+                case DEFROST -> into < 8 * MINUTE && habit != Habit.BURSTY ? -8 : -20;
                 case THAW -> -5;
                 case WORSENS -> into < length / 2 ? -14 : 20;
                 case HOVERS -> count % 10 == 0 ? -15.1 : -5;
@@ -94,7 +96,7 @@ final class LabWeek {
 
         /** The radios lose packets, often several in a row, but not for so long that it would be an outage. */
         private boolean isLost(long now) {
-            wasLost = habit != Habit.ON_CHANGE && now - lastSent < 11 * MINUTE
+            wasLost = habit != Habit.ON_CHANGE && now > BEGIN + HOUR && now - lastSent < 10 * MINUTE
                     && random.nextInt(10) < (wasLost ? 6 : 1);
             lastSent = wasLost ? lastSent : now;
             return wasLost;
@@ -103,8 +105,9 @@ final class LabWeek {
         /** Notes the silence limit that the group shows when this one has missed its first readings. */
         private void noteLimit(long now) {
             long last = course.rows().isEmpty() ? now : course.rows().get(course.rows().size() - 1).arrived();
-            if (now - last > 2 * course.period() && !course.limits().containsKey(last) && g.member("a") != null) {
-                course.limits().put(last, g.board("a").silenceLimits().getOrDefault(course.sensor(), 0L));
+            if (now - last > 2 * course.period() && !course.limits().containsKey(last)) {
+                HOSTS.stream().filter(host -> g.member(host) != null).forEach(host -> course.limits()
+                        .merge(last, g.board(host).silenceLimits().getOrDefault(course.sensor(), 0L), Math::max));
             }
         }
 

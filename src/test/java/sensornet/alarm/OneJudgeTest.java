@@ -120,6 +120,18 @@ class OneJudgeTest extends FreezerScenario {
         assertEquals(delay.equals("0s") ? 3 : 2, ofTheRule(Notice.State.RAISED).size(), "a door after it is not more of it");
     }
 
+    @Test
+    void afterARestartAnAlarmDoesNotInheritTheWorstOfTheOneBefore() throws RuleException {
+        minutes(10, -20);
+        g.add(RULE);
+        minutes(30, 9);
+        minutes(90, -20);
+        minutes(30, -5);
+        restartAll();
+        minutes(10, -20);
+        assertTrue(last().text().endsWith("the worst was -5 °C"), last().text());
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void aTrialFindsTheAlarmsThatRang(long seed) throws RuleException {

@@ -21,7 +21,7 @@ public final class Rhythm {
     /** Learning ends at this time, or at so many proven intervals if that is longer. */
     static final long MOST_MS = 4 * HOUR;
     private static final int MOST_INTERVALS = 6;
-    /** A gap that is longer than both is an outage, and never routine. */
+    /** A gap that is longer than this time and than so many proven intervals is an outage, and never routine. */
     private static final long LONGEST_ROUTINE_MS = HOUR / 2;
     private static final int LONGEST_ROUTINE_INTERVALS = 24;
     /** A slower pace is proven by so many readings, if they also fill the whole memory. */
@@ -60,7 +60,7 @@ public final class Rhythm {
         interval.pause(length);
         long usual = interval.millis();
         prove(usual, length);
-        if (length <= Math.max(LONGEST_ROUTINE_MS, LONGEST_ROUTINE_INTERVALS * usual)) {
+        if (length <= Math.max(LONGEST_ROUTINE_MS, LONGEST_ROUTINE_INTERVALS * (proven > 0 ? proven : usual))) {
             // Twice a shorter one is within three usual intervals.
             note(Math.floorDiv(end, HOUR) - Math.floorDiv(end - length, HOUR),
                     2 * length > UsualInterval.quietAfter(usual) ? (int) Math.min(length, Integer.MAX_VALUE) : 0);
