@@ -4,6 +4,12 @@
 interface Sensor {
   id: string;
   ids: string[];
+  /** The id that spoke last. */
+  newestId: string;
+  hidden: boolean;
+  host?: string;
+  /** Its serial number. */
+  probe?: string;
   name: string;
   place: string | null;
   age_seconds: number;
@@ -45,6 +51,8 @@ interface Watch {
   isUnwatched: boolean;
   /** Its rules have no value to judge. */
   isQuiet: boolean;
+  /** In seconds, if a rule watches it. */
+  silenceLimit?: number;
   /** A reading has just come, whatever time it bears. */
   isSending: boolean;
 }
@@ -59,6 +67,8 @@ interface Glance {
   level: Level;
   status: string;
   limits: string;
+  /** Those of each quantity, with its label. */
+  allLimits: string[];
   battery: string;
   age: string;
   isOld: boolean;

@@ -29,6 +29,14 @@ test('only a fresh value within its limits is green', () => {
   assert.equal(seen({}, {isQuiet: true}).level, 'quiet');
 });
 
+test('a watched sensor is silent by its silence limit, and any other after three intervals', () => {
+  const missed = {age_seconds: 240, quiet_since: '2026-03-01T09:56Z'};
+  assert.equal(seen(missed).age, 'silent for 4 min');
+  assert.equal(seen(missed, {silenceLimit: 600}).level, 'within');
+  assert.equal(seen({age_seconds: 240}, {silenceLimit: 120, isQuiet: true}).age, 'silent for 4 min');
+  assert.equal(seen({...missed, age_seconds: 9e6}, {silenceLimit: 600}).level, 'quiet', 'an old import is not green');
+});
+
 test('an alarm has its own time, and one that rings goes before one that is acknowledged', () => {
   const {status, age} = seen({}, {alarms: [{...ALARM, state: 'acknowledged'}, ALARM]});
   assert.deepEqual([status, age], ['Alarm for 45 min', '6 s ago']);

@@ -6,19 +6,33 @@ import {isRinging, sideOf, stateText} from './glance.js';
 import {wordsOf} from './kinds.js';
 import {canonical, nameOf, sensorOf} from './sensors.js';
 import {ask, attempt, now, tell} from './server.js';
-import {focusOn} from './state.js';
+import {focusOn, onChange, state as view} from './state.js';
 import {amount, converted, degrees, described, moment, rawValuesOf} from './units.js';
 
 const SNOOZES = [['30m', '30 minutes'], ['1h', '1 hour'], ['2h', '2 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['7d', '1 week']];
 
 /** The last answer of /alarms, which has the worst alarm first. `problem` says why there is no newer one. */
-export let board = {rules: [], alarms: [], snoozes: [], quiet: [], quiet_count: 0, retired: [], channels: [], unwatched: [], coverage: '', problem: ''};
+export let board = {rules: [], alarms: [], snoozes: [], quiet: [], quiet_count: 0, retired: [], channels: [], unwatched: [], coverage: '', problem: '',
+  within_limits: 0, silence_limits: {}, names: {}};
+const MOST_SILENT = 10_000;
 
 const at = time => moment(Date.parse(time), now());
-const subject = alarm => alarm.sensor ? alarm.name || nameOf(alarm.sensor) : alarm.host ? 'host ' + alarm.host : 'the group';
+const placeOf = id => sensorOf(id)?.place ? ` (${sensorOf(id).place})` : '';
+const subject = ({sensor, name, host}) => sensor ? (name || nameOf(sensor)) + placeOf(sensor) : host ? 'host ' + host : 'the group';
+
+/** A sentence of the peer, with the place of its sensor. */
+export function placed(text, {sensor}) {
+  const name = nameOf(sensor);
+  return text.startsWith(name + ' ') ? name + placeOf(sensor) + text.slice(name.length) : text.replace(/\.?$/, end => placeOf(sensor) + end);
+}
+
+export const isSilent = id => board.quiet.some(one => canonical(one.sensor) === canonical(id));
+
+/** In seconds; undefined if no rule watches it. */
+export const silenceLimitOf = ({newestId, ids}) => [newestId, ...ids].map(id => board.silence_limits[id]).find(Number.isFinite);
 
 export async function refresh() {
-  const problem = await attempt(async () => { board = await ask('alarms', {unit: degrees()}); });
+  const problem = await attempt(async () => { board = await ask('alarms', {unit: degrees(), quiet: MOST_SILENT}); });
   board.problem = problem;
 }
 
@@ -42,16 +56,16 @@ function sentence(alarm) {
   const rule = board.rules.find(one => one.rule === alarm.rule), name = subject(alarm), quantity = alarm.quantity;
   if (alarm.sensor && ['silent', 'quiet'].includes(alarm.kind) && !rule?.quantity?.length) return `${name} has been silent since ${at(alarm.since)}.`;
   const sensor = sensorOf(alarm.sensor);
-  if (alarm.kind !== 'limit' || !rule || !sensor) return alarm.text.replace(/\.?$/, '.');
+  if (alarm.kind !== 'limit' || !rule || !sensor) return placed(alarm.text, alarm).replace(/\.?$/, '.');
   const present = shownValue(alarm);
   const side = v => sideOf(rule, v);
   const passed = side(present) || side(alarm.value) || 'above';
   const words = wordsOf(alarm.sensor, quantity, present);
   if (words && side(present)) return `${name}: ${stateText(quantity, words, present)} since ${at(alarm.since)}.`;
   if (words) return `${name}: ${stateText(quantity, words, present)} again, after an alarm from ${at(alarm.since)}. The all-clear follows if it stays so.`;
-  const who = quantity === 'temperature_c' ? name : `${name} (${described(quantity).label})`;
+  const who = quantity === 'temperature_c' ? name : `${name}: ${described(quantity).label}`;
   const [value, limit] = [present, passed === 'above' ? rule.high : rule.low].map(v => amount(converted(quantity, v), quantity));
-  return side(present) ? `${who} ${sensor?.quiet_since ? 'was last' : 'is'} at ${value}, ${passed} ${limit} since ${at(alarm.since)}.`
+  return side(present) ? `${who} ${isSilent(alarm.sensor) ? 'was last' : 'is'} at ${value}, ${passed} ${limit} since ${at(alarm.since)}.`
     : `${who} is back at ${value}. It was ${passed} ${limit} from ${at(alarm.since)}, and has no all-clear yet.`;
 }
 
@@ -60,7 +74,7 @@ function handling({acknowledgement: ack, snoozed, held_until: until}) {
     snoozed && `Snoozed${until ? ' until ' + at(until) : ''}.`].filter(text => text).join(' ');
 }
 
-/** What the sentence on top begins with: {level, head, key}, or null if no alarm is open and no watched sensor is quiet. */
+/** What the sentence on top begins with: {level, head, key}, or null if no alarm is open and no watched sensor is silent. */
 export function headline() {
   const {alarms} = board;
   if (alarms.length) {
@@ -72,22 +86,36 @@ export function headline() {
   return head ? {level: 'warn', head, key: head, kinds: ['sensor_quiet']} : null;
 }
 
-/** The watched sensors that are quiet and have no alarm for it yet, in a sentence; '' if there are none. */
+/** The watched sensors that are silent and have no alarm for it yet, in a sentence; '' if there are none. */
 function quietSensors() {
   const quiet = board.quiet.filter(one => !alarmsOf(one.sensor).length), total = board.quiet_count - board.quiet.length + quiet.length;
   if (!quiet.length) return '';
-  return total === 1 ? `${quiet[0].name || quiet[0].sensor} has been quiet since ${at(quiet[0].since)}, so its rules cannot judge it.`
-    : `${total} watched sensors are quiet: ${names(quiet.map(one => one.name || one.sensor), 4, total)}.`;
+  return total === 1 ? `${subject(quiet[0])} has been silent since ${at(quiet[0].since)}, so its rules cannot judge it.`
+    : `${total} watched sensors are silent: ${names(quiet.map(subject), 4, total)}.`;
 }
 
+/** How the sensors are while none has an alarm. */
+export function calmSentence() {
+  const within = board.within_limits, without = board.unwatched.length;
+  const watched = new Set(Object.keys(board.silence_limits).map(id => Object.hasOwn(board.names, id) ? board.names[id] : id)).size;
+  if (!watched) return 'No sensor is watched yet, so no value raises an alarm.';
+  const kind = without ? 'watched sensor' : 'sensor';
+  const head = within < watched ? `No alarm: ${within} of ${watched} ${kind}${watched > 1 ? 's' : ''} ${within === 1 ? 'is' : 'are'} within limits.`
+    : within === 1 ? `The ${kind} is within its limits.` : `${within === 2 ? 'Both' : 'All ' + within} ${kind}s are within their limits.`;
+  return head + (without ? ` ${without} ${without === 1 ? 'has' : 'have'} no rule.` : '');
+}
+
+/** The sentence on top tells of all alarms in every view. Their rows would push a chart or a table off a phone's screen. */
+const isListed = alarm => view.sensor ? canonical(alarm.sensor) === canonical(view.sensor) : ['tiles', 'both', 'alarms'].includes(view.view);
+
 export function showAlarms() {
-  const listed = board.alarms;
-  refill($('alarms'), JSON.stringify(listed.map(alarm => [alarm.alarm, alarm.state, alarm.snoozed])), () => listed.map(row));
-  $('acknowledge-all').hidden = listed.filter(alarm => alarm.state === 'raised').length < 3;
+  const listed = board.alarms.filter(isListed), isOneOfMany = board.alarms.length > 1;
+  refill($('alarms'), JSON.stringify(listed.map(alarm => [alarm.alarm, alarm.state, alarm.snoozed, view.sensor])), () => listed.map(row));
+  $('acknowledge-all').hidden = view.sensor !== '' || listed.filter(alarm => alarm.state === 'raised').length < 3;
   listed.forEach((alarm, i) => {
     const [text, state] = $('alarms').children[i].firstChild.children;
-    say(text, listed.length > 1 ? sentence(alarm) : '');
-    say(state, handling(alarm) || (listed.length > 1 ? '' : 'Nobody has acknowledged it yet.'));
+    say(text, isOneOfMany ? sentence(alarm) : '');
+    say(state, handling(alarm) || (isOneOfMany ? '' : 'Nobody has acknowledged it yet.'));
   });
 }
 
@@ -98,7 +126,7 @@ function row(alarm) {
     make('span', {class: 'buttons'},
       alarm.state === 'raised' ? button('Acknowledge', () => acknowledge(alarm), {class: 'main'}) : null,
       alarm.snoozed && snoozed ? button('End snooze', () => endSnooze(snoozed.sensor)) : button('Snooze', () => snooze(alarm.alarm, 'this alarm', sentence(alarm) + ' Other alarms still ring.')),
-      alarm.sensor ? button('Chart', () => focusOn(canonical(alarm.sensor), alarm.quantity, Date.parse(alarm.since))) : null));
+      alarm.sensor && !view.sensor ? button('Chart', () => focusOn(canonical(alarm.sensor), alarm.quantity, Date.parse(alarm.since))) : null));
 }
 
 const commentField = () => field('Comment (optional)', make('input', {name: 'comment', maxlength: 500, autocomplete: 'off', placeholder: 'What did you find, or do?'}));
@@ -120,7 +148,10 @@ function acknowledgeAll() {
     }});
 }
 
-export const listen = () => $('acknowledge-all').addEventListener('click', acknowledgeAll);
+export function listen() {
+  $('acknowledge-all').addEventListener('click', acknowledgeAll);
+  onChange(showAlarms);
+}
 
 export function snooze(target, name, about = 'None of its alarms is sent for this long.') {
   form({title: 'Snooze ' + name, about: about + ' If it is still bad afterwards, a message comes.', action: 'Snooze',

@@ -14,10 +14,12 @@ import * as notes from './notes.js';
 import * as overview from './overview.js';
 import * as rules from './rules.js';
 import {ask, attempt, Refusal} from './server.js';
+import * as sensor from './sensor.js';
 import * as settings from './settings.js';
 import {onChange} from './state.js';
 import {showStory} from './story.js';
 import * as summary from './summary.js';
+import * as views from './views.js';
 import * as wall from './wall.js';
 
 const EVERY_MS = 2000;
@@ -67,7 +69,7 @@ function soon() {
 }
 
 onChange(soon);
-(isWall ? [wall] : [alarms, overview, charts, download, dialog, notes, rules, settings, summary]).forEach(module => module.listen());
+(isWall ? [wall] : [views, alarms, overview, sensor, charts, download, dialog, notes, rules, settings, summary]).forEach(module => module.listen());
 if (isWall) setInterval(() => !document.hidden && Math.abs(Date.now() - shownAt) > STALE_MS && showOffline(''), 1000);
 document.addEventListener('visibilitychange', soon);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { charts.redraw(); soon(); });

@@ -44,6 +44,20 @@ export async function calibrationMarks(sensors, {from, to}) {
       text: textOf(one) + (sensorOf(one.id)?.ids.length > 1 ? ` (probe ${one.id})` : '')}));
 }
 
+/** @type {Calibration[] | null} */
+let known = null;
+
+export async function refreshCalibrations() {
+  const answer = await askHistory();
+  known = answer === NONE ? null : answer.calibrations;
+}
+
+/** @param {string} probe */
+export function calibrationOf(probe) {
+  const last = known?.findLast(one => one.id === probe);
+  return !known ? '' : !last || last.removed ? 'none' : textOf(last).replace('Calibrated', moment(Date.parse(last.at), now()));
+}
+
 /** @param {Mark[]} marks */
 export function showCalibrations(marks) {
   const texts = marks.map(({sensor, at, text, by}) => [text, `${nameOf(sensor)}, ${moment(at, now())}. By ${by}.`]).reverse();

@@ -10,7 +10,7 @@ import {polled} from './poll.js';
 import {addRule, suggestRule} from './rules.js';
 import {allSensors, nameOf, sensorOf} from './sensors.js';
 import {follow} from './settings.js';
-import {state, toggleChart} from './state.js';
+import {addToCharts} from './state.js';
 import {isTemperature} from './units.js';
 
 const EVERY_MS = 20_000, MOST_DECLINED = 50;
@@ -18,9 +18,9 @@ let catalog = {hidden: [], suggestions: [], title: '', unit: 'C'};
 const askCatalog = polled('catalog', EVERY_MS, catalog);
 
 export function showMenu(id) {
-  const name = nameOf(id), ids = sensorOf(id)?.ids ?? [id], charted = state.sensors ?? [];
+  const name = nameOf(id), ids = sensorOf(id)?.ids ?? [id];
   menu(name, ids.join() === name ? '' : 'Recorded as ' + ids.join(', '), [
-    [charted.includes(id) ? 'Take out of the charts' : 'Add to the charts', () => toggleChart(id, false)],
+    ['Compare in the charts', () => addToCharts(id)],
     ['Add a rule …', () => addRule(id)],
     ['Suggest a rule …', () => suggestRule(id)],
     ['Snooze its alarms …', () => snooze(ids.length > 1 ? name : id, name)],

@@ -2,23 +2,24 @@
 
 import {board} from './alarms.js';
 import {calibrationMarks, showCalibrations} from './calibration.js';
-import {$, isPhone, make, names, refill, say} from './dom.js';
+import {field, form, select} from './dialog.js';
+import {$, button, isPhone, make, names, refill, say} from './dom.js';
 import {amounts, lines, shownTimes} from './history.js';
 import {isCounter, isHousekeeping, wordsOf} from './kinds.js';
-import {showNotes} from './notes.js';
+import {allNotes, showNotes} from './notes.js';
 import {panel} from './panel.js';
 import {apart} from './plots.js';
 import {past} from './rules.js';
-import {canonical, nameOf, newest, sensorOf} from './sensors.js';
+import {canonical, everySensor, nameOf, newest, sensorOf} from './sensors.js';
 import {ask, attempt, changesSent, now} from './server.js';
-import {change, MOST_CHARTED, state, takeWishForCharts, toggled, zoom} from './state.js';
+import {addToCharts, change, charted, MOST_CHARTED, onChange, state, toggled, zoom} from './state.js';
 import {converted, described, isDerived, moment, rawValuesOf} from './units.js';
 
 const USUAL_PANELS = 4, MOST_PANELS = 12;
 const SOON_MS = 2000, LATE_MS = 20_000, DAILY_FROM_MS = 2 * 86_400_000;
 const colors = new Map(); // sensor -> its colour, which it keeps while it is charted
 const shared = {from: 0, to: 0, axis: 40, height: 150};
-let panels = [], data = null, drawnFor = '', drawnAt = 0, offered = [], has = {};
+let panels = [], data = null, drawnFor = '', drawnSensor = '', drawnAt = 0, offered = [], has = {};
 
 /** What is drawn now, for downloads. */
 export const drawn = () => ({panels, data});
@@ -32,12 +33,6 @@ function colored(ids) {
   return ids.map(id => ({id, color: colors.get(id)}));
 }
 
-/** The name of its colour in the style sheet; nothing if it is not charted. */
-export function colorOf(id) {
-  colored(state.sensors ?? []);
-  return colors.get(id);
-}
-
 /** The quantities of the charted sensors. One that a sensor has stopped sending keeps its chart. */
 function describe(sensors) {
   has = Object.fromEntries(sensors.map(id => [id, [...new Set([...has[id] ?? [], ...sensorOf(id) ? rawValuesOf(sensorOf(id)).map(([name]) => name) : []])]]));
@@ -48,11 +43,21 @@ function describe(sensors) {
 function showChoice(chosen) {
   $('quantities').hidden = offered.length < 2;
   refill($('quantities'), offered.join() + '|' + chosen.join(), () => offered.map(name => {
-    const button = make('button', {type: 'button', 'aria-pressed': String(chosen.includes(name))}, described(name).label);
-    button.addEventListener('click', () => change({quantities: toggled(chosen, name).slice(-MOST_PANELS)}));
-    return button;
+    const toggle = () => change({quantities: toggled(chosen, name).slice(-MOST_PANELS)});
+    return button(described(name).label, toggle, {'aria-pressed': String(chosen.includes(name))});
   }));
 }
+
+function showCharted() {
+  const ids = state.sensors ?? [];
+  refill($('charted'), JSON.stringify([ids, ids.map(nameOf)]), () => [
+    ...ids.map(id => button(nameOf(id) + ' ×', () => change({sensors: toggled(ids, id)}), {'aria-label': `Take ${nameOf(id)} out of the charts`})),
+    button('Add a sensor …', async () => form({title: 'Add a sensor to the charts', action: 'Add', isChange: false, send: ({sensor}) => sensor && addToCharts(sensor),
+      fields: [field('Sensor', select('sensor', (await everySensor()).map(one => [one.id, one.name])), `The charts show the last ${MOST_CHARTED} that you add.`)]}), {class: 'link'})]);
+}
+
+/** The chart of one sensor must never stand under the name of another, not even until the answer comes. */
+const markStale = () => $('history').classList.toggle('stale', drawnSensor !== state.sensor);
 
 /** Asks for new values if there can be any, and draws every panel once. */
 export async function refresh() {
@@ -65,9 +70,10 @@ export async function refresh() {
 
 async function update() {
   const asked = state;
-  const sensors = state.sensors ?? [];
+  const sensors = state.sensor ? charted().filter(sensorOf) : charted();
+  showCharted();
   $('history').hidden = !sensors.length;
-  if (!sensors.length) return;
+  if ($('history').closest('[hidden]')) return;
   describe(sensors);
   const inAlarm = board.alarms.filter(alarm => sensors.includes(canonical(alarm.sensor)) && offered.includes(alarm.quantity)).map(alarm => alarm.quantity);
   const isUsual = name => !isHousekeeping(name) && sensors.some(id => has[id].includes(name) && !isDerived(sensorOf(id), name));
@@ -75,7 +81,7 @@ async function update() {
   const mains = Object.values(has).filter(own => own.length && !own.some(name => wanted.includes(name))).map(own => own[0]);
   const chosen = [...new Set([...wanted, ...mains])].slice(0, MOST_PANELS); // each sensor has a line somewhere
   showChoice(chosen);
-  const view = JSON.stringify([sensors, sensors.map(id => [nameOf(id), sensorOf(id)?.ids]), chosen, state.range, state.from, state.to, state.fahrenheit]);
+  const view = JSON.stringify([state.sensor, sensors, sensors.map(id => [nameOf(id), sensorOf(id)?.ids]), chosen, state.range, state.from, state.to, state.fahrenheit]);
   const key = view + JSON.stringify([changesSent(), board.rules.map(rule => rule.rule), past.map(alarm => alarm.until)]);
   const part = data ? (data.to - data.from) / data.times.length : 0;
   const pause = state.to && state.to < now() ? LATE_MS : Math.min(LATE_MS, Math.max(SOON_MS, part / 2));
@@ -83,11 +89,11 @@ async function update() {
     const answer = await load(sensors, chosen);
     if (asked !== state) return; // somebody has chosen something else meanwhile: the next round follows at once
     data = answer;
-    [drawnFor, drawnAt] = [key, now()];
+    [drawnFor, drawnSensor, drawnAt] = [key, state.sensor, now()];
     build(view, chosen, colored(sensors));
     draw();
+    markStale();
   }
-  if (takeWishForCharts()) $('history').scrollIntoView();
 }
 
 /** The lines, with the amounts of counters, the limits and the times of alarms. */
@@ -102,6 +108,7 @@ async function load(sensors, quantities) {
   }
   found.limits = (board.rules.length ? (await ask('alarms/limits', {sensor: sensors})).limits : []).flatMap(limit => ['low', 'high']
     .filter(side => limit[side] !== null).map(side => ({...limit, isHigh: side === 'high', value: converted(limit.quantity, limit[side])})));
+  found.listed = state.sensor ? [...await allNotes(sensors[0]), ...found.notes] : found.notes;
   found.calibrations = await calibrationMarks(sensors, found);
   found.alarms = [...past.filter(alarm => alarm.until), ...board.alarms]
     .map(alarm => ({...alarm, sensor: canonical(alarm.sensor), from: Date.parse(alarm.since), to: alarm.until ? Date.parse(alarm.until) : found.to}));
@@ -135,7 +142,7 @@ function build(view, quantities, sensors) {
 function draw() {
   Object.assign(shared, {from: data.from, to: data.to, axis: Math.max(30, ...panels.map(p => p.prepare(data)))});
   panels.forEach(p => p.draw(data));
-  showNotes(data.notes);
+  showNotes(data.listed);
   showCalibrations(data.calibrations);
   $('reset').hidden = !state.to;
   document.querySelectorAll('[data-range]').forEach(b => b.setAttribute('aria-pressed', String(!state.to && b.dataset.range === state.range)));
@@ -154,7 +161,7 @@ export function redraw() {
   drawnFor = '';
 }
 
-export const resize = () => panels.forEach(p => p.resize());
+export const resize = () => $('panels').clientWidth && panels.forEach(p => p.resize());
 
 // ---- buttons and keys
 
@@ -180,9 +187,8 @@ function step(places) {
 const KEYS = {ArrowLeft: () => step(-1), ArrowRight: () => step(1), PageUp: () => move(-0.5), PageDown: () => move(0.5), '-': wider, Escape: reset};
 
 export function listen() {
-  $('skip').addEventListener('click', () => $('panels').focus());
+  onChange(markStale);
   document.querySelectorAll('[data-range]').forEach(b => b.addEventListener('click', () => change({range: b.dataset.range, from: 0, to: 0})));
-  $('to-tiles').addEventListener('click', () => (document.querySelector(`[data-sensor="${state.sensors.at(-1)}"]`) ?? $('tiles')).scrollIntoView({block: 'center'}));
   $('earlier').addEventListener('click', () => move(-0.5));
   $('later').addEventListener('click', () => move(0.5));
   $('wider').addEventListener('click', wider);

@@ -5,7 +5,7 @@ import {field, form, select} from './dialog.js';
 import {$, color, make, names} from './dom.js';
 import {nameOf} from './sensors.js';
 import {address, now, preflight} from './server.js';
-import {state} from './state.js';
+import {charted} from './state.js';
 import {degrees, moment, month, plain, zone, zoneId} from './units.js';
 
 const MARGIN = 20, TITLE = 28, FONT = 'system-ui, sans-serif';
@@ -15,7 +15,7 @@ const INTERVALS = [['', 'reading', 0.25], ['1m', 'minute', 0], ['15m', '15 minut
 const save = (href, ending) => make('a', {href, download: `readings ${plain(now()).replaceAll(':', '.')}.${ending}`}).click();
 const zoneParameter = zoneId ? {'time-zone': zoneId} : {};
 const shownTimes = ({from, to}) => ({from: new Date(from).toISOString(), to: new Date(Math.ceil(to / 1000) * 1000).toISOString()});
-const sensorField = first => field('Sensors', select('sensors', [['charted', names(state.sensors.map(nameOf), 3)], ['all', 'All sensors']], first));
+const sensorField = first => field('Sensors', select('sensors', [['charted', names(charted().map(nameOf), 3)], ['all', 'All sensors']], first));
 
 function table({panels, data}) {
   const days = (data.to - data.from) / 86_400_000;
@@ -25,7 +25,7 @@ function table({panels, data}) {
       field('Mean', select('mean', [['mean', 'of the readings'], ['time-mean', 'weighted by time, as in the report']])),
       field('Format', select('format', [['xlsx', 'Excel or LibreOffice (XLSX)'], ['csv', 'CSV']]))],
     async send({sensors, every, mean, format}) {
-      const url = address('export', {...sensors === 'all' ? {} : {sensor: state.sensors, quantity: [...new Set(panels.map(p => p.quantity))]},
+      const url = address('export', {...sensors === 'all' ? {} : {sensor: charted(), quantity: [...new Set(panels.map(p => p.quantity))]},
         ...shownTimes(data), ...every ? {every, stat: mean + ',min,max'} : {}, ...zoneParameter, format, unit: degrees()});
       await preflight(url);
       save(url, format);
@@ -37,7 +37,7 @@ function report({data}) {
   const months = Array.from({length: 13}, (_, back) => new Date(today.getFullYear(), today.getMonth() - back, 15)).map(day => [plain(day).slice(0, 7), month(day)]);
   form({title: 'Report', about: 'A page to print, with the lowest and highest value of each day, excursions and notes.', action: 'Open', isChange: false,
     fields: [field('For', select('month', [...months, ['', 'The times in the charts']], months[1][0])), sensorField('all')],
-    send: values => make('a', {target: '_blank', href: address('report', {...values.sensors === 'all' ? {} : {sensor: state.sensors},
+    send: values => make('a', {target: '_blank', href: address('report', {...values.sensors === 'all' ? {} : {sensor: charted()},
       ...values.month ? {month: values.month} : shownTimes(data), ...zoneParameter, unit: degrees()})}).click()});
 }
 

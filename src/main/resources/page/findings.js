@@ -21,7 +21,7 @@ const line = finding => `${what(finding)} ${remedy(finding)}`.trim();
 /**
  * @param {{well: boolean, findings: Finding[]}} list the answer of /findings
  * @param {Sentence} group how the hosts are
- * @param {Sentence | null} alarm the open alarms or the quiet sensors, in the viewer's unit and zone
+ * @param {Sentence | null} alarm the open alarms or the silent sensors, in the viewer's unit and zone
  */
 export function banner({well, findings}, group, alarm) {
   const told = [...group.kinds ?? [], ...alarm?.kinds ?? []];

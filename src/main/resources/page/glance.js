@@ -25,10 +25,12 @@ export const sideOf = ({low, high}, value) => high !== null && value > high ? 'a
 export function glance(sensor, watch, now) {
   /** @type {Map<string, number>} */
   const values = new Map(rawValuesOf(sensor).map(([name, value]) => [name, value]));
-  const quantity = mainQuantity(sensor, values, watch), limits = watch.limits.filter(limit => limit.quantity === quantity);
+  const quantity = mainQuantity(sensor, values, watch), limited = [...new Set(watch.limits.map(limit => limit.quantity))];
+  const limitsOf = (/** @type {string} */ name) => limited.includes(name)
+    ? limitsText(watch.limits.filter(limit => limit.quantity === name), wordsOf(sensor.id, name, values.get(name))) : '';
   const [age, isOld] = ageOf(sensor, watch), [level, status] = judged(values, quantity, watch, isOld, now);
   return {sensor, quantity, level, status, age, isOld, isUnwatched: watch.isUnwatched, battery: batteryOf(values),
-    limits: limitsText(limits, limits.length ? wordsOf(sensor.id, quantity, values.get(quantity)) : null)};
+    limits: limitsOf(quantity), allLimits: limited.map(name => `${described(name).label} ${limitsOf(name)}`)};
 }
 
 /**
@@ -45,10 +47,14 @@ function mainQuantity(sensor, values, {alarms, limits}) {
 }
 
 /** @type {(sensor: Sensor, watch: Watch) => [string, boolean]} the age in words, and whether the value may be out of date */
-function ageOf({age_seconds: age, quiet_since: quiet}, {isSending, isQuiet}) {
+function ageOf({age_seconds: age, quiet_since: quiet}, {isSending, isQuiet, silenceLimit}) {
   if (age > UNSET_CLOCK_S) return ['clock was not set', true];
   if (age < -WRONG_CLOCK_S) return [`clock ${length(-age)} ahead`, true];
-  if (quiet) return [isSending ? `sends times of ${length(age)} ago` : `quiet for ${length(age)}`, true];
+  if (quiet && isSending) return [`sends times of ${length(age)} ago`, true];
+  // Three missed readings count only where no rule gives a silence limit. The peer expects nothing of an import or a retired host, but
+  // their values grow old all the same.
+  const isPastLimit = age > (silenceLimit ?? 0);
+  if (isQuiet ? quiet || isPastLimit : quiet && isPastLimit) return [`silent for ${length(age)}`, true];
   return isQuiet ? ['no new value', true] : [length(age) + ' ago', false];
 }
 
@@ -83,7 +89,6 @@ export function stateText(quantity, words, value) {
  * @param {string[] | null} words for 0 and 1, if it is a state
  */
 function limitsText(limits, words) {
-  if (!limits.length) return '';
   const always = limits.filter(limit => !limit.during), some = always.length ? always : limits.slice(0, 1), {quantity} = limits[0];
   const low = Math.max(...some.map(limit => limit.low ?? -Infinity)), high = Math.min(...some.map(limit => limit.high ?? Infinity));
   const [from, to] = [low, high].map(value => Number(converted(quantity, value).toFixed(isTemperature(quantity) ? 2 : 6)));

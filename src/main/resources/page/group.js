@@ -55,11 +55,12 @@ export function showGroup(s, hosts) {
   document.querySelectorAll('[data-degrees]').forEach(b => b.setAttribute('aria-pressed', String((b.dataset.degrees === 'f') === view.fahrenheit)));
   const isBlind = !s.peer.ready || board.problem !== ''; // no new reading comes, or none is judged
   document.body.classList.toggle('blind', isBlind);
-  say($('coverage'), isBlind ? '' : board.coverage);
+  const sentence = health(s, hosts);
+  say($('coverage'), isBlind || sentence.tellsCoverage ? '' : board.coverage);
   $('coverage').classList.toggle('partial', board.unwatched.length > 0);
   shownAt = now();
   keepTargets(s, hosts);
-  showHealth(health(s, hosts));
+  showHealth(sentence);
   showHosts(s, hosts);
   document.body.dataset.leader = s.view?.leader ?? '';
 }

@@ -1,6 +1,6 @@
 // How the alarms and the group are, in one sentence, with what to do about it.
 
-import {board, headline} from './alarms.js';
+import {board, calmSentence, headline} from './alarms.js';
 import {names} from './dom.js';
 import {banner} from './findings.js';
 import {ask, attempt, clockAhead, now} from './server.js';
@@ -21,7 +21,11 @@ export async function refreshFindings() {
  * @return {level, key, head, text, notes, more, advice}: level is good, plain, warn or bad; key is the sentence without numbers that change all the time
  */
 export function health(s, hosts) {
-  const shown = banner(list, sentence(s), headline());
+  const group = sentence(s), shown = banner(list, group, headline());
+  if (group.isCalm && shown.head === group.head) { // people come for their freezers, so the hosts take the second line
+    Object.assign(shown, {head: calmSentence(), key: `No alarm. ${group.key}`, text: `${group.head} ${group.text}`.trim(), tellsCoverage: true,
+      level: shown.level === 'good' && !board.within_limits ? 'plain' : shown.level});
+  }
   return {...shown, notes: [...shown.notes, ...hosts.flatMap(clockNotes)]};
 }
 
@@ -39,13 +43,13 @@ function sentence(s) {
   if (missing.length) return missed(s, missing, there, held);
   if (!s.log.delivered) {
     return {level: 'plain', head: there.length > 1 ? `${there.length} hosts are ready. There are no readings yet.` : `${id} is ready. There are no readings yet.`,
-      text: `The next step is a sensor: start a host with --sensor.`};
+      text: 'The next step is a sensor: connect one to a host, and run peer setup there.'};
   }
   if (there.length > 1) {
     const all = there.length === 2 ? 'Both hosts' : `All ${there.length} hosts`;
-    return {level: 'good', key: `${all} hold the same readings.`, head: `${all} hold the same ${held} readings.`, text: ''};
+    return {level: 'good', isCalm: true, key: `${all} hold the same readings.`, head: `${all} hold the same ${held} readings.`, text: ''};
   }
-  return {level: 'plain', key: `${id} is the only host.`, head: `${id} is the only host, and holds ${held} readings.`,
+  return {level: 'plain', isCalm: true, key: `${id} is the only host.`, head: `${id} is the only host, and holds ${held} readings.`,
     text: 'Start a second host, and every reading survives the loss of one of them.'};
 }
 

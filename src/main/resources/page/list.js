@@ -34,7 +34,7 @@ export function showList(groups, mock) {
 /** @param {Glance} one */
 function row({sensor: {id, name}, isUnwatched}) {
   const element = make('tr', {'data-sensor': id},
-    make('th', {scope: 'row'}, button(name, () => focusOn(id), {title: 'Show its chart'}), make('small')), make('td'),
+    make('th', {scope: 'row'}, button(name, () => focusOn(id), {title: 'Open this sensor'}), make('small')), make('td'),
     make('td', {}, isUnwatched ? button('No rule', () => suggestRule(id), {class: 'link', title: 'Suggest a rule'}) : null),
     ...['min', 'max', 'battery'].map(label => make('td', {'data-label': label})), make('td'),
     make('td', {}, button('⋯', () => showMenu(id), {class: 'menu-button', 'aria-label': 'More for ' + name})));

@@ -2,14 +2,23 @@
 
 import {act, check, commit, field, form, select} from './dialog.js';
 import {$, button, make, refill} from './dom.js';
+import {polled} from './poll.js';
 import {everySensor, nameOf} from './sensors.js';
 import {now, Refusal} from './server.js';
-import {state} from './state.js';
+import {charted, state} from './state.js';
 import {moment, plain, zoneId} from './units.js';
 
 const MOST_LISTED = 50;
 
-/** @param notes those of the charted sensors in the times shown */
+let ofAllTimes = {id: '', ask: null};
+
+/** The notes of one sensor, whatever times its chart shows. */
+export async function allNotes(id) {
+  if (ofAllTimes.id !== id) ofAllTimes = {id, ask: polled(`history?sensor=${id}&quantity=temperature_c&points=1`, 60_000, {sensors: []})};
+  return (await ofAllTimes.ask()).sensors[0]?.notes ?? [];
+}
+
+/** @param notes those of the charted sensors */
 export function showNotes(notes) {
   const distinct = [...new Map(notes.map(note => [JSON.stringify([note.sensor, note.from, note.to, note.text]), note])).values()] // one with a * comes for each sensor
     .sort((a, b) => Date.parse(b.from) - Date.parse(a.from)).slice(0, MOST_LISTED);
@@ -22,7 +31,7 @@ export function showNotes(notes) {
 }
 
 /** A zoomed chart gives the times, so a stretch can be chosen by dragging over it. */
-export async function addNote(id = state.sensors?.[0]) {
+export async function addNote(id = charted()[0]) {
   const time = (name, at) => make('input', {name, type: 'datetime-local', required: name === 'from', value: at ? plain(at).slice(0, 16).replace(' ', 'T') : null});
   const iso = local => new Date(local).toISOString();
   form({title: 'Add a note', action: 'Add',

@@ -1,16 +1,18 @@
 // Which sensors are shown, and whether as tiles, as a list or on the wall.
 
 import {isWall} from './access.js';
-import {alarmed, alarmsOf, board} from './alarms.js';
+import {alarmed, alarmsOf, board, silenceLimitOf} from './alarms.js';
+import {refreshCalibrations} from './calibration.js';
 import {$, say} from './dom.js';
 import {byPlace, glance, isInAlarm, WRONG_CLOCK_S} from './glance.js';
 import {beginning} from './history.js';
 import {refreshExtremes, showList} from './list.js';
 import {polled} from './poll.js';
+import {showSensor} from './sensor.js';
 import {allSensors, askSensors, canonical, countToday, IDS_AT_ONCE, isSending, learn, sensorOf} from './sensors.js';
 import {attempt, now} from './server.js';
-import {change, RANGES, settle, state} from './state.js';
-import {refreshSparks, showTiles} from './tiles.js';
+import {change, charted, onChange, RANGES, settle, state} from './state.js';
+import {receiversOf, refreshSparks, showTiles} from './tiles.js';
 import {count} from './units.js';
 import {showWall} from './wall.js';
 
@@ -20,6 +22,8 @@ const askLimits = polled('alarms/limits', 30_000, {limits: /** @type {Limit[]} *
 let begin = 0;
 /** @type {Glance[]} */
 let shown = [];
+/** Draws the sensor that is open from what the last round knew, so that a tap is answered at once. */
+let showOpen = () => {};
 
 /**
  * @param {Host[]} hosts they know which of their sensors make values up, or have none
@@ -31,19 +35,30 @@ export async function refresh(hosts, shared = []) {
   const {sensors, matching} = await askSensors({match: state.match, sort: isByName ? 'place' : state.sort, from: state.page * PAGE,
     limit: PAGE, first});
   if (!sensors.length && state.page && matching) return change({page: 0});
-  const quiet = board.quiet.map(one => one.sensor);
-  await learn(sensors, (isWall ? [...alarmed(), ...quiet] : [...state.sensors ?? [], ...alarmed()]).slice(0, PAGE));
+  const quiet = board.quiet.map(one => one.sensor), asked = charted();
+  // The sentence on top names the places of a few silent sensors.
+  await learn(sensors, (isWall ? [...alarmed(), ...quiet] : [...asked, ...alarmed(), ...quiet.slice(0, FEW)]).slice(0, PAGE));
   if (!isWall) {
     follow();
     if (!begin && sensors.length) await attempt(() => choose(sensors));
   }
-  await countToday([...new Set([...sensors.map(sensor => sensor.id), ...state.sensors ?? []])]);
-  shown = await glances(isWall && !state.match ? allSensors() : sensors, quiet);
+  await countToday([...new Set([...sensors.map(sensor => sensor.id), ...charted()])]);
+  const glanceOf = await glancing(new Set(quiet));
+  shown = (isWall && !state.match ? allSensors() : sensors).map(glanceOf);
   const never = state.page ? [] : hosts.flatMap(host => (host.silent_sensors ?? []).map(sensor => ({...sensor, host: host.id})))
     .filter(sensor => sensor.id.toLowerCase().includes(state.match.toLowerCase()));
   const mock = new Set(hosts.flatMap(host => host.mock_sensors ?? []));
   if (isWall) return showWall(shown, never, mock, matching);
 
+  if (state.sensor) await refreshCalibrations();
+  showOpen = () => {
+    /** @type {Sensor | undefined} */
+    const open = sensorOf(state.sensor);
+    const none = asked.includes(state.sensor) ? 'The record has no reading of this sensor.' : '';
+    if (open) showSensor(glanceOf(open), open.ids.some(id => mock.has(id)) ? 'made up' : '', receiversOf(open, shared).text);
+    else showSensor(undefined, none, '');
+  };
+  showOpen();
   shown.sort((a, b) => Number(isInAlarm(b)) - Number(isInAlarm(a)));
   const groups = isByName ? byPlace(shown, state.favourites) : [{title: '', members: shown}];
   showFinder(matching, never.length);
@@ -52,20 +67,24 @@ export async function refresh(hosts, shared = []) {
 }
 
 /** What needs the record, and can be slow: present values and alarms do not wait for it. */
-export const refreshHistory = () => attempt(() => state.isList ? refreshExtremes(shown) : refreshSparks(begin));
+export async function refreshHistory() {
+  if (['tiles', 'both'].includes(state.view)) await attempt(() => state.isList ? refreshExtremes(shown) : refreshSparks(begin));
+}
 
-/** @type {(sensors: Sensor[], quiet: string[]) => Promise<Glance[]>} */
-async function glances(sensors, quiet) {
+/** @type {(quiet: Set<string>) => Promise<(sensor: Sensor) => Glance>} */
+async function glancing(quiet) {
   const {limits} = await askLimits(JSON.stringify([board.rules, board.unwatched])), unwatched = new Set(board.unwatched);
   const near = limits.filter(limit => sensorOf(limit.sensor));
-  return sensors.map(sensor => glance(sensor, {
+  return sensor => glance(sensor, {
     alarms: alarmsOf(sensor.id), limits: near.filter(limit => sensor.ids.includes(limit.sensor)), isSending: isSending(sensor),
-    isUnwatched: sensor.ids.some(id => unwatched.has(id)), isQuiet: sensor.ids.some(id => quiet.includes(id)),
-  }, now()));
+    isUnwatched: sensor.ids.some(id => unwatched.has(id)), isQuiet: sensor.ids.some(id => quiet.has(id)),
+    silenceLimit: silenceLimitOf(sensor),
+  }, now());
 }
 
 /** Keeps the choice of sensors right when they are joined or hidden. */
 function follow() {
+  if (canonical(state.sensor) !== state.sensor) settle({sensor: canonical(state.sensor)});
   const [sensors, favourites] = [state.sensors ?? [], state.favourites]
     .map(ids => [...new Set(ids.map(canonical))].filter(id => !sensorOf(id)?.hidden || alarmsOf(id).length));
   if (String(favourites) !== String(state.favourites)) settle({favourites});
@@ -109,8 +128,13 @@ function showFinder(matching, never) {
 
 export function listen() {
   const match = /** @type {HTMLInputElement} */ ($('match')), sort = /** @type {HTMLSelectElement} */ ($('sort'));
-  match.value = state.match;
-  sort.value = state.sort;
+  const showState = () => { // the browser's Back changes it too
+    if (match.value.trim() !== state.match) match.value = state.match;
+    sort.value = state.sort;
+    showOpen();
+  };
+  onChange(showState);
+  showState();
   match.addEventListener('input', () => change({match: match.value.trim(), page: 0}));
   sort.addEventListener('change', () => change({sort: sort.value, page: 0}));
   $('previous').addEventListener('click', () => change({page: state.page - 1}));

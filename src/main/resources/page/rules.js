@@ -1,12 +1,12 @@
 // The card "Alarm rules": rules, snoozes, channels and past alarms.
 
-import {acknowledge, board, endSnooze} from './alarms.js';
+import {acknowledge, board, endSnooze, placed} from './alarms.js';
 import {act, commit, done, entry, field, form, inform, select} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
 import {wordsOf} from './kinds.js';
 import {everySensor, nameOf} from './sensors.js';
 import {ask, attempt, changesSent, now, tell} from './server.js';
-import {state} from './state.js';
+import {charted} from './state.js';
 import {degrees, described, isTemperature, length, moment, rawValuesOf} from './units.js';
 
 const MOST_PAST = 200, PAST_EVERY_MS = 300_000;
@@ -38,12 +38,12 @@ export function showRules() {
     ...snoozes.map(one => entry(`${one.name} is snoozed until ${at(one.until)}.`, 'by ' + one.by, button('End snooze', () => endSnooze(one.sensor)))),
     ...rules.length ? [] : [entry('There is no rule yet, so no value raises an alarm.')]]);
   refill($('channels'), JSON.stringify(channels), () => channels.length ? channels.map(channel)
-    : [entry('No host sends messages, so an alarm shows only here.', 'Start the hosts with --notify to be told on your phone.')]);
+    : [entry('No host sends messages, so an alarm shows only here.', 'Run peer setup on each host to be told on your phone.')]);
   $('test').hidden = !channels.length;
   $('past').parentNode.hidden = !ended.length;
   const unseen = ended.filter(alarm => !alarm.acknowledgements.length).length;
   say($('past').previousElementSibling, 'Past alarms' + (unseen ? ` (${unseen} not acknowledged)` : ''));
-  refill($('past'), ended.map(alarm => alarm.alarm + alarm.acknowledgements.length).join(), () => ended.map(alarm => entry(`${at(alarm.since)}: ${alarm.ending}`,
+  refill($('past'), ended.map(alarm => alarm.alarm + alarm.acknowledgements.length).join(), () => ended.map(alarm => entry(`${at(alarm.since)}: ${placed(alarm.ending, alarm)}`,
     alarm.acknowledgements.map(ack => `Acknowledged by ${ack.by}${ack.comment ? ': “' + ack.comment + '”' : '.'}`).join(' '),
     alarm.acknowledgements.length ? null : button('Acknowledge', () => acknowledge(alarm)))));
 }
@@ -83,7 +83,7 @@ export const suggestRule = id => inform('A rule for ' + nameOf(id), async () => 
 const quoted = name => /^[\w.-]+$/.test(name) && name !== 'host' ? name : `"${name.replaceAll('"', '""')}"`;
 
 /** The choices write the rule's text, which can then be edited: patterns, hours and channels need no fields of their own. */
-export async function addRule(id = state.sensors?.[0]) {
+export async function addRule(id = charted()[0]) {
   const all = await everySensor(), chosen = () => all.find(one => one.id === sensor.value), unit = degrees();
   const sensor = select('sensor', all.map(one => [one.id, one.name]), id), quantity = select('quantity', []), condition = select('condition', []);
   const number = name => make('input', {name, type: 'number', step: 'any'});

@@ -5,32 +5,39 @@ import {recall} from './access.js';
 export const RANGES = {'15min': 900, '1h': 3600, '6h': 21600, '24h': 86400, '7d': 7 * 86400, '30d': 30 * 86400, '1y': 365 * 86400, all: 0};
 export const ORDERS = ['name', 'newest', 'oldest', 'highest', 'lowest'];
 export const MOST_CHARTED = 6;
+const VIEWS = ['tiles', 'charts', 'alarms', 'hosts', 'logbook'];
+const ID = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 const SHORTEST_MS = 10_000;
 const listeners = [];
 
 /**
  * from and to, in milliseconds, are 0 unless somebody has zoomed or picked times: they stay until a range is chosen. range, sensors and
  * quantities are null until there is something to choose from. degrees is the viewer's own choice, if any, and fahrenheit what holds.
+ * view is one of VIEWS, or 'sensor' while one is open, or 'both': an address from before there were views shows tiles and charts, as it did.
  */
 export let state = read();
 
 function read() {
   const given = new URLSearchParams(location.hash.slice(1));
-  const list = (name, form = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/) => given.has(name) ? given.get(name).split(',').filter(id => form.test(id)) : null;
+  const list = (name, form = ID) => given.has(name) ? given.get(name).split(',').filter(id => form.test(id)) : null;
   const [from, to] = [Date.parse(given.get('from')), Date.parse(given.get('to'))];
-  const page = Number(given.get('page'));
+  const page = Number(given.get('page')), sensor = list('sensor')?.[0] ?? '', view = given.get('view');
   return {
+    sensor, view: sensor ? 'sensor' : VIEWS.includes(view) ? view : !view && given.has('sensors') ? 'both' : 'tiles',
     range: Object.hasOwn(RANGES, given.get('range')) ? given.get('range') : null,
     from: from < to ? from : 0, to: from < to ? to : 0,
     sensors: list('sensors')?.slice(0, MOST_CHARTED) ?? null, quantities: list('quantities', /^[a-z][a-z0-9_]{0,47}$/), favourites: list('favourites')?.slice(0, 24) ?? [],
     match: (given.get('find') ?? '').slice(0, 64), sort: ORDERS.includes(given.get('sort')) ? given.get('sort') : 'name',
     page: Number.isInteger(page) && page > 0 ? page : 0,
-    degrees: /^[cf]$/.exec(given.get('degrees') ?? recall('degrees'))?.[0] ?? '', fahrenheit: false, isList: given.get('view') === 'list',
+    degrees: /^[cf]$/.exec(given.get('degrees') ?? recall('degrees'))?.[0] ?? '', fahrenheit: false, isList: view === 'list',
   };
 }
 
-function write() {
-  const parts = state.range ? {range: state.range} : {};
+/** @param how 'pushState' for a step that the browser's Back takes back */
+function write(how = 'replaceState') {
+  const isList = state.isList && ['tiles', 'both'].includes(state.view);
+  const parts = state.sensor ? {sensor: state.sensor} : isList ? {view: 'list'} : state.view === 'both' && state.sensors ? {} : {view: state.view};
+  if (state.range) parts.range = state.range;
   if (state.to) Object.assign(parts, {from: new Date(state.from).toISOString(), to: new Date(state.to).toISOString()});
   for (const name of ['sensors', 'quantities']) if (state[name]) parts[name] = state[name].join();
   if (state.favourites.length) parts.favourites = state.favourites.join();
@@ -38,9 +45,8 @@ function write() {
   if (state.sort !== 'name') parts.sort = state.sort;
   if (state.page) parts.page = state.page;
   if (state.degrees) parts.degrees = state.degrees;
-  if (state.isList) parts.view = 'list';
   const text = Object.entries(parts).map(([name, value]) => name + '=' + encodeURIComponent(value).replaceAll('%2C', ',').replaceAll('%3A', ':'));
-  history.replaceState(null, '', '#' + text.join('&'));
+  history[how]('own', '', '#' + text.join('&'));
 }
 
 /** Sets what nobody has chosen yet. */
@@ -59,29 +65,29 @@ export function change(part) {
 /** Asks for a new round at once. */
 export const refresh = () => listeners.forEach(listener => listener());
 
-let wantsCharts = false;
+/** The sensors whose charts are shown. */
+export const charted = () => state.sensor ? [state.sensor] : state.sensors ?? [];
 
-/** Charts one sensor alone, and scrolls there. With `since`, the range is long enough to show how it was before then. */
+/** Goes to another view. The quantities that were chosen for one sensor do not hold for others. */
+export function go(view, part = {}) {
+  write(); // marks the step that is left as this page's own
+  const before = state;
+  state = {...state, view, sensor: '', ...state.sensor && {quantities: null}, ...part};
+  write(view === before.view && state.sensor === before.sensor ? 'replaceState' : 'pushState');
+  refresh();
+  scrollTo(0, 0);
+  document.querySelector('main').focus({preventScroll: true});
+}
+
+/** Opens one sensor. With `since`, the range is long enough to show how it was before then. */
 export function focusOn(id, quantity, since) {
   const seconds = 1.5 * (Date.now() - since) / 1000;
   const range = since ? Object.keys(RANGES).find(name => RANGES[name] >= Math.max(seconds, RANGES['1h'])) ?? 'all' : state.range;
-  wantsCharts = true;
-  settle({sensors: [id], quantities: quantity ? [quantity] : null, range, ...since ? {from: 0, to: 0} : {}});
-  refresh();
+  go('sensor', {sensor: id, quantities: quantity ? [quantity] : null, range, from: 0, to: 0});
 }
 
-/** Adds a sensor to the charts, or takes it out. */
-export function toggleChart(id, scrollsThere) {
-  wantsCharts = scrollsThere && !state.sensors?.includes(id);
-  change({sensors: toggled(state.sensors ?? [], id).slice(-MOST_CHARTED)});
-}
-
-/** Whether to scroll to the charts, which can be done only when they have their new height. True once. */
-export function takeWishForCharts() {
-  const wanted = wantsCharts;
-  wantsCharts = false;
-  return wanted;
-}
+/** Shows the charts, with this sensor among them. */
+export const addToCharts = id => go('charts', {sensors: [...new Set([...state.sensors ?? [], id])].slice(-MOST_CHARTED)});
 
 export const onChange = listener => listeners.push(listener);
 
@@ -93,4 +99,9 @@ export function zoom(from, to) {
   change({from: Math.round((middle - half) / 1000) * 1000, to: Math.round((middle + half) / 1000) * 1000});
 }
 
-addEventListener('hashchange', () => location.reload()); // somebody has typed or followed another one
+addEventListener('popstate', event => {
+  if (event.state !== 'own') return location.reload(); // somebody has typed or followed another address, which may bring a token
+  const {degrees, fahrenheit, favourites} = state; // going back does not take these choices back
+  settle({...read(), degrees, fahrenheit, favourites});
+  refresh();
+});

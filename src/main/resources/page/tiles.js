@@ -1,15 +1,14 @@
 // The newest values: a tile for each sensor, with its last day as a small line.
 
 import {showMenu} from './care.js';
-import {colorOf} from './charts.js';
-import {$, button, isPhone, make, refill, say} from './dom.js';
+import {$, button, make, refill, say} from './dom.js';
 import {isInAlarm, stateText} from './glance.js';
 import {mainLines} from './history.js';
 import {growth, states, wordsOf} from './kinds.js';
 import {suggestRule} from './rules.js';
 import {nameOf, newest} from './sensors.js';
 import {changesSent, now} from './server.js';
-import {change, focusOn, state, toggleChart, toggled} from './state.js';
+import {change, focusOn, state, toggled} from './state.js';
 import {amount, capital, described, isDerived, valuesOf} from './units.js';
 
 const DAY_MS = 86_400_000, SPARK_POINTS = 48, SPARK_HEIGHT = 20;
@@ -33,13 +32,12 @@ export function showTiles(groups, never, mock, shared) {
       ...heading(never.length && groups[0]?.title && 'Not heard yet'), ...never.map(neverSeen)];
   });
   all.forEach(one => update(tiles.get(one.sensor.id), one, one.sensor.ids.some(id => mock.has(id))));
-  all.forEach(({sensor}) => showReceivers(tiles.get(sensor.id), shared.findLast(one => sensor.ids.includes(one.id) && one.hosts.length)
-    ?? shared.find(one => sensor.ids.includes(one.id))));
+  all.forEach(({sensor}) => showReceivers(tiles.get(sensor.id), receiversOf(sensor, shared)));
 }
 
 function tile(id) {
   const t = {
-    name: make('button', {type: 'button', class: 'name', title: 'Show or hide in the charts'}, make('i', {class: 'swatch'}), make('span')),
+    name: make('button', {type: 'button', class: 'name', title: 'Open this sensor'}),
     menu: button('⋯', () => showMenu(id), {class: 'menu-button'}),
     star: make('button', {type: 'button', class: 'star', 'aria-label': 'Favourite: ' + id}, '★'),
     age: make('span', {class: 'age'}), big: make('b'), unit: make('span'), more: make('p', {class: 'more'}), via: make('p', {class: 'via'}),
@@ -54,7 +52,7 @@ function tile(id) {
   svg.append(t.path);
   t.box = make('li', {class: 'tile', 'data-sensor': id}, make('h3', {}, t.name, t.menu), make('p', {class: 'big'}, t.big, ' ', t.unit),
     make('div', {}, t.limits, t.suggest, t.status, t.more, t.via), make('div', {class: 'foot'}, t.age, svg, t.star));
-  t.name.addEventListener('click', () => isPhone() ? focusOn(id) : toggleChart(id, $('history').getBoundingClientRect().top > innerHeight));
+  t.name.addEventListener('click', () => focusOn(id));
   t.star.addEventListener('click', () => change({favourites: toggled(state.favourites, id)}));
   return t;
 }
@@ -83,7 +81,7 @@ function update(t, glance, isMock) {
   const main = values.find(([name]) => name === quantity);
   const shown = main && newest(sensor.id, main[0]), about = main && described(main[0]);
   [t.main, t.kind] = [main?.[0], shown?.kind];
-  say(t.name.lastChild, nameOf(sensor.id));
+  say(t.name, nameOf(sensor.id));
   t.menu.setAttribute('aria-label', 'More for ' + nameOf(sensor.id));
   say(t.big, shown?.text ?? 'no value');
   say(t.unit, t.kind === 'number' ? named(t.main) : t.kind === 'today' ? about.unit : '');
@@ -97,15 +95,19 @@ function update(t, glance, isMock) {
   t.box.classList.toggle('quiet', glance.isOld);
   t.box.classList.toggle('alarm', isInAlarm(glance));
   t.box.classList.toggle('beyond', glance.level === 'beyond');
-  const chosen = (state.sensors ?? []).includes(sensor.id);
-  t.name.setAttribute('aria-pressed', String(chosen));
-  t.name.firstChild.style.background = chosen && colorOf(sensor.id) ? `var(${colorOf(sensor.id)})` : '';
   t.star.setAttribute('aria-pressed', String(state.favourites.includes(sensor.id)));
 }
 
-function showReceivers({via}, shared) {
-  const {kind, hosts = [], lost = [], only_one_left: isLast = false} = shared ?? {};
-  say(via, !hosts.length ? '' : `${kind} by ${isLast ? 'only ' : kind === 'polled' && hosts.length > 1 ? 'one of ' : ''}${hosts.join(', ')}`);
+/** The hosts that can receive a shared sensor. `text` is empty for any other. */
+export function receiversOf({ids}, shared) {
+  const own = shared.filter(one => ids.includes(one.id));
+  const {kind, hosts = [], lost = [], only_one_left: isLast = false} = own.findLast(one => one.hosts.length) ?? own[0] ?? {};
+  return {lost, isLast,
+    text: !hosts.length ? '' : `${kind} by ${isLast ? 'only ' : kind === 'polled' && hosts.length > 1 ? 'one of ' : ''}${hosts.join(', ')}`};
+}
+
+function showReceivers({via}, {text, lost, isLast}) {
+  say(via, text);
   via.title = lost.length ? 'No longer by ' + lost.join(', ') : '';
   via.classList.toggle('last', isLast);
 }

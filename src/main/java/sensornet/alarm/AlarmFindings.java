@@ -29,7 +29,7 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
         List<String> quiet = board.quiet().stream().map(AlarmBoard.QuietSensor::name).filter(name -> !alarmed.contains(name)).sorted()
                 .toList();
         if (!quiet.isEmpty()) {
-            found.add(Finding.trouble(Finding.QUIET, Sentences.some(quiet), "no rule can judge what has fallen quiet: "
+            found.add(Finding.trouble(Finding.QUIET, Sentences.some(quiet), "no rule can judge what has fallen silent: "
                     + Sentences.some(quiet), "check power, cable or radio"));
         }
         board.rules().stream().filter(listed -> listed.sensors() == 0).map(listed -> listed.rule().text())

@@ -16,6 +16,7 @@ import sensornet.internal.message.SummaryHooks;
 public final class ErrandContext implements Errand.Context {
     public final List<ButtonTap> taps = new ArrayList<>();
     public final Map<String, SensorLabel> ringing = new HashMap<>();
+    public String link = "";
     public String report = "<p>Kühlraum</p>";
 
     @Override
@@ -25,7 +26,7 @@ public final class ErrandContext implements Errand.Context {
 
     @Override
     public String link() {
-        return "";
+        return link;
     }
 
     @Override

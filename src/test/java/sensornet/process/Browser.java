@@ -176,10 +176,17 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
         });
     }
 
-    /** Presses the button inside {@code within} whose text begins so, as soon as there is one. */
+    /** Presses the button inside {@code within} whose text begins so, as soon as the present view has one. */
     void press(String within, String text) {
         await("the button " + text, "[...document.querySelectorAll('" + within + " button')].filter(b => b.textContent.startsWith('" + text
-                + "')).slice(0, 1).map(b => b.click()).length > 0");
+                + "') && !b.closest('[hidden]')).slice(0, 1).map(b => b.click()).length > 0");
+    }
+
+    /** Follows the link to that view. */
+    void view(String name) {
+        await("the first answer", "!document.body.matches('.loading')");
+        evaluate("[...document.querySelectorAll('#views a')].find(a => a.textContent === '" + name + "')"
+                + ".dispatchEvent(new MouseEvent('click', {cancelable: true}))");
     }
 
     /** Types into a field of the open dialog, or chooses in a list. */

@@ -48,14 +48,15 @@ class PageIT {
             PeerProcess leader = Peers.awaitOneGroup(three);
             List<PeerProcess> two = Peers.without(three, leader);
             PeerProcess ours = two.get(0);
-            ours.feed(aDay());
+            feed(aDay(), three);
             browser.size(WIDTH, HEIGHT, false);
-            browser.open("http://" + ours.httpAddress() + "/");
-            browser.await("the group is well", HEAD + ".startsWith('All 3 hosts hold the same ')");
+            browser.open("http://" + ours.httpAddress() + "/#sensors=attic,cellar,greenhouse"); // from before there were views
+            browser.awaitText("#health", "No sensor is watched yet[^]*All 3 hosts hold the same ");
             browser.await("the charts", "document.querySelectorAll('figure .u-over').length >= 3 && !document.body.classList.contains('loading')");
             browser.evaluate(WATCH);
             assertEquals("#range=24h&sensors=attic,cellar,greenhouse", browser.evaluate("location.hash"));
-            browser.await("a quiet sensor is marked", "/^quiet for [45]\\d min/.test(document.querySelector('.quiet[data-sensor=shed] .age').textContent)");
+            browser.await("a silent sensor is marked", "/^silent for [45]\\d min/.test(document.querySelector('.quiet[data-sensor=shed] .age').textContent)");
+            assertEquals(true, browser.evaluate("['tiles', 'panels'].every(id => document.getElementById(id).checkVisibility())"));
             browser.await("the others in the table", "document.querySelectorAll('#hosts a').length === 2");
             awaitPolls(browser, 1);
             assertTrue(number(browser, "shift") < 0.02, "nothing moves after it was shown: " + browser.evaluate("shift"));
@@ -124,12 +125,11 @@ class PageIT {
             PeerProcess second = peers.start("pi2", "--group", "lab", "--key-file", keyFile.toString(), "--notify", "phone=run:true");
             Peers.awaitOneGroup(List.of(first, second));
             List<String> month = LabMonth.lines(Instant.now());
-            first.feed(month);
-            Peers.awaitSameRows(month.size(), List.of(first, second));
+            feed(month, List.of(second, first));
             browser.size(WIDTH, HEIGHT, false);
             browser.open("http://" + first.httpAddress() + "/?token=" + key.viewToken());
-            browser.awaitText("#head", "^Both hosts hold");
-            browser.await("living sensors, and no token", "location.search + location.hash === '#range=24h&sensors=door,freezer-1,freezer-2'");
+            browser.awaitText("#text", "^Both hosts hold");
+            browser.await("living sensors, and no token", "location.search + location.hash === '#view=tiles&range=24h&sensors=door,freezer-1,freezer-2'");
 
             aRuleIsAddedWithTheToken(browser, key);
             chartsFitTheirSensors(browser);
@@ -143,9 +143,11 @@ class PageIT {
             browser.awaitText("#done", "^pi1 stopped answering. This page now comes from pi2");
             assertEquals("http://" + second.httpAddress() + "/" + view, browser.evaluate("location.href"));
             browser.awaitText("#channels", "one host only");
+            browser.view("Hosts");
             browser.press("#hosts", "Retire");
             browser.press("dialog", "Retire");
             browser.awaitText("[data-host=pi1]", "retired Undo");
+            browser.view("Alarms");
             browser.press("#rules", "Remove");
             browser.press("dialog", "Remove");
             browser.await("no alarm", "!document.querySelector('.tile.alarm, #alarms li')");
@@ -155,6 +157,7 @@ class PageIT {
     }
 
     private static void aRuleIsAddedWithTheToken(Browser browser, GroupKey key) throws IOException {
+        browser.view("Alarms");
         browser.press("main", "Add a rule");
         browser.awaitText("dialog[open] .locked:not([hidden])", "peer link --change");
         browser.fill("rule", "frezer-1 above -70");
@@ -166,10 +169,10 @@ class PageIT {
         browser.awaitText("dialog .problem", "freezer-1");
         browser.fill("rule", "cellar above 30");
         browser.press("dialog", "Add");
-        browser.awaitText("#health:not(.good) #head", "^(Alarm: )?cellar has been (quiet|silent) since ");
+        browser.awaitText("#health:not(.good) #head", "^(Alarm: )?cellar has been silent since ");
         browser.press("#rules", "Remove");
         browser.press("dialog", "Remove");
-        browser.awaitText("#health.good #head", "^Both hosts hold");
+        browser.awaitText("#health.plain #head", "^No sensor is watched yet");
 
         browser.press("main", "Add a rule");
         browser.fill("sensor", "freezer-1");
@@ -184,27 +187,32 @@ class PageIT {
         }
         browser.awaitText("#coverage", "^6 within limits, 5 without a rule");
         browser.awaitText("[data-sensor=door] .limits", "^Should be closed$");
+        browser.view("Sensors");
+        browser.await("the small lines", "[...document.querySelectorAll('.tile path')].filter(p => p.getAttribute('d')).length > 10");
+        browser.size(WIDTH, 680, false);
+        browser.screenshot(PICTURES.resolve("page.png"));
+        browser.size(WIDTH, 820, false);
         browser.press("#alarms", "Chart");
+        browser.awaitText("#sensor", "freezer-1[^]*-58.6 °C");
+        browser.awaitText("#sensor-facts", "^LimitsTemperature ≤ -70 °CSilence limit\\d+ (min|h)Host.*Probefreezer-1Calibrationnone");
         browser.awaitText("figure .legend", "^freezer-1[^f]*limit -70.0-58.6$");
         browser.press("#history", "6 h");
-        browser.press("[data-sensor=freezer-2]", "freezer-2");
-        browser.awaitText("figure .legend", "freezer-2");
+        browser.await("six hours", "document.querySelector('[data-range=\"6h\"]').getAttribute('aria-pressed') === 'true'");
         assertTrue(number(browser, RED_PIXELS) > 300, "the excursion is red");
-        browser.evaluate("scrollTo(0, 0)");
-        browser.screenshot(PICTURES.resolve("page.png"));
+        browser.screenshot(PICTURES.resolve("page-sensor.png"));
     }
 
     private static void chartsFitTheirSensors(Browser browser) throws IOException {
         browser.awaitText("[data-sensor=door] .big", "^Closed $");
         browser.dark(true);
+        browser.view("Charts");
         browser.evaluate("import('/state.js').then(m => m.change({range: '30d', quantities: null,"
                 + " sensors: ['freezer-1', 'freezer-2', 'incubator', 'door', 'rain']}))");
         browser.await("a chart for each kind", "[...document.querySelectorAll('figure')].map(f => f.dataset.kind + ' '"
                 + " + [...f.querySelectorAll('.legend span')].map(s => s.textContent)).join('; ')"
                 + " === 'lines freezer-1,freezer-2; lines incubator; onOff door; counter rain'");
         browser.awaitText("[data-kind=counter]", "^Rain per day, mm.*" + LabMonth.RAIN_MM + " in these bars");
-        browser.evaluate("document.getElementById('history').scrollIntoView()");
-        browser.size(WIDTH, 860, false);
+        browser.size(WIDTH, 1100, false);
         browser.screenshot(PICTURES.resolve("page-dark.png"));
         browser.dark(false);
         browser.press("header", "°F");
@@ -216,7 +224,7 @@ class PageIT {
     private static void theAlarmIsSeenToOnAPhone(Browser browser) throws IOException {
         browser.size(375, 740, true);
         browser.awaitText("#head", "°C");
-        browser.evaluate("scrollTo(0, 0)");
+        browser.view("Sensors");
         browser.screenshot(PICTURES.resolve("page-phone.png"));
         assertEquals(375L, browser.evaluate("document.documentElement.scrollWidth"), "nothing is wider than a phone");
         browser.press("#alarms", "Acknowledge");
@@ -230,8 +238,9 @@ class PageIT {
         browser.press("#alarms", "End snooze");
         browser.awaitText("#done", "^Ended the snooze");
         browser.press("[data-sensor=fridge]", "fridge");
-        browser.await("its chart is on the screen", "location.hash.endsWith('sensors=fridge')"
-                + " && Math.abs(document.getElementById('history').getBoundingClientRect().top) < 20");
+        browser.awaitText("#history:not(.stale) .legend", "^fridge[^f]*$");
+        assertEquals("#sensor=fridge fridge", browser.evaluate("location.hash.split('&')[0] + ' ' + document.getElementById('h-sensor').innerText"));
+        browser.view("Sensors");
     }
 
     private static void sensorsAreNamedJoinedAndHidden(Browser browser, PeerProcess peer) throws IOException {
@@ -250,11 +259,15 @@ class PageIT {
         browser.await("one tile", "document.querySelectorAll('[data-sensor^=Nexus]').length === 1");
         browser.press("[data-sensor^=Nexus]", "<i>Seeds");
         browser.awaitText("figure .legend", "^<i>Seeds<.i> 種14.0 to 15.015.0$");
-        browser.press("[data-sensor^=Nexus]", "⋯");
+        browser.press("#sensor", "Change");
         browser.press("dialog", "Separate Nexus-TH-1-42");
         browser.await("two again", "document.querySelectorAll('[data-sensor^=Nexus]').length === 2");
 
-        browser.press("[data-sensor^=Toyota]", "Toyota");
+        browser.view("Sensors");
+        browser.press("[data-sensor^=Toyota]", "⋯");
+        browser.press("dialog", "Compare");
+        browser.awaitText("#charted", "Toyota");
+        browser.view("Sensors");
         browser.press("[data-sensor^=Toyota]", "⋯");
         browser.press("dialog", "Hide");
         browser.fill("pattern", "Toyota-*");
@@ -265,6 +278,7 @@ class PageIT {
     }
 
     private static void notesDerivedValuesAndFiles(Browser browser) {
+        browser.view("Charts");
         browser.evaluate("import('/state.js').then(m => m.change({range: '6h', sensors: ['freezer-1', 'greenhouse']}))");
         browser.press("#quantities", "Dew point");
         browser.awaitText("[data-quantity=dew_point_c]", "^Dew point, °C.*greenhouse1\\d.\\d to ");
@@ -303,6 +317,13 @@ class PageIT {
         browser.evaluate("document.querySelector('dialog [name=exclude]').click()");
         browser.press("dialog", "Add");
         browser.awaitText("[data-kind=counter]", "rain(\\d|[1-3]\\d)(\\.5)? in these bars");
+        browser.evaluate("import('/state.js').then(m => m.change({range: '1h'}))");
+        browser.view("Sensors");
+        browser.press("[data-sensor=freezer-2]", "freezer-2");
+        browser.awaitText("#history:not(.stale) #chart-notes", "^$");
+        browser.view("Sensors");
+        browser.press("[data-sensor=rain]", "rain");
+        browser.awaitText("#history:not(.stale) #chart-notes", "^tried with a hose"); // though it is older than the chart
     }
 
     /** So many minutes from now, as a field for a time takes it. */
@@ -334,13 +355,20 @@ class PageIT {
             double each2Seconds = (browser.scriptSeconds() - before) / ((Long) browser.evaluate(POLLS) - polls);
             assertTrue(each2Seconds < 0.2, "scripts take " + each2Seconds + " s of each two seconds");
             browser.screenshot(PICTURES.resolve("page-many-sensors.png"));
+            browser.view("Alarms");
             browser.press("main", "Add a rule");
             browser.await("all are offered", "document.querySelector('dialog [name=sensor]')?.length === 1000");
             browser.press("dialog", "Cancel");
+            browser.view("Sensors");
             browser.evaluate("const m = document.getElementById('match'); m.value = 'n77'; m.dispatchEvent(new Event('input'))");
             browser.await("some are found", "document.getElementById('sensor-count').textContent === '10 sensors' && location.hash.includes('find=n77')");
-            browser.evaluate("document.querySelector('[data-sensor=n770] .name').click()");
+            browser.view("Charts");
+            browser.press("#charted", "Add a sensor");
+            browser.fill("sensor", "n770");
+            browser.press("dialog", "Add");
             browser.await("one more line", "document.querySelectorAll('figure .legend li').length === 4 && location.hash.includes(',n770')");
+            browser.press("#charted", "n770");
+            browser.await("one less", "document.querySelectorAll('figure .legend li').length === 3");
             browser.open("http://" + peer.httpAddress() + "/?wall");
             browser.awaitText("#wall li:last-child", "^Not shown881 more");
             assertEquals(List.of(), browser.errors());
@@ -385,6 +413,15 @@ class PageIT {
             browser.await("what a host said holds when it is late", "window.late === '[[{\"id\":\"x\",\"mock_sensors\":[\"made\"]}],"
                     + "[{\"id\":\"x\",\"mock_sensors\":[\"made\"]}]]'");
             assertEquals(List.of(), browser.errors());
+        }
+    }
+
+    /** Each host gets some, since an input that has given nothing becomes the sentence on top after a while. */
+    private static void feed(List<String> lines, List<PeerProcess> hosts) throws IOException {
+        for (int i = 0; i < hosts.size(); i++) {
+            int end = i + 1 < hosts.size() ? i + 1 : lines.size();
+            hosts.get(i).feed(lines.subList(i, end));
+            Peers.awaitSameRows(end, hosts);
         }
     }
 

@@ -39,6 +39,7 @@ class SixtySensorsIT {
             browser.size(1920, 1080, false);
             browser.open(link() + "#change=" + key.changeToken());
             tilesAndList();
+            oneSensorOnAPhone();
             rulesInFahrenheit();
             calibrationAndImport();
             checkAndShare();
@@ -63,7 +64,8 @@ class SixtySensorsIT {
     }
 
     private void tilesAndList() throws IOException {
-        browser.awaitText("#alarms", "^Fridge-3 is at 12.1 °C, above 8.0 °C.*Freezer-7: battery low since");
+        browser.awaitText("#alarms", "^Fridge-3 .Pharmacy. is at 12.1 °C, above 8.0 °C"
+                + ".*Freezer-7 .Room 2.14.: battery low since");
         browser.awaitText("#coverage", "^46 within limits, .*12 without a rule");
         browser.awaitText("[data-sensor=Fridge-3]", "2 to 8 °C.*Alarm for");
         browser.awaitText("#story", "Fridge-3.*The title is Virology");
@@ -71,8 +73,10 @@ class SixtySensorsIT {
         assertEquals(60L, browser.evaluate(all(".tile") + ".length"));
         assertEquals("Basement,Cell culture,Greenhouse,Pharmacy,Room 2.14",
                 browser.evaluate(all(".place") + ".map(p => p.innerText) + ''"));
-        assertEquals(5L, browser.evaluate("new Set(" + all(".big") + ".map(b => b.getBoundingClientRect().top)).size"), "a row is level");
-        browser.size(1920, 1200, false);
+        assertEquals(5L, browser.evaluate("new Set(" + all(".tile .big") + ".map(b => b.getBoundingClientRect().top)).size"),
+                "a row is level");
+        browser.size(1920, 1290, false);
+        browser.await("the small lines", all(".tile path") + ".every(path => path.getAttribute('d'))");
         picture("places");
         browser.press("#tools", "List");
         browser.awaitText("#list [data-sensor=Fridge-3]", "12.1 °C2 to 8 °C.*88 %\\d+ (s|min) ago");
@@ -90,6 +94,35 @@ class SixtySensorsIT {
         browser.await("five places again", all(".place") + ".length === 5");
     }
 
+    private void oneSensorOnAPhone() throws IOException {
+        browser.evaluate("document.getElementById('done').replaceChildren()");
+        browser.size(375, 740, true);
+        picture("tiles-phone");
+        browser.evaluate("scrollTo(0, 2000)");
+        browser.press("[data-sensor=ULT-2]", "ULT-2");
+        browser.awaitText("#history:not(.stale) .legend", "^ULT-2 patient samples 2019[^U]*$");
+        browser.awaitText("#sensor", "ULT-2 patient samples 2019Basement");
+        browser.awaitText("#sensor-facts", "≤ -70 °CSilence limit\\d+ min.*ProbeULT-2");
+        assertEquals(true, browser.evaluate("scrollY === 0 && document.documentElement.scrollWidth === 375"));
+        browser.awaitText("#alarms", "^$");
+        browser.await("the chart is on the screen", "document.querySelector('.plot').getBoundingClientRect().bottom < innerHeight");
+        picture("sensor-phone");
+        browser.evaluate("history.back()");
+        browser.await("the tiles, where they were left", "document.getElementById('tiles').checkVisibility() && scrollY === 2000");
+        for (String view : List.of("Charts", "Alarms", "Hosts", "Logbook")) {
+            browser.view(view);
+            browser.await(view + " fits", "document.documentElement.scrollWidth === 375"
+                    + " && !document.querySelector('.stale')?.checkVisibility()");
+            picture(view + "-phone");
+        }
+        browser.evaluate("location.hash = 'sensor=Fridge-3'"); // as in a message
+        browser.awaitText("#history:not(.stale) .legend", "^Fridge-3[^F]*$");
+        browser.awaitText("#alarms", "^Fridge-3 [^F]*$");
+        picture("alarm-phone");
+        browser.size(1920, 1080, false);
+        browser.view("Alarms");
+    }
+
     private void rulesInFahrenheit() throws IOException {
         setUnit("F");
         browser.press("#alarms", "Acknowledge");
@@ -101,6 +134,7 @@ class SixtySensorsIT {
         submit("Save");
         browser.awaitText("[data-sensor=Fridge-3]", "≤ 46 °F.*Acknowledged");
         browser.awaitText("#alarms", "above 46.0 °F");
+        browser.view("Sensors");
         browser.press("[data-sensor=Bench-1]", "No rule");
         browser.awaitText("dialog", "Bench-1 .*\\dF");
         picture("suggestion");
@@ -115,22 +149,23 @@ class SixtySensorsIT {
         browser.awaitText("[data-sensor=ULT-3] .big", "^-78.5 °C");
         browser.press("[data-sensor=ULT-3]", "ULT-3");
         browser.awaitText("#calibrations", "^Calibrated, offset -0.5 °C, certificate K-17, due 2099-03-01ULT-3, .*By Zoë");
+        browser.awaitText("#sensor-facts", "Calibration.*offset -0.5 °C, certificate K-17, due 2099-03-01$");
         Path file = Files.writeString(peers.dir().resolve("fridge.csv"),
                 "time,temperature_c\n" + Instant.now().minusSeconds(4_000) + ",5\n");
         run("import", file.toString(), "--sensor", "ULT-3");
-        browser.press("main", "Add a summary");
-        submit("Add");
-        browser.awaitText("#summaries", "daily 08:00");
         browser.awaitText("#panels", "ULT-3-80.\\d to 5.0");
+        browser.view("Logbook");
         browser.press("#imports", "Undo");
         submit("Undo");
         browser.awaitText("#imports", "fridge.csv.*Undone by Zoë");
+        browser.evaluate("history.back()");
         browser.awaitText("#panels", "ULT-3-80.\\d to -78.5");
         assertEquals(2L, browser.evaluate(all("#story [data-kind$=raised]") + ".length"), "the edit is no new alarm");
-        browser.size(1920, 1700, false);
-        browser.evaluate(all(".two details") + ".forEach(d => d.open = true); scrollTo(0, 1e5)");
+        browser.view("Alarms");
+        browser.press("main", "Add a summary");
+        submit("Add");
+        browser.awaitText("#summaries", "daily 08:00");
         picture("cards");
-        browser.size(1920, 1080, false);
         browser.press("#summaries", "Remove");
         browser.awaitText("#summaries", "^$");
     }
@@ -139,6 +174,7 @@ class SixtySensorsIT {
         browser.press("main", "The last 24 hours");
         browser.awaitText("dialog .lines", "Fridge-3");
         submit("Close");
+        browser.view("Sensors");
         browser.press("#tools", "Checked");
         submit("Checked");
         browser.awaitText("#checked", "by Zoë");
@@ -164,13 +200,14 @@ class SixtySensorsIT {
             first.feed(List.of("DATA|Freezer-" + n + "|" + Instant.now() + "|-20|||battery_ok=" + (n == 7 ? 0 : 1)));
         }
         browser.await("seven have ended", all("#alarms .ringing") + ".length === 3");
+        browser.view("Alarms");
         browser.press("#past", "Acknowledge");
         browser.fill("comment", "a fuse");
         submit("Acknowledge");
         browser.awaitText("#past", "Acknowledged by Zoë: “a fuse”");
         browser.press("#health", "Acknowledge all");
         first.feed(List.of("DATA|Freezer-1|" + Instant.now() + "|-11.2|||battery_ok=1"));
-        browser.awaitText("#alarms", "Freezer-1 is");
+        browser.awaitText("#alarms", "Freezer-1 .Room 2.14. is");
         submit("Acknowledge all");
         browser.await("what came meanwhile still rings", all("#alarms .ringing") + ".length === 1");
     }

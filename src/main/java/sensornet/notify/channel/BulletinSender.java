@@ -21,7 +21,14 @@ abstract class BulletinSender implements Sender {
 
     @Override
     public final SendResult tell(List<Notice> notices, Errand.Context context) {
-        return post(new Bulletin(notices, notice -> context.label(notice.sensor(), notice.host()), context::ringing), context.link());
+        return post(new Bulletin(notices, notice -> context.label(notice.sensor(), notice.host()), context::ringing),
+                linkTo(notices, context.link()));
+    }
+
+    /** A message about one sensor opens that sensor. Ids need no escaping. */
+    private static String linkTo(List<Notice> notices, String page) {
+        List<String> sensors = notices.stream().map(Notice::sensor).distinct().toList();
+        return page.isEmpty() || sensors.size() != 1 || sensors.get(0).isEmpty() ? page : page + "#sensor=" + sensors.get(0);
     }
 
     @Override

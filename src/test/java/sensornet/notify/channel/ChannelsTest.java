@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.alarm.Notice;
 import sensornet.base.Threads;
 import sensornet.json.JsonReader;
+import sensornet.notify.ErrandContext;
 import sensornet.notify.StandIn;
 import sensornet.notify.delivery.SendResult;
 
@@ -181,6 +182,18 @@ class ChannelsTest {
         Sender ntfy = sender("ntfy://" + server.address() + "/lab");
         assertEquals(server.address(), ntfy.server(), "nothing may go to the real one");
         assertEquals(SendResult.failed("HTTP 429, limit reached for ****", 10_000), ntfy.send(ONE, ""));
+    }
+
+    @Test
+    void aMessageAboutOneSensorLinksToIt() {
+        Sender bot = sender("tgram://12:tok/-100?server=http://" + server.address());
+        server.answer(200, "{\"ok\":true,\"result\":{}}");
+        ErrandContext context = new ErrandContext();
+        context.link = "http://page/";
+        Map.of(List.of("f"), "#sensor=f", List.of("f", "g"), "", List.of(""), "").forEach((sensors, end) -> {
+            bot.tell(sensors.stream().map(id -> saying(id, "warm")).toList(), context);
+            assertTrue(server.last().body().contains("http://page/" + end + "\""), server.last().body());
+        });
     }
 
     @Test

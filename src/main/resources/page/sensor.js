@@ -1,0 +1,41 @@
+// One sensor: what stands above and below its chart.
+
+import {silenceLimitOf} from './alarms.js';
+import {calibrationOf} from './calibration.js';
+import {showMenu} from './care.js';
+import {$, button, make, refill, say} from './dom.js';
+import {suggestRule} from './rules.js';
+import {nameOf, newest} from './sensors.js';
+import {state} from './state.js';
+import {described, length} from './units.js';
+
+/** @type {(one: Glance, receivers: string) => [string, string][]} */
+function factsOf({sensor, allLimits}, receivers) {
+  const silence = silenceLimitOf(sensor), others = sensor.ids.filter(id => id !== sensor.newestId);
+  const ids = sensor.newestId + (others.length ? ` (also ${others.join(', ')})` : '');
+  return [['Limits', allLimits.join('; ') || 'none'],
+    ['Silence limit', silence ? length(silence) : 'none, as no rule watches it'],
+    ['Host', receivers || sensor.host || 'not known'],
+    ['Probe', sensor.probe ? `${sensor.probe}, recorded as ${ids}` : ids],
+    ['Calibration', calibrationOf(sensor.newestId)]];
+}
+
+/**
+ * @param {Glance | undefined} one the sensor that is open, if it is known
+ * @param {string} note what to say of its readings beside their age, or why there are none
+ * @param {string} receivers the hosts of a shared sensor, in words
+ */
+export function showSensor(one, note, receivers) {
+  const shown = one && newest(one.sensor.id, one.quantity), facts = one ? factsOf(one, receivers) : [];
+  $('sensor').className = `${one?.level ?? ''}${one?.isOld ? ' old' : ''}`;
+  $('sensor-menu').hidden = !one;
+  say($('h-sensor'), nameOf(state.sensor));
+  say($('sensor-place'), one?.sensor.place ?? '');
+  say($('sensor-value'), shown ? `${shown.text}\u00a0${described(one.quantity).unit}${shown.kind === 'today' ? ' today' : ''}`.trim() : '');
+  say($('sensor-state'), [one?.status, one?.age, one?.sensor.hidden && 'hidden', note].filter(text => text).join(' · '));
+  const suggest = () => one.isUnwatched ? [' ', button('Suggest a rule', () => suggestRule(state.sensor), {class: 'link'})] : [];
+  refill($('sensor-facts'), JSON.stringify([facts, one?.isUnwatched]),
+    () => facts.map(([title, text], i) => make('div', {}, make('dt', {}, title), make('dd', {}, text, ...i ? [] : suggest()))));
+}
+
+export const listen = () => $('sensor-menu').addEventListener('click', () => showMenu(state.sensor));

@@ -1,0 +1,25 @@
+// The views of the page: the links to them, and which parts each one shows.
+
+import {$} from './dom.js';
+import {go, onChange, state} from './state.js';
+
+/** @param {HTMLAnchorElement} link */
+const viewOf = link => new URLSearchParams(link.hash.slice(1)).get('view');
+
+function show() {
+  document.body.dataset.view = state.view;
+  document.querySelectorAll('[data-views]')
+    .forEach(part => part.toggleAttribute('hidden', !part.getAttribute('data-views').split(' ').includes(state.view)));
+  const current = ['sensor', 'both'].includes(state.view) ? 'tiles' : state.view;
+  $('views').querySelectorAll('a').forEach(link => link.setAttribute('aria-current', String(viewOf(link) === current)));
+}
+
+export function listen() {
+  $('views').querySelectorAll('a').forEach(link => link.addEventListener('click', event => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault(); // the link alone would forget the search, the favourites and the choice of charts
+    go(viewOf(link));
+  }));
+  onChange(show);
+  show();
+}

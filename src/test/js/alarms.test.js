@@ -1,0 +1,23 @@
+import './browser.js';
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {board, calmSentence, placed} from '../../main/resources/page/alarms.js';
+import {learn} from '../../main/resources/page/sensors.js';
+
+function calm(within, unwatched) {
+  Object.assign(board, {within_limits: within, unwatched, silence_limits: {a: 60, b: 60, c: 60, d: 60}, names: {a: 'Twins', b: 'Twins'}});
+  return calmSentence();
+}
+
+test('the sentence on top says "all" only of all, and counts two probes of one sensor once', () => {
+  assert.equal(calm(3, []), 'All 3 sensors are within their limits.');
+  assert.equal(calm(3, ['e']), 'All 3 watched sensors are within their limits. 1 has no rule.');
+  assert.equal(calm(2, []), 'No alarm: 2 of 3 sensors are within limits.');
+});
+
+test('a sentence of the peer gets the place', async () => {
+  await learn([{id: 'a', ids: ['a'], name: 'Freezer 1', place: 'Hall'}], []);
+  assert.equal(placed('Freezer 1 has not changed', {sensor: 'a'}), 'Freezer 1 (Hall) has not changed');
+  assert.equal(placed('No humidity from Freezer 1.', {sensor: 'a'}), 'No humidity from Freezer 1 (Hall).');
+  assert.equal(placed('pi2 is missing', {}), 'pi2 is missing');
+});
