@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +21,8 @@ import sensornet.internal.text.NearestWord;
 import sensornet.internal.text.UserText;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
+import sensornet.logbook.Roster;
+import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 
 /** {@code GET /calibrations} and {@code POST /calibrate}. */
@@ -31,11 +32,13 @@ final class CalibrationRoutes {
     private final LiveCatalog catalog;
     private final Logbook logbook;
     private final SensorTable sensors;
+    private final SensorHistory history;
 
-    CalibrationRoutes(LiveCatalog catalog, Logbook logbook, SensorTable sensors) {
+    CalibrationRoutes(LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history) {
         this.catalog = catalog;
         this.logbook = logbook;
         this.sensors = sensors;
+        this.history = history;
     }
 
     void serve(HttpFront front) {
@@ -49,7 +52,7 @@ final class CalibrationRoutes {
         });
     }
 
-    private String calibrate(ChangeRequest request) throws ChangeRefused {
+    private String calibrate(ChangeRequest request) throws ChangeRefused, IOException {
         CalibrationChange change = change(request);
         LogbookChanges.awaitCatchUp(logbook);
         String id = id(UserText.line(request.text("sensor")));
@@ -60,34 +63,31 @@ final class CalibrationRoutes {
             return sensor + ": " + before.text(scale());
         }
         boolean hasNewOffset = after.offset().isPresent() && change.offset() != null;
-        if (hasNewOffset) {
-            checkHasTemperature(id, sensor);
-        }
-        List<String> older = logbook.roster().older();
+        after = hasNewOffset ? after.on(column(before, sensor)) : after;
+        Roster roster = logbook.roster();
+        List<String> older = after.isOnMainColumn() ? roster.older()
+                : roster.members().stream().filter(member -> !roster.deputies().contains(member)).toList();
         if (hasNewOffset && !older.isEmpty()) {
             throw new ChangeRefused(400, "an older release runs on " + String.join(", ", older)
                     + ", and would not apply the offset: upgrade there first");
         }
         String summary = sensor + (after.isRemoved() ? " is no longer calibrated" : " is calibrated: " + after.text(scale()));
         LogbookChanges.awaitConfirmed(LogbookChanges.append(logbook, request.author(), List.of(after.edit(summary))));
-        return summary + (hasNewOffset ? ". New values of temperature_c get this offset, in place of any earlier one and of a host's"
-                + " temperature-offset. Recorded rows stay as they are" : "");
+        return summary + (hasNewOffset ? ". New values of " + after.column() + " get this offset, in place of any earlier one"
+                + (after.isOnMainColumn() ? " and of a host's temperature-offset" : "") + ". Recorded rows stay as they are" : "");
     }
 
-    /** An offset that corrects nothing must not stand in a report beside its certificate. */
-    private void checkHasTemperature(String id, String sensor) throws ChangeRefused {
-        List<String> given = new ArrayList<>();
-        sensors.sensors().stream().filter(last -> last.id().equals(id)).forEach(last -> last.forEach((column, value) -> {
-            if (!value.isEmpty()) {
-                given.add(column);
-            }
-        }));
-        if (!given.isEmpty() && !given.contains(Derived.TEMPERATURE)) {
-            throw new ChangeRefused(400, "an offset corrects only temperature_c, and " + sensor + " gives "
-                    + WatchedColumns.of(Derived.TEMPERATURE, given).stream().findFirst()
-                            .map(column -> column + ": give its source the option map=FIELD:temperature_c, or leave out --offset")
-                            .orElse("no temperature now: leave out --offset, or wait for one"));
+    /** The one that a rule on its temperature watches. An offset that corrects nothing must not stand beside a certificate. */
+    private String column(Calibration before, String sensor) throws ChangeRefused, IOException {
+        List<String> given = history.extent(before.id(), Long.MIN_VALUE, Long.MAX_VALUE, () -> { }).stream()
+                .flatMap(rows -> rows.began().keySet().stream()).sorted().toList();
+        List<String> meant = given.isEmpty() ? List.of(before.column()) : WatchedColumns.of(Derived.TEMPERATURE, given);
+        if (meant.size() != 1) {
+            throw new ChangeRefused(400, "an offset corrects one temperature, and " + sensor + " gives " + (meant.isEmpty()
+                    ? "none: leave out --offset, or wait for one"
+                    : String.join(" and ", meant) + ": choose one with its source's option map=FIELD:temperature_c"));
         }
+        return meant.get(0);
     }
 
     private static CalibrationChange change(ChangeRequest request) throws ChangeRefused {

@@ -47,7 +47,7 @@ public final class CatalogRoutes {
     @Deprecated
     public static void serve(HttpFront front, LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history) {
         ShareRoutes.serve(front, logbook);
-        new CalibrationRoutes(catalog, logbook, sensors).serve(front);
+        new CalibrationRoutes(catalog, logbook, sensors, history).serve(front);
         serveOwn(front, catalog, logbook, sensors, history);
     }
 

@@ -23,6 +23,7 @@ import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Gaps;
 import sensornet.internal.series.KindEvidence;
 import sensornet.internal.series.MeaningJson;
+import sensornet.internal.timeline.LiveTimeline;
 import sensornet.internal.timeline.SensorLife;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.json.JsonWriter;
@@ -51,7 +52,7 @@ final class HistoryHandler implements HttpHandler {
 
     private final SensorHistory history;
     private final HistoryQuestions questions;
-    private final Supplier<Catalog> catalog;
+    private final LiveTimeline timelines;
     private final ToLongFunction<String> silenceLimits;
 
     private record Wanted(List<String> sensors, Set<String> quantities, Long from, long to, int points, boolean about) {
@@ -76,7 +77,7 @@ final class HistoryHandler implements HttpHandler {
 
     HistoryHandler(SensorHistory history, HistoryQuestions questions, Supplier<Catalog> catalog, ToLongFunction<String> silenceLimits) {
         this.silenceLimits = silenceLimits;
-        this.catalog = catalog;
+        this.timelines = new LiveTimeline(catalog, history);
         this.history = history;
         this.questions = questions;
     }
@@ -89,7 +90,7 @@ final class HistoryHandler implements HttpHandler {
 
     private String answer(Wanted wanted) throws IOException {
         long deadline = System.nanoTime() + WAIT_NANOS;
-        SensorTimeline timeline = SensorTimeline.of(catalog.get(), history, () -> { });
+        SensorTimeline timeline = timelines.get();
         long from = wanted.from == null ? earliest(wanted, timeline, deadline) : wanted.from;
         JsonWriter json = new JsonWriter().beginObject().member("from", from).member("to", wanted.to).member("points", wanted.points)
                 .name("sensors").beginArray();
@@ -98,7 +99,7 @@ final class HistoryHandler implements HttpHandler {
             String wait = null;
             List<Note> notes = List.of();
             try {
-                SensorLife life = timeline.sensor(sensor);
+                SensorLife life = timeline.sensor(sensor, from, wanted.to);
                 notes = life.notes().stream().filter(note -> note.touches(from, wanted.to)).toList();
                 history.askAll(life.selection(), wanted.quantities, from, wanted.to, wanted.points, deadline)
                         .forEach((quantity, parts) -> {

@@ -111,7 +111,7 @@ public final class PeerPages {
         front.serve(FindingList.PATH, x -> Answers.json(x, findings.get().json()));
         front.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
         CatalogRoutes.serveOwn(front, catalog, logbook, sources.sensors(), sources.history());
-        new CalibrationRoutes(catalog, logbook, sources.sensors()).serve(front);
+        new CalibrationRoutes(catalog, logbook, sources.sensors(), sources.history()).serve(front);
         ShareRoutes.serve(front, logbook);
         ImportRoutes.serve(front, imports, logbook);
         new SummaryRoutes(summaries).serve(front);

@@ -9,10 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import sensornet.catalog.Catalog;
-import sensornet.internal.timeline.SensorTimeline;
+import sensornet.internal.timeline.LiveTimeline;
+import sensornet.internal.timeline.SensorLife;
 import sensornet.json.JsonWriter;
 import sensornet.payload.Ids;
 import sensornet.payload.QuantityNames;
@@ -32,12 +34,12 @@ final class QueryHandler implements HttpHandler {
 
     private final SensorHistory history;
     private final HistoryQuestions questions;
-    private final Supplier<Catalog> catalog;
+    private final LiveTimeline timelines;
     private final ToLongFunction<String> silenceLimits;
 
     QueryHandler(SensorHistory history, HistoryQuestions questions, Supplier<Catalog> catalog, ToLongFunction<String> silenceLimits) {
         this.silenceLimits = silenceLimits;
-        this.catalog = catalog;
+        this.timelines = new LiveTimeline(catalog, history);
         this.history = history;
         this.questions = questions;
     }
@@ -77,8 +79,9 @@ final class QueryHandler implements HttpHandler {
 
     private void ask(SensorHistory.Question question, boolean gaps, SensorHistory.Sink sink) throws IOException {
         OutageParts parts = new OutageParts();
-        SensorTimeline timeline = SensorTimeline.of(catalog.get(), history, () -> { });
-        history.ask(question, timeline.sensor(question.sensor()).selection(), WAIT_MS, gaps ? parts : sink);
+        SensorLife life = timelines.get().sensor(question.sensor(), Objects.requireNonNullElse(question.from(), Long.MIN_VALUE),
+                Objects.requireNonNullElse(question.to(), Long.MAX_VALUE));
+        history.ask(question, life.selection(), WAIT_MS, gaps ? parts : sink);
         parts.passTo(sink, silenceLimits.applyAsLong(question.sensor()));
     }
 

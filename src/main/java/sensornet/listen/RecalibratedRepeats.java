@@ -6,12 +6,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import sensornet.payload.Numbers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import sensornet.internal.calibration.Calibration;
+import sensornet.internal.calibration.TemperatureOffsets.Offset;
+import sensornet.internal.quantity.Conversion;
 import sensornet.payload.Payload;
 import sensornet.sensor.source.Quantity;
 import sensornet.submit.KnownReadings;
@@ -37,10 +41,10 @@ final class RecalibratedRepeats {
     /** Their places in the upload. */
     BitSet in(Upload upload) throws IOException {
         BitSet repeats = new BitSet();
-        Map<String, Set<BigDecimal>> shifts = new HashMap<>();
+        Map<String, Set<Offset>> shifts = new HashMap<>();
         List<Earlier> batch = new ArrayList<>();
         for (int i = 0; i < upload.size(); i++) {
-            for (BigDecimal shift : shifts.computeIfAbsent(upload.sensor(i), this::shifts)) {
+            for (Offset shift : shifts.computeIfAbsent(upload.sensor(i), this::shifts)) {
                 String payload = upload.ownTime(i) == Upload.NO_OWN_TIME ? null : shifted(upload.payload(i), shift);
                 if (payload != null) {
                     batch.add(new Earlier(i, payload));
@@ -55,27 +59,34 @@ final class RecalibratedRepeats {
     }
 
     /** From the present offset to each earlier one. Empty for a sensor that was never calibrated. */
-    private Set<BigDecimal> shifts(String id) {
-        Set<BigDecimal> shifts = new TreeSet<>();
+    private Set<Offset> shifts(String id) {
+        Set<Offset> shifts = new HashSet<>();
         for (ListenSettings port : ports) {
             BigDecimal ofHost = Objects.requireNonNullElse(port.options().offset(id, port.sensor(), Quantity.TEMPERATURE), BigDecimal.ZERO);
-            BigDecimal present = port.options().calibrated().await().getOrDefault(id, ofHost);
-            port.options().calibrated().everOf(id).forEach(offset -> shifts.add(offset.subtract(present)));
-            shifts.add(ofHost.subtract(present));
+            Offset inForce = port.options().calibrated().await().get(id);
+            for (Offset earlier : port.options().calibrated().everOf(id)) {
+                BigDecimal without = earlier.column().equals(Calibration.MAIN_COLUMN) ? ofHost : BigDecimal.ZERO;
+                BigDecimal present = Objects.requireNonNullElse(inForce == null ? null : inForce.of(earlier.column()), without);
+                Stream.of(earlier.amount(), without).map(each -> each.subtract(present).stripTrailingZeros())
+                        .filter(shift -> shift.signum() != 0).forEach(shift -> shifts.add(new Offset(earlier.column(), shift)));
+            }
         }
-        shifts.remove(BigDecimal.ZERO);
         return shifts;
     }
 
-    /** Null if it has no temperature, or would be no valid payload. */
-    private static String shifted(byte[] payload, BigDecimal shift) {
+    /** Null if it has no value in that column, or would be no valid payload. */
+    private static String shifted(byte[] payload, Offset shift) {
         String[] fields = new String(payload, StandardCharsets.US_ASCII).split("\\|", -1);
-        if (fields[TEMPERATURE].isEmpty()) {
+        String label = shift.column().equals(Calibration.MAIN_COLUMN) ? "" : shift.column() + '=';
+        int at = IntStream.range(TEMPERATURE, fields.length).filter(i -> fields[i].startsWith(label)).findFirst().orElse(-1);
+        if (at < 0 || fields[at].isEmpty()) {
             return null;
         }
-        fields[TEMPERATURE] = new BigDecimal(fields[TEMPERATURE]).add(shift).stripTrailingZeros().toPlainString();
+        String sum = new Conversion(shift.amount(), BigDecimal.ONE, BigDecimal.ONE).apply(fields[at].substring(label.length()));
+        String value = sum == null ? "" : new BigDecimal(sum).stripTrailingZeros().toPlainString();
+        fields[at] = label + value;
         String text = String.join("|", fields);
-        return Numbers.isNumber(fields[TEMPERATURE]) && text.length() <= Payload.MAX_LENGTH ? text : null;
+        return !value.isEmpty() && text.length() <= Payload.MAX_LENGTH ? text : null;
     }
 
     private void mark(List<Earlier> batch, BitSet repeats) throws IOException {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import sensornet.alarm.AlarmRecords.PastAlarm;
-import sensornet.catalog.Derived;
 import sensornet.catalog.Note;
 import sensornet.export.table.NamedSensor;
 import sensornet.internal.calibration.Calibration;
@@ -71,13 +70,14 @@ final class SensorSection {
                 .filter(each -> sensor.ids().contains(each.put().key()) && each.to() > period.from()).toList();
         List<Tenure> during = own.stream().filter(each -> each.from() < period.to()).toList();
         for (Tenure each : during.isEmpty() ? own.stream().limit(1).toList() : during) {
-            boolean isIdle = Calibration.of(each.put()).offset().isPresent() && sensor.life().readings().entrySet().stream().noneMatch(
-                    rows -> rows.getKey().id().equals(each.put().key()) && rows.getValue().began().containsKey(Derived.TEMPERATURE));
+            Calibration one = Calibration.of(each.put());
+            boolean isIdle = one.offset().isPresent() && sensor.life().readings().entrySet().stream().noneMatch(
+                    rows -> rows.getKey().id().equals(each.put().key()) && rows.getValue().began().containsKey(one.column()));
             out.write("<p>Calibration of " + html(each.put().key()) + (during.isEmpty() ? " after this period" : "") + ": "
-                    + isolated(Calibration.of(each.put()).text(scale)) + " (from " + period.moment(each.from())
+                    + isolated(one.text(scale)) + " (from " + period.moment(each.from())
                     + (each.to() < period.to() ? " to " + period.moment(each.to()) : "") + ", by " + isolated(each.put().author())
-                    + ")." + (isIdle ? " " + ReportText.marked("The offset applies only to temperature_c, and has corrected nothing.") : "")
-                    + "</p>\n");
+                    + ")." + (isIdle ? " " + ReportText.marked("The offset applies only to " + html(one.column())
+                            + ", and has corrected nothing.") : "") + "</p>\n");
         }
     }
 

@@ -118,6 +118,31 @@ class CalibrateTest {
     }
 
     @Test
+    void theOnlyTemperatureIsCorrectedUnderAnyNameAndOnce() throws IOException {
+        String reading = "DATA|%s|2026-03-01T%d:00:00Z||||co2_ppm=600|%s=4.0";
+        peer.record(List.of(reading.formatted("c", 10, "probe_c"), reading.formatted("f", 10, "probe_f"),
+                reading.formatted("two", 10, "probe_c"), reading.formatted("two", 11, "probe_f")));
+        assertEquals("0 c is calibrated: offset -0.5 °C on probe_c", run("calibrate", "c", "--offset", "-0.5").split("\\. ")[0]);
+        run("calibrate", "c", "--certificate", "K-1");
+        run("calibrate", "f", "--offset", "1");
+        assertTrue(run("calibrate", "two", "--offset", "1").contains("gives probe_c and probe_f: choose one"));
+        peer.record(List.of(reading.formatted("c", 11, "probe_c"), reading.formatted("f", 11, "probe_f")));
+        peer.record(List.of(peer.get("/readings?format=json&from=7").substring("200 ".length()).strip()));
+        restartListening();
+        for (int hour = 10; hour <= 12; hour++) {
+            URI.create("http://127.0.0.1:" + port + "/in/c?time=2026-03-01T" + hour + ":00:00Z&co2_ppm=600&probe_c=4.0").toURL()
+                    .openStream().close();
+        }
+        Await.until("the last row", () -> peer.get("/readings?sensor=c").contains("T12:"));
+
+        assertEquals(List.of(List.of("4.0", "3.5", "3.5"), List.of("4.0", "5.8", "5.8")), List.of(probe("c"), probe("f")));
+    }
+
+    private List<String> probe(String id) throws IOException {
+        return Files.readAllLines(dir.resolve("data/a/" + id + ".csv")).stream().skip(1).map(row -> row.split(",")[7]).toList();
+    }
+
+    @Test
     void mistakesChangeNothing() {
         assertTrue(run("calibrate", "olf", "--offset", "1").matches("2 .*did you mean 'old'.*"));
         for (String wrong : List.of("--offset=NaN", "--offset=1e9", "--offset=400", "--offset=1ppm", "--due=2027-02-30")) {

@@ -188,7 +188,7 @@ class CareOfTheRecordTest {
 
         assertTrue(run("calibrate", "old", "--offset", "1").startsWith("0 old (new) is calibrated"));
         Await.until("a replaced probe is not due", () -> !peer.get("/findings").contains("calibration_overdue"));
-        assertTrue(run("calibrate", "damp", "--offset", "1").contains("an offset corrects only temperature_c"));
+        assertTrue(run("calibrate", "damp", "--offset", "1").contains("an offset corrects one temperature"));
         assertTrue(run("calibrate", "damp", "--certificate", "K-1").startsWith("0 "));
     }
 

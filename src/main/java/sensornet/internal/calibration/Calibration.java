@@ -22,23 +22,28 @@ import sensornet.logbook.LogbookEvent;
  * @param offset in °C, added to {@code temperature_c}
  * @param certificate empty if there is none
  * @param at in milliseconds since 1970
+ * @param column the one that the offset corrects
  */
-public record Calibration(String id, Optional<BigDecimal> offset, Optional<LocalDate> due, String certificate, String by, long at) {
+public record Calibration(String id, Optional<BigDecimal> offset, String column, Optional<LocalDate> due, String certificate, String by,
+        long at) {
     public static final String KIND = "calibration";
+    public static final String MAIN_COLUMN = "temperature_c";
+    private static final String COLUMN = "column";
     private static final String OFFSET = "offset";
     private static final String DUE = "due";
     private static final String CERTIFICATE = "certificate";
-    private static final BigDecimal FAHRENHEIT_PER_DEGREE = new BigDecimal("1.8");
+    static final BigDecimal FAHRENHEIT_PER_DEGREE = new BigDecimal("1.8");
 
     /** Of a sensor that has none. */
     public static Calibration none(String id) {
-        return new Calibration(id, Optional.empty(), Optional.empty(), "", "", 0);
+        return new Calibration(id, Optional.empty(), MAIN_COLUMN, Optional.empty(), "", "", 0);
     }
 
     /** @param event of {@link #KIND}. A field in the form of a later release counts as missing */
     public static Calibration of(LogbookEvent event) {
         return new Calibration(event.key(),
                 Optional.of(event.field(OFFSET)).filter(text -> text.matches("-?\\d{1,3}(?:\\.\\d{1,9})?")).map(BigDecimal::new),
+                event.field(COLUMN).isEmpty() ? MAIN_COLUMN : event.field(COLUMN),
                 day(event.field(DUE)), event.field(CERTIFICATE), event.author(), event.timeMs());
     }
 
@@ -64,6 +69,14 @@ public record Calibration(String id, Optional<BigDecimal> offset, Optional<Local
         });
     }
 
+    public Calibration on(String other) {
+        return new Calibration(id, offset, other, due, certificate, by, at);
+    }
+
+    public boolean isOnMainColumn() {
+        return column.equals(MAIN_COLUMN);
+    }
+
     public boolean isRemoved() {
         return offset.isEmpty() && due.isEmpty() && certificate.isEmpty();
     }
@@ -73,7 +86,8 @@ public record Calibration(String id, Optional<BigDecimal> offset, Optional<Local
         StringJoiner parts = new StringJoiner(", ").setEmptyValue("no calibration");
         offset.map(celsius -> scale == TemperatureScale.C ? celsius
                         : celsius.multiply(FAHRENHEIT_PER_DEGREE).setScale(2, RoundingMode.HALF_EVEN).stripTrailingZeros())
-                .ifPresent(shown -> parts.add("offset " + (shown.signum() > 0 ? "+" : "") + shown.toPlainString() + " °" + scale));
+                .ifPresent(shown -> parts.add("offset " + (shown.signum() > 0 ? "+" : "") + shown.toPlainString() + " °" + scale
+                        + (isOnMainColumn() ? "" : " on " + column)));
         if (!certificate.isEmpty()) {
             parts.add("certificate " + certificate);
         }
@@ -84,7 +98,7 @@ public record Calibration(String id, Optional<BigDecimal> offset, Optional<Local
     /** What puts it in force. */
     public Edit edit(String summary) {
         return isRemoved() ? Edit.remove(KIND, id, Map.of(Edit.SUMMARY, summary))
-                : Edit.put(KIND, id, Map.of(OFFSET, offset.map(BigDecimal::toPlainString).orElse(""),
+                : Edit.put(KIND, id, Map.of(OFFSET, offset.map(BigDecimal::toPlainString).orElse(""), COLUMN, column,
                         DUE, due.map(LocalDate::toString).orElse(""), CERTIFICATE, certificate, Edit.SUMMARY, summary));
     }
 }

@@ -35,7 +35,7 @@ public record CalibrationChange(String offset, String due, String certificate) {
                     + LONGEST_CERTIFICATE);
         }
         return new Calibration(before.id(), offset == null ? before.offset() : given(offset).map(each -> celsius(each, scale)),
-                due == null ? before.due() : given(due).map(CalibrationChange::day), text, "", 0);
+                before.column(), due == null ? before.due() : given(due).map(CalibrationChange::day), text, "", 0);
     }
 
     private static Optional<String> given(String text) {

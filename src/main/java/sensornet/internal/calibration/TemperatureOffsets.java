@@ -3,11 +3,16 @@ package sensornet.internal.calibration;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.Conversion;
+import sensornet.internal.quantity.UnitOfMeasure;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
@@ -19,10 +24,24 @@ public final class TemperatureOffsets {
     /** A host that finds no group must still measure. */
     private static final long CATCH_UP_SECONDS = 5;
 
+    /** What is added to the values of one column, in its unit. */
+    public record Offset(String column, BigDecimal amount) {
+        static Optional<Offset> of(Calibration one) {
+            boolean isFahrenheit = ColumnMeaning.of(one.column()).unit() == UnitOfMeasure.FAHRENHEIT;
+            return one.offset().map(celsius -> new Offset(one.column(),
+                    isFahrenheit ? celsius.multiply(Calibration.FAHRENHEIT_PER_DEGREE).stripTrailingZeros() : celsius));
+        }
+
+        /** Null for another column. */
+        public BigDecimal of(String wanted) {
+            return column.equals(wanted) ? amount : null;
+        }
+    }
+
     private volatile CountDownLatch caughtUp = new CountDownLatch(0);
-    private volatile Map<String, BigDecimal> byId = Map.of();
+    private volatile Map<String, Offset> byId = Map.of();
     /** As many as the logbook has, which is bounded. */
-    private final Map<String, Set<BigDecimal>> ever = new ConcurrentHashMap<>();
+    private final Map<String, Set<Offset>> ever = new ConcurrentHashMap<>();
     /** The logbook until its past is needed, which most peers never do. */
     private volatile Logbook unread;
 
@@ -51,17 +70,17 @@ public final class TemperatureOffsets {
     }
 
     private synchronized void read(Logbook logbook) {
-        Map<String, BigDecimal> offsets = new HashMap<>();
-        Calibration.all(logbook).forEach(each -> each.offset().ifPresent(offset -> offsets.put(each.id(), offset)));
+        Map<String, Offset> offsets = new HashMap<>();
+        Calibration.all(logbook).forEach(each -> Offset.of(each).ifPresent(offset -> offsets.put(each.id(), offset)));
         byId = Map.copyOf(offsets);
     }
 
     private void remember(Calibration one) {
-        one.offset().ifPresent(offset -> ever.computeIfAbsent(one.id(), id -> ConcurrentHashMap.newKeySet()).add(offset));
+        Offset.of(one).ifPresent(offset -> ever.computeIfAbsent(one.id(), id -> ConcurrentHashMap.newKeySet()).add(offset));
     }
 
     /** Every offset that the sensor has had. The first call reads the logbook's file. */
-    public Set<BigDecimal> everOf(String id) {
+    public Set<Offset> everOf(String id) {
         Logbook logbook = unread;
         if (logbook != null) {
             Calibration.history(logbook).forEach(this::remember);
@@ -74,7 +93,7 @@ public final class TemperatureOffsets {
      * By sensor id. After a start it waits for the group's logbook, or the first readings would go uncorrected. That comes with the
      * first view, before which nothing can be recorded anyway.
      */
-    public Map<String, BigDecimal> await() {
+    public Map<String, Offset> await() {
         try {
             if (caughtUp.getCount() > 0 && !caughtUp.await(CATCH_UP_SECONDS, TimeUnit.SECONDS)) {
                 caughtUp.countDown();
@@ -85,11 +104,22 @@ public final class TemperatureOffsets {
         return byId;
     }
 
-    /** The temperature with the offset that is known now; as it is if it is empty or its sensor has none. */
-    public String corrected(String id, String temperature) {
-        BigDecimal offset = byId.get(id);
-        String sum = offset == null || temperature.isEmpty() ? null
-                : new Conversion(offset, BigDecimal.ONE, BigDecimal.ONE).apply(temperature);
-        return sum == null ? temperature : sum;
+    /** The value with the offset that is known now; as it is if it is empty, or its sensor has none for that column. */
+    public String corrected(String id, String column, String value) {
+        Offset offset = byId.get(id);
+        String sum = offset == null || offset.of(column) == null || value.isEmpty() ? null
+                : new Conversion(offset.amount, BigDecimal.ONE, BigDecimal.ONE).apply(value);
+        return sum == null ? value : sum;
+    }
+
+    /** The same for the further values of a reading. */
+    public SortedMap<String, String> corrected(String id, SortedMap<String, String> further) {
+        Offset offset = byId.get(id);
+        if (offset == null || !further.containsKey(offset.column)) {
+            return further;
+        }
+        SortedMap<String, String> all = new TreeMap<>(further);
+        all.compute(offset.column, (column, value) -> corrected(id, column, value));
+        return all;
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,7 +43,7 @@ public final class SensorTimeline {
     private static final String NAME = "name";
     private static final String HIDE = "hide";
     private static final String NOTE = "note";
-    private static final String RULE = "rule";
+    static final String RULE = "rule";
 
     /** A name of an id, or a pattern that hides, and when it was in force. */
     record Said(String key, String name, long from, long to) {
@@ -61,13 +62,14 @@ public final class SensorTimeline {
     private final Catalog catalog;
     private final SensorHistory history;
     private final Heartbeat heartbeat;
-    private final List<Said> names = new ArrayList<>();
-    private final List<Said> hidings = new ArrayList<>();
-    private final List<PastRule> rules = new ArrayList<>();
-    private final List<PastNote> notes = new ArrayList<>();
-    private final List<Tenure> calibrations = new ArrayList<>();
+    // These six do not change once the logbook is read, so that further questions can share them.
+    private List<Said> names = new ArrayList<>();
+    private List<Said> hidings = new ArrayList<>();
+    private List<PastRule> rules = new ArrayList<>();
+    private List<PastNote> notes = new ArrayList<>();
+    private List<Tenure> calibrations = new ArrayList<>();
     /** By id, and by the name that they give. */
-    private final Map<String, List<Naming>> namings = new HashMap<>();
+    private Map<String, List<Naming>> namings = new HashMap<>();
     /** By id, all sensors that share a name or an id with it at any time. */
     private final Map<String, Collection<SensorLife>> families = new HashMap<>();
     private final Map<Stint, Optional<Extent>> extents = new HashMap<>();
@@ -95,6 +97,18 @@ public final class SensorTimeline {
         SensorTimeline timeline = new SensorTimeline(catalog, history, heartbeat);
         timeline.read(logbook, now);
         return timeline.indexNamings();
+    }
+
+    /** For another question, which reads the record anew and the logbook not. Any thread. */
+    SensorTimeline again() {
+        SensorTimeline next = new SensorTimeline(catalog, history, heartbeat);
+        next.names = names;
+        next.hidings = hidings;
+        next.rules = rules;
+        next.notes = notes;
+        next.calibrations = calibrations;
+        next.namings = namings;
+        return next;
     }
 
     private void read(Logbook logbook, long now) {
@@ -165,6 +179,14 @@ public final class SensorTimeline {
     public SensorLife sensor(String id) throws IOException {
         return family(id).stream().filter(sensor -> sensor.idsAt(TODAY).contains(id)).findAny()
                 .orElseGet(() -> new SensorLife(this, id).join(id, Long.MIN_VALUE, Long.MIN_VALUE, id)); // a name, and no id
+    }
+
+    /** The same, unless that sensor did not exist in this period: an id that was taken out finds its rows where it has left them. */
+    public SensorLife sensor(String id, long from, long to) throws IOException {
+        SensorLife today = sensor(id);
+        return today.stints().stream().anyMatch(stint -> stint.overlaps(from, to)) ? today : family(id).stream()
+                .filter(sensor -> sensor.stints().stream().anyMatch(stint -> stint.id().equals(id) && stint.overlaps(from, to)))
+                .min(Comparator.comparing(SensorLife::name)).orElse(today);
     }
 
     /** Only these are played through, so that a chart reads no file of an unrelated sensor. */

@@ -2,7 +2,10 @@ package sensornet.sensor.guard;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.SortedMap;
 import java.util.function.Supplier;
+import sensornet.internal.calibration.Calibration;
+import sensornet.internal.calibration.TemperatureOffsets.Offset;
 import sensornet.payload.Numbers;
 import sensornet.sensor.source.NoValueCodes;
 import sensornet.sensor.source.Quantity;
@@ -48,7 +51,9 @@ public final class Gate {
 
     /** @param isCopy whether it is a row of a peer, which has had its calibration where it was taken */
     public Reading pass(Reading r, boolean isCopy) {
-        BigDecimal inForce = r.temperature().isEmpty() ? null : options.calibrated().await().get(r.sensor());
+        Offset offset = options.calibrated().await().get(r.sensor());
+        BigDecimal inForce = offset == null ? null : offset.of(Calibration.MAIN_COLUMN);
+        SortedMap<String, String> further = isCopy ? r.further() : options.calibrated().corrected(r.sensor(), r.further());
         BigDecimal calibrated = isCopy && inForce != null ? BigDecimal.ZERO : inForce;
         BigDecimal measured = parse(r.temperature());
         boolean nothing = ranges.get().isNothing(measured, parse(r.humidity()), before);
@@ -62,11 +67,12 @@ public final class Gate {
         String temperature = nothing ? "" : pass(r, Quantity.TEMPERATURE, calibrated);
         String humidity = nothing ? "" : pass(r, Quantity.HUMIDITY, null);
         String pressure = pass(r, Quantity.PRESSURE, null);
-        if (temperature.equals(r.temperature()) && humidity.equals(r.humidity()) && pressure.equals(r.pressure())) {
+        if (temperature.equals(r.temperature()) && humidity.equals(r.humidity()) && pressure.equals(r.pressure())
+                && further.equals(r.further())) {
             return r;
         }
         return temperature.isEmpty() && humidity.isEmpty() && pressure.isEmpty() && r.further().isEmpty() ? null
-                : new Reading(r.sensor(), r.timestamp(), temperature, humidity, pressure, r.further());
+                : new Reading(r.sensor(), r.timestamp(), temperature, humidity, pressure, further);
     }
 
     /** @param calibrated replaces the offset of the options, so that no probe is corrected twice; or null */

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import sensornet.internal.calibration.Calibration;
 import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.payload.Numbers;
 import sensornet.payload.Payload;
@@ -50,8 +51,10 @@ public record Reading(String sensor, String timestamp, String temperature, Strin
 
     /** With the offset of its sensor, for sources that have no ranges to check. No API. */
     public Reading calibrated(TemperatureOffsets offsets) {
-        String corrected = offsets.corrected(sensor, temperature);
-        return corrected.equals(temperature) ? this : new Reading(sensor, timestamp, corrected, humidity, pressure, further);
+        String corrected = offsets.corrected(sensor, Calibration.MAIN_COLUMN, temperature);
+        SortedMap<String, String> others = offsets.corrected(sensor, further);
+        return corrected.equals(temperature) && others.equals(further) ? this
+                : new Reading(sensor, timestamp, corrected, humidity, pressure, others);
     }
 
     /** The reading in the form in which it is sent and stored, see {@link Payload}. */

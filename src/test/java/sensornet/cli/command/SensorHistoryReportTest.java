@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.cli.UsageException;
+import sensornet.internal.timeline.LiveTimeline;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.logbook.Edit;
 import sensornet.query.SensorHistory;
@@ -146,6 +147,50 @@ class SensorHistoryReportTest {
     }
 
     @Test
+    void aChartFollowsEachChangeAndFindsThePastOfAnIdThatWasTakenOut() throws IOException {
+        LiveTimeline charts = new LiveTimeline(record.catalog, new SensorHistory(record.dir));
+        record.add("b", JUNE, STEP, 50 * DAY, i -> "22");
+        assertEquals("a", charts.get().sensor("a").name());
+        freezer(20);
+        name(JULY, "b", "Freezer");
+        assertEquals(List.of("a", "b"), charts.get().sensor("a").selection().ids());
+        record.change(JULY, "anna", rule("Freezer below -30"));
+        assertEquals(2, charts.get().sensor("a").rules().today().size());
+        record.command("2025-07-12T00:00:00Z", desk -> desk.removeName("a"));
+
+        assertEquals("Freezer", charts.get().sensor("a", ms(JUNE), ms(JULY)).name());
+        assertEquals("Freezer", charts.get().sensor("b", ms(JUNE), ms("2025-06-02T00:00:00Z")).name());
+        assertEquals("a", charts.get().sensor("a", ms(JUNE), Long.MAX_VALUE).name());
+    }
+
+    @Test
+    void aProbeThatIsReplacedHoursLaterLeavesItsPastButNotALaterCalibration() throws IOException, UsageException {
+        freezer(20);
+        record.add("b", JUNE, STEP, 20 * DAY, i -> "22");
+        name("2025-06-22T00:00:00Z", "a", "Broken");
+        name("2025-06-22T20:00:00Z", "b", "Freezer");
+        record.change(JULY, "anna", Edit.put("calibration", "a", Map.of("certificate", "K-9")));
+
+        assertEquals("{Freezer=360, b=0}", sums("06", OUT));
+        assertEquals("{Freezer=2880, b=2880}", sums("06", "readings"));
+        assertFalse(page().contains("K-9"));
+    }
+
+    @Test
+    void whatWasWatchedOnlyLaterAndUnderABriefNameStaysJudged() throws IOException, UsageException {
+        record.add("a", JUNE, STEP, DAY, i -> i < 6 ? "-5" : "-20");
+        name(JULY, "a", "Freezer");
+        record.change("2025-07-10T00:00:10Z", "anna", rule("Freezer* above -15"));
+        name("2025-07-10T00:00:20Z", "a", "Scrap");
+        record.command("2025-07-10T00:00:30Z", desk -> desk.hide("Scrap", false));
+        record.command(JULY, desk -> desk.note("a", "door", ms(JUNE), ms("2025-06-02T00:00:00Z"), true, 0));
+        record.change("2025-07-11T00:00:00Z", "ben", Edit.remove("note", record.keys("note").get(0)));
+
+        assertEquals("{Scrap=60}", sums("06", OUT));
+        assertTrue(page().contains("Exclusion removed, 1 Jun 00:00 to 2 Jun 00:00: door|ben|"), page());
+    }
+
+    @Test
     void aHiddenFreezerStaysWhereItWasWatched() throws IOException, UsageException {
         freezer(30);
         record.add("junk", JUNE, "1");
@@ -184,7 +229,10 @@ class SensorHistoryReportTest {
         record.fourth = "energy_kwh";
         Map<String, IntFunction<Integer>> meters = Map.of("dropout", i -> i == 30 ? 0 : 8_000 + i,
                 "outage", i -> i >= 30 && i < 40 ? 0 : 8_000 + i, "swap", i -> i < 30 ? 8_000 + i : 3_000 + i,
-                "daily", i -> i % 24 + 1, "zero-swap", i -> i < 30 ? 8_000 + i : i == 30 ? 0 : 3_000 + i);
+                "daily", i -> i % 24 + 1, "zero-swap", i -> i < 30 ? 8_000 + i : i == 30 ? 0 : 3_000 + i,
+                "higher", i -> i < 30 ? 8_000 + i : 11_000 + i, "wild", i -> i == 30 ? 65_535 : 8_000 + i,
+                "heater", i -> i < 30 ? i : 29 + (i - 29) * 2_000, "storm", i -> i < 30 ? i : 500 + i,
+                "kettle", i -> 90_000 + (i < 30 ? i : 2_000 + i));
         for (Map.Entry<String, IntFunction<Integer>> meter : meters.entrySet()) {
             record.add(meter.getKey(), JUNE, Duration.ofHours(1), 73, i -> ",,," + meter.getValue().apply(i));
         }
@@ -192,7 +240,8 @@ class SensorHistoryReportTest {
         record.add("new", JUNE, Duration.ofHours(1), 73, i -> i < 30 ? null : ",,," + (11_000 + i));
         name(JULY, "new", "old");
 
-        assertEquals("{daily=72, dropout=72, old=71, outage=72, swap=71, zero-swap=70}", sums("06", "amount"));
+        assertEquals("{daily=72, dropout=72, heater=86029, higher=71, kettle=2072, old=71, outage=72, storm=572, swap=71, wild=72,"
+                + " zero-swap=70}", sums("06", "amount"));
     }
 
     @Test

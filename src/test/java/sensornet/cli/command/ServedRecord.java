@@ -105,6 +105,10 @@ final class ServedRecord implements AutoCloseable {
         return decision.text();
     }
 
+    List<String> keys(String kind) {
+        return logbook.all(kind).stream().map(event -> event.key()).toList();
+    }
+
     void name(String id, String name) {
         put("name", id, Map.of("name", name));
     }

@@ -63,7 +63,8 @@ class OwnProbesTest {
     }
 
     private void calibrate(String id) {
-        group.host("a").append("", new Calibration(id, Optional.of(BigDecimal.ONE), Optional.empty(), "", "", now).edit("calibrated"));
+        group.host("a").append("", new Calibration(id, Optional.of(BigDecimal.ONE), Calibration.MAIN_COLUMN, Optional.empty(), "", "", now)
+                .edit("calibrated"));
     }
 
     @Test
@@ -109,6 +110,13 @@ class OwnProbesTest {
         calibrate("a");
         assertEquals(List.of("b"), ids("b", A));
         assertEquals(List.of(), findings());
+    }
+
+    @Test
+    void aHostClaimsNothingBeforeItKnowsItsGroup() {
+        group.restart("a", false);
+        start("a").idOf(new OwnProbes.Probe(C, "a", "a", true, false), true);
+        assertEquals(List.of(), group.host("a").all(ProbeClaim.KIND));
     }
 
     @Test
