@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.internal.series.UndoneImports;
 
 class RecordFeedTest {
     private static final long DAY = 86_400_000;
@@ -79,6 +81,16 @@ class RecordFeedTest {
         record.expire(2);
         record.commit(payload("s", now, "4||"));
         assertEquals(List.of("expired 2", "5 s 4 LIVE a5"), news());
+    }
+
+    @Test
+    void rowsThatComeAfterTheirUndoAreNotHandedOver() throws IOException {
+        UndoneImports undone = new UndoneImports(Map.of("s",
+                List.of(new UndoneImports.Rows("i", now - 9, now, TestRecord.ORIGIN.toString(), 0, 1, ""))));
+        feed.undone(() -> undone);
+        assertEquals(List.of(), news());
+        record.commit(payload("s", now - 3, "1.0||"), payload("s", now - 2, "2.0||"));
+        assertEquals(List.of("2 s 2.0 LIVE a2"), news());
     }
 
     @Test

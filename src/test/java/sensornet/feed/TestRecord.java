@@ -23,7 +23,7 @@ import sensornet.store.Store;
 
 /** A real store in a directory, driven by the test in place of the protocol. */
 public final class TestRecord implements StoreEvents, AutoCloseable {
-    private static final Identity ORIGIN = new Identity("a", 1);
+    static final Identity ORIGIN = new Identity("a", 1);
     private static final int RUN = 500;
 
     private final Path directory;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,8 @@ import sensornet.internal.calibration.Calibration;
 import sensornet.internal.findings.ProbeFindings;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.MemoryLogbooks;
+import sensornet.query.Pace;
+import sensornet.query.SensorTable.Last;
 
 /** Host a has had the probes A and B, as a and a-2, in a group with host b. */
 class OwnProbesTest {
@@ -117,6 +120,16 @@ class OwnProbesTest {
         group.restart("a", false);
         start("a").idOf(new OwnProbes.Probe(C, "a", "a", true, false), true);
         assertEquals(List.of(), group.host("a").all(ProbeClaim.KIND));
+    }
+
+    @Test
+    void onlyANewProbeOfTheSameHostMayReplaceASilentOne() {
+        assertEquals(List.of("b"), ids("b", C));
+        assertEquals(List.of("a-28-00000000000d"), ids("a", "28-00000000000d"));
+        List<Last> speaking = Stream.of("b", "a-28-00000000000d").map(id -> new Last(id, 1, "", List.of(), "", new Pace(now, 60_000)))
+                .toList();
+        assertEquals(List.of("a-28-00000000000d"), ProbeFindings.of(group.host("b"), speaking, Catalog.EMPTY, "a"::equals,
+                Instant.ofEpochMilli(now)).stream().map(Finding::subject).toList());
     }
 
     @Test
