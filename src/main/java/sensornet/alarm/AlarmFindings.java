@@ -59,11 +59,12 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
     private Optional<Finding> longSilenceLimit(WatchedSensor sensor) {
         return sensor.tracks().stream().filter(track -> track.newest != null && !track.rules.onValues().isEmpty()
                         && !ColumnMeaning.of(track.column).isHousekeeping() && track.silence(result.now).terms().setMs() == 0)
-                .map(track -> track.silence().millis()).max(Long::compare).filter(ms -> ms > SilenceLimit.LONG_MS)
-                .map(ms -> Finding.advice("silence_limit_long", sensor.name, sensor.name + " has long pauses, so it rings only after "
-                        + Spans.words(DurationText.rounded(ms))
-                        + " of silence", "let it report more often, or set the time with peer alarm add '"
-                        + new Selector(sensor.name) + " silent for 1h'"));
+                .map(Track::silence).max(Comparator.comparingLong(SilenceLimit::millis))
+                .filter(limit -> limit.millis() > SilenceLimit.LONG_MS)
+                .map(limit -> Finding.advice("silence_limit_long", sensor.name, sensor.name + " has long pauses, so it rings only after "
+                        + Spans.words(DurationText.rounded(limit.millis())) + " of silence",
+                        "let it report more often, or set the time with peer alarm add '" + new Selector(sensor.name) + " silent for "
+                        + (limit.usualMs() * 5 / 4 / Spans.HOUR + 1) + "h'")); // a rule that its usual interval keeps
     }
 
     /** An acknowledgement ends the reminders, and not the thaw. */

@@ -49,6 +49,8 @@ public final class AlarmWatcher {
     private volatile Set<String> snoozed = Set.of();
     private volatile String recordTrouble;
     private volatile Map<String, Long> silenceLimits = Map.of();
+    private long limitsRenewed = Now.LONG_AGO;
+    private Set<String> rulesOfLimits = Set.of();
 
     /**
      * @param channels the names of all channels in the group
@@ -101,6 +103,11 @@ public final class AlarmWatcher {
         expected = Long.MAX_VALUE;
         Checked checked = check(now);
         Assessment result = checked.result();
+        if (limitsRenewed <= now.steady() - LONGEST_REST_MS || !rulesOfLimits.equals(book.rules.keys())) {
+            silenceLimits = new BoardBuilder(tracker, result).silenceLimits();
+            limitsRenewed = tracker.isLearning() ? Now.LONG_AGO : now.steady();
+            rulesOfLimits = Set.copyOf(book.rules.keys());
+        }
         List<Edit> edits = new ArrayList<>();
         if (roster.caughtUp() && !logbook.all(AlarmBook.CHANNELS).isEmpty()) {
             edits.addAll(own.edits(roster.self(), book, now));
@@ -131,6 +138,7 @@ public final class AlarmWatcher {
         if (presence.isAway() || !result.isDue(presence.settledFrom())) {
             result.findings.values().removeIf(alarm -> !isOfThisView(alarm.source()));
         }
+        deputy.yieldSilences(tracker, result);
         List<Edit> edits = RuleEdit.carryOver(tracker, result);
         boolean carriesOver = !edits.isEmpty();
         if (!carriesOver) {
@@ -271,23 +279,17 @@ public final class AlarmWatcher {
         BoardBuilder builder = new BoardBuilder(tracker, checked.result());
         List<Finding> found = builder.troubles(channels.get());
         checked.missed().forEach(host -> found.add(Finding.hostMissing(host)));
-        found.addAll(new AlarmFindings(tracker, checked.result(), board(builder)).all(isThermometer));
+        found.addAll(new AlarmFindings(tracker, checked.result(), builder.build(roster.self(), channels.get())).all(isThermometer));
         return found;
     }
 
     /** The present state. It has alarms whose message is held back, and lacks those whose all-clear is. */
     public AlarmBoard board(Now now) {
         Assessment result = check(now).result();
-        return board(new BoardBuilder(tracker, result));
+        return new BoardBuilder(tracker, result).build(roster.self(), channels.get());
     }
 
-    private AlarmBoard board(BoardBuilder builder) {
-        AlarmBoard board = builder.build(roster.self(), channels.get());
-        silenceLimits = board.silenceLimits();
-        return board;
-    }
-
-    /** No API. As the last board had it; 0 for an id that is not watched. Any thread. */
+    /** No API. At most a minute or two old; 0 for an id that is not watched. Any thread. */
     public long silenceLimit(String id) {
         return silenceLimits.getOrDefault(id, 0L);
     }

@@ -38,16 +38,14 @@ final class BoardBuilder {
         List<AlarmBoard.QuietSensor> quiet = new ArrayList<>();
         Map<RuleSet, Integer> users = new IdentityHashMap<>();
         Set<String> watched = new HashSet<>();
-        Map<String, Long> silenceLimits = new LinkedHashMap<>();
         int withinLimits = 0;
         for (WatchedSensor sensor : tracker.sensors()) {
-            List<Track> tracks = sensor.tracks().stream().filter(track -> track.lastSign() != null || track.isImportedOnly).toList();
+            List<Track> tracks = shown(sensor);
             sensor.sets.stream().filter(set -> tracks.stream().anyMatch(track -> track.rules == set))
                     .forEach(set -> users.merge(set, 1, Integer::sum));
             Optional<Track> missed = tracks.stream().filter(track -> SilenceCheck.isQuiet(track, now)).findFirst();
             missed.ifPresent(track -> quiet.add(new AlarmBoard.QuietSensor(track.owner.id, sensor.name,
                     now.toWall(track.lastSign().heard()))));
-            tracks.forEach(track -> silenceLimits.merge(track.owner.id, ringsAfter(track), Math::min));
             if (!tracks.isEmpty()) {
                 watched.add(sensor.name);
             }
@@ -61,7 +59,18 @@ final class BoardBuilder {
         recorded.stream().filter(id -> !watched.contains(names.name(id)) && !names.isHidden(id)).forEach(id -> unwatched
                 .merge(names.name(id), id, (a, b) -> names.ids(id).indexOf(a) > names.ids(id).indexOf(b) ? a : b));
         return new AlarmBoard(rules(users), alarms, snoozes(), quiet, new TreeSet<>(book.retired.keys()), troubles(self, channels),
-                List.copyOf(unwatched.values()), withinLimits, silenceLimits, given);
+                List.copyOf(unwatched.values()), withinLimits, silenceLimits(), given);
+    }
+
+    /** By id. */
+    Map<String, Long> silenceLimits() {
+        Map<String, Long> limits = new LinkedHashMap<>();
+        tracker.sensors().forEach(sensor -> shown(sensor).forEach(track -> limits.merge(track.owner.id, ringsAfter(track), Math::min)));
+        return limits;
+    }
+
+    private static List<Track> shown(WatchedSensor sensor) {
+        return sensor.tracks().stream().filter(track -> track.lastSign() != null || track.isImportedOnly).toList();
     }
 
     /** Without rules about its values it rings only by its rules {@code silent}, be that in other hours. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.internal.duty.Lapses;
 import sensornet.internal.duty.Overdue;
@@ -42,6 +43,16 @@ final class Deputy {
             late.clear();
         }
         return takesPart;
+    }
+
+    /** A watcher of 0.4.0 takes a gateway's repeat for a sign of life, and a contact's device for none. It would undo each such word. */
+    void yieldSilences(Tracker tracker, Assessment result) {
+        if (!roster.isWatcher() && !roster.deputies().contains(watcher())) {
+            Predicate<Alarm> isDisputed = alarm -> Gathering.isSilence(alarm) && tracker.tracks(alarm.source().sensor()).stream()
+                    .anyMatch(track -> track.state.isHeld() || track.owner.repeats.isRepeating());
+            result.findings.values().removeIf(isDisputed);
+            result.endings.values().removeIf(ending -> isDisputed.test(ending.alarm()));
+        }
     }
 
     private String watcher() {

@@ -64,7 +64,7 @@ final class Gathering {
         return silent;
     }
 
-    private static boolean isSilence(Alarm alarm) {
+    static boolean isSilence(Alarm alarm) {
         return (alarm.source().kind() == Alarm.Kind.QUIET || alarm.source().kind() == Alarm.Kind.SILENT)
                 && !alarm.source().sensor().isEmpty();
     }

@@ -39,6 +39,8 @@ final class Judge {
     private long badFrom;
     private long badTo;
     private long unknownMs;
+    /** The pause before {@link #previous}, if that followed a bad value and was longer than the limit; else 0. */
+    private long slowPaceMs;
     private double worst = Double.NaN;
     /** Whether a reading that is not bad is known before {@link #firstBad}. */
     private boolean hasSeenStart;
@@ -84,6 +86,7 @@ final class Judge {
         long from = elapsed;
         long step = before == null ? 0 : clock.step(before, sample);
         stand(step, limitMs, sample.heard());
+        slowPaceMs = firstBad != null && step > limitMs ? step : 0;
         boolean hasRecovered = hasRecovered(elapsed + Math.min(step, limitMs));
         Excursion over = null;
         if (intermittent != null && (hasRecovered || share.at(elapsed + step) < SELDOM)) {
@@ -132,14 +135,17 @@ final class Judge {
         }
     }
 
-    /** The last value stands for that time, or for the limit. What follows the limit is unknown, up to that steady time. */
+    /**
+     * The last value stands for that time, or for the limit. What follows the limit is unknown, up to that steady time. But bad values that
+     * keep a slower pace, as in a logger's backlog, have no holes between them: a short limit must not hide a thaw.
+     */
     private void stand(long ms, long limitMs, long until) {
         long silent = ms > limitMs ? rule.due(previous.heard(), limitMs, epoch) : Long.MAX_VALUE;
         if (silent != Long.MAX_VALUE && silent < previous.heard() + ms) {
             ended.accept(new Episode(Episode.Kind.UNKNOWN, previous.heard(), silent, until, Double.NaN));
         }
         if (firstBad != null) {
-            badTo = elapsed + Math.min(ms, limitMs);
+            badTo = elapsed + (ms <= 2 * slowPaceMs ? ms : Math.min(ms, limitMs));
             if (share != null) {
                 share.add(previous, elapsed, badTo);
             }

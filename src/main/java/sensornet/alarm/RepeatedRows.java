@@ -12,16 +12,18 @@ final class RepeatedRows {
     private long time = CommittedReading.NO_TIME;
     /** The last of each quantity at that time, since a device may send them in separate readings. */
     private List<CommittedReading.Value> values = List.of();
+    private boolean isRepeat;
 
     /** Takes the readings of one id. Returns whether this one says nothing new; the gateway's own signal and uptime do not count. */
     boolean take(CommittedReading reading, long millis) {
         if (millis != time || millis == CommittedReading.NO_TIME) {
             time = millis;
             values = reading.values();
+            isRepeat = false;
             return false;
         }
         List<CommittedReading.Value> news = reading.values().stream().filter(value -> !values.contains(value)).toList();
-        boolean isRepeat = news.isEmpty() || news.size() < reading.values().size() && news.stream().allMatch(value ->
+        isRepeat = news.isEmpty() || news.size() < reading.values().size() && news.stream().allMatch(value ->
                 ColumnMeaning.of(value.quantity()).isHousekeeping()
                     && values.stream().anyMatch(known -> known.quantity().equals(value.quantity())));
         if (!isRepeat) {
@@ -30,6 +32,10 @@ final class RepeatedRows {
                     .forEach(all::add);
             values = all;
         }
+        return isRepeat;
+    }
+
+    boolean isRepeating() {
         return isRepeat;
     }
 }

@@ -3,6 +3,7 @@ package sensornet.alarm;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.quantity.UnitOfMeasure;
 import sensornet.internal.quantity.WatchedColumns;
 
 /**
@@ -88,12 +89,12 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         }
         double size = Math.max(Math.abs(limit), limits.isBad(other) ? Math.abs(other) : 0);
         double room = value > limits.high() ? 100 - limit : limit;
-        return hasRange ? third : switch (meaning.unit()) {
-            case PERCENT -> room > 0 ? Math.min(size / 5, room / 3) : size / 5;
+        double step = hasRange ? third : switch (meaning.unit()) {
             case VOLT, MILLIVOLT, KILOVOLT -> size / 20; // these are never far from their usual value
             case HECTOPASCAL, MILLIBAR, HERTZ -> size / 100;
             default -> (size > 0 ? size : Math.abs(value)) / 5;
         };
+        return meaning.unit() == UnitOfMeasure.PERCENT && room > 0 ? Math.min(step, room / 3) : step;
     }
 
     /** Whether both say the same, however they are spelled. */

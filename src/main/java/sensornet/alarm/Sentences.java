@@ -46,7 +46,7 @@ public final class Sentences {
                         : meaning.amount(limits.goodHigh(), scale) + " or below");
             }
         } else if (rule.condition() instanceof Condition.Silent) {
-            text += " is silent" + (lasting.isEmpty() ? " for three of its usual intervals, and at least 1 min" : lasting);
+            text += " is silent" + (lasting.isEmpty() ? " for longer than is usual for it" : lasting);
         } else {
             text += (rule.isAboutHosts() ? " is missing" : " is unchanged") + lasting;
         }

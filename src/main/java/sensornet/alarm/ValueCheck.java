@@ -115,6 +115,7 @@ final class ValueCheck {
             judge.hasAlarm(true);
             track.isAwaited |= isAcknowledged;
             areAllGood &= judge.firstGood() != null && !judge.isIntermittent() && SilenceCheck.isAlive(track, now)
+                    && !SilenceCheck.isOffPace(track, now) // the last word of a failing probe is no recovery
                     && result.isDue(Math.max(track.newest.countsFrom(), judge.clearsAt()));
             worst = rule.condition() instanceof Condition.Limits limits ? limits.worse(worst, judge.worstOfAlarm())
                     : alarm.evidence().value();

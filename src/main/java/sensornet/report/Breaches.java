@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import sensornet.alarm.Rule;
 import sensornet.alarm.RuleTrial;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.Episode;
+import sensornet.internal.series.HeldState;
 import sensornet.internal.series.SeriesJudge;
 import sensornet.internal.series.SilenceLimit;
 
@@ -21,16 +23,22 @@ final class Breaches {
     private final ReportPeriod period;
     /** By id, so that a cold probe cannot cancel a warm one. */
     private final Map<String, List<SeriesJudge>> judges = new HashMap<>();
+    private final Map<String, HeldState> states = new HashMap<>();
+    private final ColumnMeaning meaning;
     private boolean isBroken;
 
-    Breaches(List<InForce> rules, LongFunction<SilenceLimit.Terms> terms, ReportPeriod period) {
+    Breaches(ColumnMeaning meaning, List<InForce> rules, LongFunction<SilenceLimit.Terms> terms, ReportPeriod period) {
         this.rules = rules.stream().filter(each -> each.from < period.to() && each.to > period.from()).toList();
+        this.meaning = meaning;
         this.terms = terms;
         this.period = period;
     }
 
-    void add(String id, long time, double value, boolean isExcluded) {
-        if (isBroken) {
+    /** @param given NaN for a reading that lacks the quantity, and may confirm a state */
+    void add(String id, long time, double given, boolean isExcluded) {
+        double value = isBroken || rules.isEmpty() ? Double.NaN
+                : states.computeIfAbsent(id, any -> new HeldState(meaning)).next(time, given);
+        if (Double.isNaN(value)) {
             return;
         }
         for (SeriesJudge judge : judges.computeIfAbsent(id, any -> rules.stream().map(this::judge).toList())) {

@@ -60,7 +60,7 @@ final class QuantitySummary {
         meaning = ColumnMeaning.of(quantity);
         LongFunction<SilenceLimit.Terms> terms = sensor.life().rules().silence(quantity, period.to());
         held = new HeldValues(meaning, terms, this::hold);
-        breaches = new Breaches(range.rules(), terms, period);
+        breaches = new Breaches(meaning, range.rules(), terms, period);
         evidence = new KindEvidence(meaning);
         open = AT_REST.contains(states().one()) ? 0 : 1;
         this.period = period;
@@ -88,12 +88,12 @@ final class QuantitySummary {
      */
     void add(String id, long time, double value) {
         held.add(time, value);
+        boolean isExcluded = excludedReadings.contains(time);
+        breaches.add(id, time, value, isExcluded);
         if (Double.isNaN(value)) {
             return;
         }
         readingsAfter += time >= period.to() ? 1 : 0;
-        boolean isExcluded = excludedReadings.contains(time);
-        breaches.add(id, time, value, isExcluded);
         CounterGrowth counter = counters.computeIfAbsent(id, same -> new CounterGrowth());
         double grown = counter.next(time, value);
         boolean opens = value == open && !wasOpen;

@@ -25,7 +25,8 @@ final class ReportPage {
             <h2 class="front">How to read this report</h2>
             <ul class="method">
             <li>A reading stands for its value until the next one, and means are weighted by that time. If the next one takes more than
-            three usual intervals and more than a minute, the reading stands for one interval, and the rest is <b>without data</b>.</li>
+            the sensor's silence limit, the reading stands for one interval, and the rest is <b>without data</b>. Unless a rule sets it,
+            that limit is at least three usual intervals and a minute.</li>
             <li><b>Limits</b> are those of the alarm rules that held at each moment. Every reading beyond them is <b>out of range</b>, also
             if it was too short for an alarm.</li>
             <li><b>Excluded</b> stretches are left out of all other figures. They are counted, and listed with their author.</li>

@@ -213,4 +213,16 @@ class AcknowledgedAlarmTest extends FreezerScenario {
         goesTo(-14, "raised");
         assertNull(g.board("b").alarms().get(0).acknowledgement());
     }
+
+    @Test
+    void aTankWithTwoLimitsRingsAnewBeforeItIsFull() throws RuleException {
+        g.reports("c", "freezer", "level_pct", 81);
+        g.add("freezer level_pct outside 10..80");
+        g.run(MINUTE);
+        heard("raised");
+        acknowledge();
+        g.reports("c", "freezer", "level_pct", 90);
+        g.run(MINUTE);
+        heard("cleared", "raised");
+    }
 }

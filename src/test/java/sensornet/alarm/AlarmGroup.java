@@ -38,7 +38,7 @@ final class AlarmGroup {
     private final Map<String, AlarmMember> running = new LinkedHashMap<>();
     private final Map<String, MemoryReadings> records = new HashMap<>();
     private final Map<String, Source> sources = new LinkedHashMap<>();
-    private final MemoryLogbooks logbooks = new MemoryLogbooks(() -> wall(this.acting));
+    final MemoryLogbooks logbooks = new MemoryLogbooks(() -> wall(this.acting));
     /** What each side of a cut has missed. */
     private final List<Runnable> missed = new ArrayList<>();
     private String acting = "";

@@ -152,4 +152,37 @@ class OneJudgeTest extends FreezerScenario {
                 rings.stream().map(ring -> List.of(ring.since() / SECOND, (ring.until() - ring.since()) / SECOND, (long) ring.worst()))
                         .toList());
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"freezer above 0", "freezer silent for 2m"})
+    void aThawInABacklogIsToldThoughItsRowsAreFurtherApartThanTheSilenceLimit(String shortLimit) throws RuleException {
+        watch(RULE);
+        g.add(shortLimit);
+        g.run(HOUR);
+        g.stops("freezer");
+        long began = g.wall("c");
+        g.run(4 * HOUR);
+        g.reports("freezer", -20);
+        for (int minute = 10; minute < 240; minute += 10) {
+            g.record("c", "freezer", began + minute * MINUTE, Rule.TEMPERATURE, minute / 60 == 1 || minute == 200 ? -8 : -20);
+        }
+        g.run(HOUR);
+        assertEquals(List.of("freezer was above -15 °C from 05:00 to 06:00; the worst was -8 °C"),
+                ofTheRule(Notice.State.RAISED).stream().map(Notice::text).toList());
+    }
+
+    @Test
+    void aProbeThatGivesOneGoodValueAndStopsGetsNoAllClear() throws RuleException {
+        watch(RULE);
+        g.reports("freezer", -5);
+        g.run(30 * MINUTE);
+        heard("raised");
+        g.reports("freezer", -20);
+        g.stops("freezer");
+        g.run(15 * MINUTE);
+        heard();
+        g.reports("freezer", -20);
+        g.run(2 * SECOND);
+        heard("cleared");
+    }
 }

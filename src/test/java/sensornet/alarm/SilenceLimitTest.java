@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.feed.CommittedReading;
+import sensornet.internal.duty.Part;
 import sensornet.internal.health.Finding;
 
 /** Each watched sensor has one silence limit, and the owner can see it. */
@@ -60,6 +61,9 @@ class SilenceLimitTest extends FreezerScenario {
         g.add("freezer above -5 for 5m");
         g.run(MINUTE);
         assertEquals(5 * MINUTE, shown("freezer"));
+        g.add("freezer silent for 2d to ops");
+        assertEquals(5 * MINUTE, shown("freezer"), "it does not tell all whom the other rules tell");
+        g.add("freezer silent for 1d");
         g.add("freezer silent for 2m");
         assertEquals(Map.of("freezer", 2 * MINUTE), g.board("a").silenceLimits());
     }
@@ -165,5 +169,49 @@ class SilenceLimitTest extends FreezerScenario {
         g.run(5 * MINUTE);
         g.reports("c", "hatch", "battery_v", 3);
         after(MINUTE, "raised");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"uv_index, 0 1 2 3 5 4 3 2 1", "running, 0 0 0 1 1 1 0 0 0 1 1 1 0 0 0 1"})
+    void aPolledValueThatIsOftenZeroOrOneCanBeLostToo(String quantity, String values) throws RuleException {
+        g.reports("other", 1);
+        for (String value : values.split(" ")) {
+            send("roof", quantity, Double.parseDouble(value), MINUTE);
+        }
+        g.add("roof " + quantity + " outside -1..8");
+        for (int i = 0; i < 5; i++) {
+            send("roof", "battery_v", 3, MINUTE);
+        }
+        heard("raised");
+    }
+
+    @Test
+    void theAdviceForASlowSensorNamesARuleThatItKeeps() throws RuleException {
+        for (int i = 0; i < 5; i++) {
+            send("radio", Rule.TEMPERATURE, -20, 2 * HOUR);
+        }
+        g.add("radio above -15");
+        assertTrue(advice().get(0).contains("'radio silent for 3h'"), advice().get(0));
+    }
+
+    @Test
+    void aDeputyTellsNoSilenceThatAWatcherOfTheLastReleaseWouldEnd() throws RuleException {
+        g.logbooks.noDeputies.add("a");
+        g.view("a", "b", "c");
+        g.reports("dead", -20);
+        watch("* above -15");
+        g.run(5 * MINUTE);
+        g.member("a").hung.add(Part.ALARM);
+        g.stops("dead");
+        g.stops("freezer");
+        long died = g.wall("c");
+        for (int poll = 0; poll < 30; poll++) {
+            g.run(10 * SECOND);
+            g.record("c", "freezer", died, Rule.TEMPERATURE, -20);
+        }
+        assertEquals(List.of("dead"), g.received.stream().map(Notice::sensor).toList());
+        g.kill("a");
+        g.run(MINUTE);
+        assertTrue(g.news().stream().anyMatch(message -> message.startsWith("raised: freezer has been silent")));
     }
 }

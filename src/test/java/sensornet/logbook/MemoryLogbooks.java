@@ -2,11 +2,13 @@ package sensornet.logbook;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -16,6 +18,8 @@ import java.util.function.Predicate;
  * in {@link #settle}: a test that kills a host before that loses what only this host knew.
  */
 public final class MemoryLogbooks {
+    /** From the next view on, these hosts count as release 0.4.0. */
+    public final Set<String> noDeputies = new HashSet<>();
     private final LongSupplier wallClock;
     private final Map<String, Host> hosts = new LinkedHashMap<>();
     private long origins;
@@ -35,7 +39,9 @@ public final class MemoryLogbooks {
     }
 
     public synchronized void view(List<String> keepers, List<String> members, boolean recording) {
-        keepers.forEach(id -> host(id).setRoster(new Roster(id, keepers, members, recording, false)));
+        keepers.forEach(id -> host(id).setRoster(new Roster(id, keepers, members, recording, false,
+                members.stream().filter(member -> !keepers.contains(member)).toList(),
+                keepers.stream().filter(keeper -> !noDeputies.contains(keeper)).toList())));
     }
 
     /** Ends that process, and returns its next start, which has no view and no listeners. The others' view stays as it is. */
@@ -106,7 +112,8 @@ public final class MemoryLogbooks {
                 pulled.put(other, other.events.size());
             }
             if (!roster.caughtUp() && !roster.keepers().isEmpty()) {
-                setRoster(new Roster(roster.self(), roster.keepers(), roster.members(), roster.recording(), true));
+                setRoster(new Roster(roster.self(), roster.keepers(), roster.members(), roster.recording(), true, roster.older(),
+                        roster.deputies()));
             }
         }
 

@@ -14,6 +14,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,5 +86,33 @@ class SummaryFiguresTest {
 
     private static String heading(SeededRecord record) {
         return record.run("summary", "show").lines().findFirst().orElseThrow();
+    }
+
+    @Test
+    void aDoorStaysOpenWhileItsDeviceReports() throws IOException {
+        try (SeededRecord record = endingNow()) {
+            record.record(IntStream.range(LAST_DAY - 50, STEPS).mapToObj(step -> "{\"sensor_id\":\"hatch\",\"timestamp\":\""
+                    + Instant.ofEpochMilli(record.time(step)) + (step <= LAST_DAY + 10 ? "\",\"door_open\":" + (step + 1) % 2
+                    : step == LAST_DAY + 40 ? "\",\"door_open\":0" : "\",\"battery_v\":3") + "}").toList());
+            record.run("alarm", "add", "hatch door_open above 0 for 2h");
+            assertTrue(heading(record).contains("1 sensor out of range"), () -> record.run("summary", "show"));
+        }
+    }
+
+    @Test
+    void theListTheChartAndTheSummaryGoByOneSilenceLimit() throws IOException {
+        try (SeededRecord record = endingNow()) {
+            record.record(record.rows("probe", null, LAST_DAY - 50, LAST_DAY + 60, -20, 0));
+            record.record(record.rows("probe", null, LAST_DAY + 66, STEPS, -20, 0));
+            record.run("name", "probe", "Cellar");
+            for (String delay : List.of("45", "20")) {
+                record.run("alarm", "add", "Cellar above -15 for " + delay + "m");
+                boolean isGap = delay.equals("20");
+                Await.until("the chart", () -> isGap != record.get("/history?sensor=probe&quantity=temperature_c&about=true")
+                        .contains("\"gaps\":[]"));
+                assertTrue(record.run("alarm", "list").contains("Silence limit " + delay + " min: Cellar\n"));
+                assertEquals(isGap, lineOf("Cellar", record.run("summary", "show")).contains("gaps"));
+            }
+        }
     }
 }

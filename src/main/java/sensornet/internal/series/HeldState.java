@@ -13,7 +13,7 @@ public final class HeldState {
     private static final int POLLED = 3;
     private static final int MOST_REPEATS = 8;
 
-    private final boolean canBeState;
+    private boolean canBeState;
     private boolean isState;
     private double last = Double.NaN;
     private long lastTime;
@@ -35,11 +35,12 @@ public final class HeldState {
             return value;
         }
         if (Double.isNaN(value)) {
-            return isHeld() && KindEvidence.isBit(last) ? last : value;
+            return isHeld() ? last : value;
         }
+        canBeState = KindEvidence.isBit(value); // a gauge that passes 0 and 1 is none
         if (Double.compare(value, last) != 0) {
-            isState |= KindEvidence.isBit(value) && KindEvidence.isBit(last);
-            repeats = Math.max(0, repeats - 2);
+            isState |= !Double.isNaN(last);
+            repeats = Math.max(0, repeats - 1);
         } else if (time - lastTime > REPEAT_MS) {
             repeats = Math.min(MOST_REPEATS, repeats + 1);
         }
@@ -50,6 +51,6 @@ public final class HeldState {
 
     /** Whether the readings of its device are its signs of life, also while its value is not known. */
     public boolean isHeld() {
-        return isState && repeats < POLLED;
+        return canBeState && isState && repeats < POLLED;
     }
 }

@@ -20,6 +20,7 @@ import sensornet.export.table.SensorChoice;
 import sensornet.internal.check.DailyCheck;
 import sensornet.internal.health.FindingList;
 import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Figures;
 import sensornet.internal.summary.SummaryFacts.Watched;
 import sensornet.internal.timeline.PastRules;
@@ -71,8 +72,14 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         if (watched.isEmpty()) {
             return List.of(); // to the report, no choice means all sensors
         }
-        SensorChoice choice = new SensorChoice(watched.keySet().stream().map(NamedSensor::name).toList(),
-                watched.values().stream().flatMap(Set::stream).distinct().toList(), true);
+        Set<String> read = new LinkedHashSet<>();
+        watched.forEach((sensor, columns) -> {
+            read.addAll(columns);
+            if (columns.stream().anyMatch(column -> ColumnMeaning.of(column).kind() == ValueKind.STATE)) {
+                read.addAll(sensor.quantities()); // any reading of its device confirms a contact
+            }
+        });
+        SensorChoice choice = new SensorChoice(watched.keySet().stream().map(NamedSensor::name).toList(), List.copyOf(read), true);
         Map<String, Map<String, Figures>> totals =
                 new SensorReport(new ReportRequest(choice, from, to, zone, true, false), source).totals();
         List<Watched> all = new ArrayList<>();

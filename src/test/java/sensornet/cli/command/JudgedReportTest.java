@@ -96,4 +96,13 @@ class JudgedReportTest {
         assertEquals(!breaksRule, page.contains("but never for long enough to break a rule"));
         assertFalse(page.contains("stayed within"));
     }
+
+    @Test
+    void aRuleThatWasReplacedDoesNotJudgeWhatCameAfterIt() throws IOException, UsageException {
+        probe(i -> i > JUNE + 100 && i < JUNE + 107 ? "-5" : "-20");
+        rule(BEFORE, "freezer above -15 for 20m");
+        record.change("2025-05-25T00:00:00Z", "anna", Edit.remove("rule", "freezer above -15 for 20m"));
+        rule("2025-05-25T00:00:00Z", "freezer above -15 for 1h");
+        assertTrue(record.run(new ReportCommand(), "--from", "2025-05-21", "--to", "2025-06-05").contains("never for long enough"));
+    }
 }

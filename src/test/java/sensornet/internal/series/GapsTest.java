@@ -52,4 +52,10 @@ class GapsTest {
         assertEquals(0, minutesWithoutData(slowFastSlow));
         assertEquals(20, minutesWithoutData(slowFastSlow.and(s -> s / 1_200 != 30)));
     }
+
+    @Test
+    void sixReadingsInFourDaysOfAWatchedSensorAreSevenGapsInAChart() {
+        long[] counts = IntStream.range(0, 168).mapToLong(hour -> hour < 36 || hour > 132 ? 12 : hour % 14 == 7 ? 1 : 0).toArray();
+        assertEquals(7, Gaps.inParts(counts, 3_600_000, 900_000).size());
+    }
 }
