@@ -216,12 +216,12 @@ class AcknowledgedAlarmTest extends FreezerScenario {
 
     @Test
     void aTankWithTwoLimitsRingsAnewBeforeItIsFull() throws RuleException {
-        g.reports("c", "freezer", "level_pct", 81);
-        g.add("freezer level_pct outside 10..80");
+        g.reports("c", "tank", "level_pct", 81);
+        g.add("tank level_pct outside 10..80");
         g.run(MINUTE);
         heard("raised");
-        acknowledge();
-        g.reports("c", "freezer", "level_pct", 90);
+        g.ask((desk, now) -> desk.acknowledge("tank", "", now));
+        g.reports("c", "tank", "level_pct", 90);
         g.run(MINUTE);
         heard("cleared", "raised");
     }

@@ -81,7 +81,7 @@ public final class AlarmMember implements Logbook.Listener {
 
     /** The steady time at which {@link #run} has something to do. */
     public long dueAt() {
-        return Math.min(watchAt, deliverAt);
+        return Math.min(hung.contains(Part.ALARM) ? Long.MAX_VALUE : watchAt, deliverAt);
     }
 
     /** Returns the requests to begin. */

@@ -63,9 +63,10 @@ class SilenceLimitTest extends FreezerScenario {
         assertEquals(5 * MINUTE, shown("freezer"));
         g.add("freezer silent for 2d to ops");
         assertEquals(5 * MINUTE, shown("freezer"), "it does not tell all whom the other rules tell");
-        g.add("freezer silent for 1d");
         g.add("freezer silent for 2m");
         assertEquals(Map.of("freezer", 2 * MINUTE), g.board("a").silenceLimits());
+        g.add("freezer temperature_c silent for 90s");
+        assertEquals(90 * SECOND, shown("freezer"));
     }
 
     @Test
