@@ -17,6 +17,7 @@ import sensornet.catalog.LiveCatalog;
 import sensornet.internal.duty.Lapses;
 import sensornet.internal.findings.ChannelFindings;
 import sensornet.internal.findings.MachineFindings;
+import sensornet.internal.findings.Meeting;
 import sensornet.internal.findings.MemberFindings;
 import sensornet.internal.findings.ProbeFindings;
 import sensornet.internal.findings.SensorFindings;
@@ -42,6 +43,7 @@ final class PeerHealth implements AutoCloseable {
 
     private final RateLimitedLog limited = new RateLimitedLog(LOG);
     private final Instant built = BuildTime.get();
+    private final Meeting meeting = new Meeting();
     private final PeerConfig config;
     private final Logbook logbook;
     private final PeerAlarms alarms;
@@ -77,16 +79,22 @@ final class PeerHealth implements AutoCloseable {
         for (long look = 0; Threads.sleep(LOOK_MS); look++) {
             try {
                 power = look % (POWER_MS / LOOK_MS) == 0 ? MachineFindings.power(config.peerId(), Sysfs.ROOT) : power;
-                reports.publish(own(state.get()), System.nanoTime() / 1_000_000);
+                Snapshot now = state.get();
+                meeting.look(now.counters(), steady());
+                reports.publish(own(now), steady());
             } catch (RuntimeException e) { // such as a full logbook; a thread that ends would stop the peer
                 limited.warn("report", "The other hosts do not learn this host's findings: " + e);
             }
         }
     }
 
+    private static long steady() {
+        return System.nanoTime() / 1_000_000;
+    }
+
     /** It does not wait for the watcher, so that a host whose alarms hang can still say so. */
     private List<Finding> own(Snapshot now) {
-        List<Finding> found = MemberFindings.ofSelf(now, catalog.get()::isHidden);
+        List<Finding> found = MemberFindings.ofSelf(now, catalog.get());
         found.addAll(ofParts.get());
         found.addAll(alarms.ownFindings());
         power.ifPresent(found::add);
@@ -104,8 +112,8 @@ final class PeerHealth implements AutoCloseable {
         boolean hasRules = !rules.isEmpty();
 
         List<Finding> found = new ArrayList<>(MemberFindings.ofView(now, logbook.roster(), hasRules,
-                (now.self().address().startsWith("127.") ? "give --bind the interface that reaches them, and " : "")
-                        + MemberFindings.firewall(config.broadcastPort(), config.mdns(), config.port(), config.httpPort())));
+                meeting.remedy(config.port() == 0 ? now.self().host() + ":PORT, with a fixed --port here" : now.self().address(),
+                        MemberFindings.firewall(config.broadcastPort(), config.mdns(), config.port(), config.httpPort()), steady())));
         found.addAll(new Lapses(logbook).findings());
         found.addAll(ChannelFindings.of(alarms.channels(), hasRules));
         members.stream().filter(MemberFindings::reports).forEach(member -> found.addAll(reports.of(member.id())));

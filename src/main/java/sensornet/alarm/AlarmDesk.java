@@ -2,15 +2,18 @@ package sensornet.alarm;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.text.UserText;
 import sensornet.logbook.Edit;
@@ -138,7 +141,8 @@ public final class AlarmDesk {
         Selector selector = selector(subject);
         List<String> ids = watcher.lookback.sensors();
         String key = ids.contains(selector.text()) || selector.isPattern() ? selector.text()
-                : ids.stream().filter(id -> names.name(id).equals(selector.text())).findFirst().orElse(selector.text());
+                : ids.stream().filter(id -> names.name(id).equals(selector.text())).max(Comparator.comparing(book.snoozes::has))
+                        .orElse(selector.text());
         if (ms == 0) {
             if (!book.snoozes.has(key)) {
                 throw RuleSubjects.unknown("snooze", selector, book.snoozes.keys());
@@ -162,14 +166,15 @@ public final class AlarmDesk {
         return new Accepted(List.of(book.snoozes.put(key, fields)), text + ". If it is still bad then, a message comes.");
     }
 
-    /** A retired host may come and go without being missed. */
+    /** A retired host may come and go without being missed. A word that means no host may mean a sensor. */
     public Accepted retire(String host, boolean undo, Now now) throws RuleException {
         watcher.refresh(now);
         Selector selector = selector(host);
         Set<String> known = undo ? book.retired.keys() : watcher.presence.known();
         List<String> hosts = known.stream().filter(selector::matches).toList();
         if (hosts.isEmpty()) {
-            throw RuleSubjects.unknown(undo ? "retired host" : "host", selector, known);
+            SensorRetirement sensor = new SensorRetirement(watcher, toRetire(selector, undo ? "retired host" : "host", known));
+            return undo ? sensor.undo() : sensor.retire();
         }
         List<Edit> edits = new ArrayList<>();
         for (String id : hosts) {
@@ -181,6 +186,24 @@ public final class AlarmDesk {
             }
         }
         return new Accepted(edits, (undo ? "No longer retired: " : "Retired, and so never missed: ") + Sentences.some(hosts));
+    }
+
+    /** An id of that sensor. A slip in a pattern would leave many freezers unwatched, so none is taken. */
+    private String toRetire(Selector selector, String kindOfHost, Set<String> hosts) throws RuleException {
+        Map<String, String> ids = new TreeMap<>();
+        watcher.lookback.sensors().forEach(id -> {
+            ids.put(id, id);
+            ids.putIfAbsent(names.name(id), id);
+        });
+        if (ids.containsKey(selector.text())) {
+            return ids.get(selector.text());
+        }
+        if (ids.keySet().stream().anyMatch(selector::matches)) {
+            throw new RuleException("no " + kindOfHost + " matches " + selector + ", and sensors are retired one by one: give a name");
+        }
+        List<String> all = Stream.concat(hosts.stream(), ids.keySet().stream()).toList();
+        boolean isSensor = Nearest.of(selector.text(), all).filter(near -> !hosts.contains(near)).isPresent();
+        throw RuleSubjects.unknown(isSensor ? kindOfHost + " or sensor" : kindOfHost, selector, all);
     }
 
     /** The quotes that a name needs in a rule do no harm here. */

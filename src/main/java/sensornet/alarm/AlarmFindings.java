@@ -46,7 +46,7 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
         // After the faults that nobody has chosen, since a view may show only the first few.
         board.snoozes().forEach(snooze -> found.add(Finding.trouble(Finding.SNOOZED, snooze.name(), snooze.name() + " is snoozed until "
                 + MOMENT.format(Instant.ofEpochMilli(snooze.until()).atZone(result.zone)),
-                "wait, or end that with peer alarm snooze \"" + snooze.subject() + "\" 0")));
+                "wait, or end that with peer alarm snooze \"" + result.names.name(snooze.subject()) + "\" 0")));
         List<String> unwatched = board.unwatched().stream().map(result.names::name).sorted().toList();
         if (!unwatched.isEmpty()) {
             found.add(Finding.advice(Finding.UNWATCHED, Sentences.some(unwatched), "no rule watches " + Sentences.some(unwatched),

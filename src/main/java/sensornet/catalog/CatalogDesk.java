@@ -98,9 +98,9 @@ public final class CatalogDesk {
                     + " To hide one without readings, write '" + pattern.text() + "*'");
         }
         String what = stopRecording ? "hidden and no longer recorded" : isStopped(keys) ? "hidden, and recorded again" : "hidden";
-        return new Decision(pattern.text() + " is " + what + which(pattern) + warnings(catalog.hiding(keys, stopRecording)),
+        return new Decision(catalog.name(pattern.text()) + " is " + what + which(pattern) + warnings(catalog.hiding(keys, stopRecording)),
                 keys.stream().map(key -> Edit.put(Hiding.KIND, key,
-                        Map.of(Hiding.STOPS, Boolean.toString(stopRecording), Edit.SUMMARY, key + " is " + what))).toList());
+                        Map.of(Hiding.STOPS, Boolean.toString(stopRecording), Edit.SUMMARY, catalog.name(key) + " is " + what))).toList());
     }
 
     /** The end of an answer: the sensors that a pattern stands for. */
@@ -161,11 +161,13 @@ public final class CatalogDesk {
                 .map(hiding -> hiding.pattern().text()).filter(key -> !keys.contains(key)).toList();
         if (keys.isEmpty()) {
             throw new IllegalArgumentException(!wider.isEmpty() ? pattern + " is hidden by the pattern " + listed(wider) + ": undo that"
-                    : pattern + " is not hidden; " + (all.isEmpty() ? "nothing is" : "these are: " + listed(all)));
+                    : pattern + " is not hidden; " + (all.isEmpty() ? "nothing is" : "these are: "
+                            + listed(all.stream().map(catalog::name).distinct().toList())));
         }
-        return new Decision(pattern + (!wider.isEmpty() ? " is still hidden by " + listed(wider)
+        return new Decision(catalog.name(pattern) + (!wider.isEmpty() ? " is still hidden by " + listed(wider)
                 : isStopped(keys) ? " is shown and recorded again" : " is shown again"),
-                keys.stream().map(key -> Edit.remove(Hiding.KIND, key, Map.of(Edit.SUMMARY, key + " is no longer hidden"))).toList());
+                keys.stream().map(key -> Edit.remove(Hiding.KIND, key,
+                        Map.of(Edit.SUMMARY, catalog.name(key) + " is no longer hidden"))).toList());
     }
 
     /**

@@ -190,12 +190,15 @@ final class Checkup {
     private void ask(PeerClient peer, PeerConfig config) throws IOException {
         PeerStatus status = peer.status();
         String id = status.peer().id();
+        Map<String, String> names = new HashMap<>();
+        peer.sensors().forEach(sensor -> sensor.ids().forEach(each -> names.put(each, sensor.name())));
         try {
-            group = new FindingList(MemberFindings.withReasons(status)).plus(peer.get(FindingList.PATH, PeerClient::findings).all());
+            group = new FindingList(MemberFindings.withReasons(status, each -> names.getOrDefault(each, each)))
+                    .plus(peer.get(FindingList.PATH, PeerClient::findings).all());
         } catch (PeerClient.TooOld e) {
             group = new FindingList(MemberFindings.ofOlderPeer(status, peer.alarms()));
         }
-        found.addAll(UnusedOptions.optionsForNoSensor(config, peer.sensors().stream().flatMap(sensor -> sensor.ids().stream()).toList()));
+        found.addAll(UnusedOptions.optionsForNoSensor(config, names.keySet()));
         UnusedOptions.channelsNotInUse(config, id, peer.alarms()).forEach(
                 channel -> found.add("channel " + channel + " is in the options, but " + id + " runs without it: restart the peer"));
         Instant now = Instant.now();

@@ -20,6 +20,7 @@ import sensornet.cli.log.Logging;
 import sensornet.internal.file.FileChanges;
 import sensornet.internal.host.Programs;
 import sensornet.internal.host.Sandbox;
+import sensornet.internal.text.CommandWord;
 import sensornet.store.KeepMark;
 import sensornet.store.MadeUpId;
 import sensornet.store.NewDirectories;
@@ -70,7 +71,7 @@ public final class PeerCommand {
             }
             RawOptions raw = RawOptions.read(help ? List.of("--help") : args, environment, Subcommands::isName);
             if (raw.help()) {
-                out.print(usage());
+                out.print(CommandWord.asTyped(usage()));
                 return OK;
             }
             if (raw.version()) {

@@ -11,6 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.command.ManCommand;
+import sensornet.internal.text.CommandWord;
 import sensornet.sensor.device.Sysfs;
 
 /** Parses and runs the {@link Subcommand}s, which {@code command/CommandList} lists. */
@@ -77,7 +78,7 @@ public final class Subcommands {
             last = last.subcommand();
         }
         if (last.hasMatchedOption("--help")) {
-            out.print(last.commandSpec().commandLine().getUsageMessage(CommandLine.Help.Ansi.OFF));
+            out.print(CommandWord.asTyped(last.commandSpec().commandLine().getUsageMessage(CommandLine.Help.Ansi.OFF)));
             return Subcommand.OK;
         }
         return command.run(result, out, err);

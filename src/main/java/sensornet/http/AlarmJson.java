@@ -43,9 +43,7 @@ final class AlarmJson {
         board.unwatched().forEach(json::value);
         json.endArray().name("silence_limits").beginObject();
         board.silenceLimits().forEach((id, ms) -> json.member(id, (ms + 999) / 1000));
-        json.endObject().name("names").beginObject();
-        board.names().forEach(json::member);
-        json.endObject().name("retired").beginArray();
+        names(json.endObject(), board.names()).name("retired").beginArray();
         board.retired().forEach(json::value);
         json.endArray().name("channels").beginArray();
         channels.forEach(channel -> channel(json, channel));
@@ -54,6 +52,12 @@ final class AlarmJson {
         channels.stream().filter(channel -> !channel.warning().isEmpty())
                 .forEach(channel -> json.beginObject().member("text", channel.warning()).member("serious", channel.broken()).endObject());
         return json.endArray().endObject().toString();
+    }
+
+    private static JsonWriter names(JsonWriter json, Map<String, String> byId) {
+        json.name("names").beginObject();
+        byId.forEach(json::member);
+        return json.endObject();
     }
 
     private static void rule(JsonWriter json, int number, AlarmBoard.Listed listed, TemperatureScale scale) {
@@ -132,7 +136,7 @@ final class AlarmJson {
         return json.endArray().endObject().toString();
     }
 
-    static String history(List<AlarmRecords.PastAlarm> alarms, TemperatureScale scale) {
+    static String history(List<AlarmRecords.PastAlarm> alarms, Map<String, String> names, TemperatureScale scale) {
         JsonWriter json = new JsonWriter().beginObject().member("show_in", scale.name()).name("alarms").beginArray();
         for (AlarmRecords.PastAlarm past : alarms) {
             Alarm end = past.ending();
@@ -146,10 +150,10 @@ final class AlarmJson {
             past.acknowledgements().forEach(ack -> acknowledgement(json, ack));
             json.endArray().endObject();
         }
-        return json.endArray().endObject().toString();
+        return names(json.endArray(), names).endObject().toString();
     }
 
-    static String trial(Rule rule, long from, RuleTrial.Result result, TemperatureScale scale) {
+    static String trial(Rule rule, long from, RuleTrial.Result result, Map<String, String> names, TemperatureScale scale) {
         JsonWriter json = new JsonWriter().beginObject().member("rule", rule.text()).member("show_in", scale.name())
                 .member("text", Sentences.describe(rule, rule.subject().text(), scale))
                 .member("quantity", orNull(rule.quantity())).member("from", time(from)).member("sensor_count", result.sensors())
@@ -157,7 +161,7 @@ final class AlarmJson {
         result.rings().forEach(ring -> json.beginObject().member("sensor", ring.sensor()).member("since", time(ring.since()))
                 .member("raised", time(ring.rang())).member("until", ring.until() == RuleTrial.OPEN ? null : time(ring.until()))
                 .member("worst", ring.worst()).endObject());
-        return json.endArray().endObject().toString();
+        return names(json.endArray(), names).endObject().toString();
     }
 
     static String receipts(List<Receipt> receipts) {

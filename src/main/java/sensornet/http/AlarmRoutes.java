@@ -100,7 +100,7 @@ public final class AlarmRoutes {
         Query query = new Query(exchange, "limit", "sensor");
         int most = (int) Math.min(MOST_HISTORY, query.number("limit", HISTORY, 1));
         String sensor = query.text("sensor", null);
-        read(exchange, () -> AlarmJson.history(alarms.history(sensor, most), alarms.scale()));
+        read(exchange, () -> AlarmJson.history(alarms.history(sensor, most), alarms.board().names(), alarms.scale()));
     }
 
     private void trial(HttpExchange exchange) throws IOException {
@@ -111,7 +111,7 @@ public final class AlarmRoutes {
             Rule rule = scale(query, TemperatureScale.C) == TemperatureScale.F ? RuleParser.parse(text, scale) : RuleParser.parse(text);
             String since = query.text("since", "30d");
             long from = MomentText.parse("since", since.equals("0") ? "0s" : since, ZoneOffset.UTC, Instant.now()).toEpochMilli();
-            read(exchange, () -> AlarmJson.trial(rule, from, alarms.trial(rule, from), scale));
+            read(exchange, () -> AlarmJson.trial(rule, from, alarms.trial(rule, from), alarms.board().names(), scale));
         } catch (RuleException | IllegalArgumentException e) {
             throw new Query.Refused(e.getMessage());
         }

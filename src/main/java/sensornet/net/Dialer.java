@@ -155,6 +155,7 @@ final class Dialer {
             raw.connect(to, CONNECT_MS);
         } catch (SocketTimeoutException | NoRouteToHostException e) {
             if (expected != null) {
+                counters.count("dial_unreached");
                 rareLog.info("unreached", expected.id() + " at " + to.getAddress().getHostAddress() + " takes no connection: if that host"
                         + " is on, its firewall has to let in TCP port " + to.getPort() + " and the UDP port of --broadcast-port");
             }

@@ -90,9 +90,10 @@ final class ReportPage {
             out.write("<p class=\"bad\">Only the last " + ReportText.count(PeriodAlarms.MAX_ALARMS) + " alarms are shown.</p>\n");
         }
         out.write(METHOD);
+        List<Snooze> snoozes = Snooze.all(source.logbook(), period, source.now());
         for (List<QuantitySummary> each : sensors) {
             NamedSensor sensor = each.get(0).sensor();
-            new SensorSection(out, period, sensor, alarms.of(sensor))
+            new SensorSection(out, period, sensor, alarms.of(sensor), snoozes.stream().filter(snooze -> snooze.isOf(sensor)).toList())
                     .write(anchors.get(sensor.name()), sheets.stream().filter(text -> each.contains(text.summary())).toList());
         }
         out.write("</main>\n<footer><p>sha256 of " + html(fingerprint.subject()) + ": <code>" + fingerprint.sha256() + "</code></p>\n<p>"

@@ -20,16 +20,18 @@ import sensornet.internal.time.DurationText;
 import sensornet.report.Excursions.Excursion;
 import sensornet.report.HtmlTable.Column;
 
-/** The pages of one sensor: for each quantity its chart, days and excursions; then its other alarms and its notes. */
+/** The pages of one sensor: for each quantity its chart, days and excursions; then its other alarms, snoozes and notes. */
 final class SensorSection {
     private final Writer out;
     private final ReportPeriod period;
     private final NamedSensor sensor;
     private final List<PastAlarm> alarms;
+    private final List<Snooze> snoozes;
     /** Those that stand beside no excursion. */
     private final Set<PastAlarm> otherAlarms;
 
-    SensorSection(Writer out, ReportPeriod period, NamedSensor sensor, List<PastAlarm> alarms) {
+    SensorSection(Writer out, ReportPeriod period, NamedSensor sensor, List<PastAlarm> alarms, List<Snooze> snoozes) {
+        this.snoozes = snoozes;
         this.out = out;
         this.period = period;
         this.alarms = alarms;
@@ -40,7 +42,7 @@ final class SensorSection {
     /** @param sheets none for a sensor that has only a battery */
     void write(String anchor, List<QuantityText> sheets) throws IOException {
         out.write("<section id=\"" + anchor + "\">\n");
-        if (sheets.isEmpty() && !(alarms.isEmpty() && sensor.notes().isEmpty())) {
+        if (sheets.isEmpty() && !(alarms.isEmpty() && snoozes.isEmpty() && sensor.notes().isEmpty())) {
             out.write("<h2>" + isolated(sensor.name()) + "</h2>\n");
         }
         for (QuantityText text : sheets) {
@@ -60,6 +62,7 @@ final class SensorSection {
             excursions(text);
         }
         otherAlarms();
+        snoozes();
         notes();
         out.write("</section>\n");
     }
@@ -129,9 +132,11 @@ final class SensorSection {
                 case LIMIT_CHANGED -> ", then the limit changed";
                 case PERIOD_OVER -> ", up to the period's end";
             };
+            String none = snoozes.stream().anyMatch(each -> !each.isOfOneAlarm() && each.touches(excursion.start(), excursion.end()))
+                    ? "none (snoozed)" : "none";
             table.row(List.of(period.moment(excursion.start()) + (excursion.start() == period.from() ? " or before" : ""),
                     DurationText.words(excursion.length()) + ending, text.value(excursion.peak()), period.moment(excursion.peakTime()),
-                    about.isEmpty() ? "none" : about.stream().map(this::handling).collect(Collectors.joining("<br>"))));
+                    about.isEmpty() ? none : about.stream().map(this::handling).collect(Collectors.joining("<br>"))));
         }
         table.end();
     }
@@ -154,6 +159,19 @@ final class SensorSection {
             table.row(List.of(period.moment(PeriodAlarms.start(past.alarm())),
                     past.ending() == null ? "not over" : DurationText.words(past.ending().lastedMs()), isolated(past.alarm().text()),
                     handling(past)));
+        }
+        table.end();
+    }
+
+    private void snoozes() throws IOException {
+        if (snoozes.isEmpty()) {
+            return;
+        }
+        heading("Snoozes", "");
+        HtmlTable table = new HtmlTable(out, List.of(Column.time("From"), Column.time("To"), Column.text("Held back"), Column.text("By")));
+        for (Snooze snooze : snoozes) {
+            table.row(List.of(period.moment(snooze.from()), period.moment(snooze.to()), snooze.isOfOneAlarm() ? "one alarm" : "all alarms",
+                    isolated(snooze.author())));
         }
         table.end();
     }

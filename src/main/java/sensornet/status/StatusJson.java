@@ -5,10 +5,12 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.Derived;
 import sensornet.csvfile.SensorFile;
 import sensornet.export.RowFormat;
+import sensornet.internal.choice.SensorOrigins;
 import sensornet.json.JsonWriter;
 import sensornet.model.Identity;
 import sensornet.model.Member;
@@ -166,6 +168,7 @@ public final class StatusJson {
      * all that the sensor has at present in {@code quantities}.
      */
     public static void sensors(JsonWriter json, List<Last> sensors, Instant now, Catalog catalog) {
+        Optional<SensorOrigins> origins = catalog.logbook().map(SensorOrigins::new);
         json.beginArray();
         for (Last l : sensors) {
             long at = SensorFile.millis(l.timestamp());
@@ -193,6 +196,8 @@ public final class StatusJson {
             json.endArray().member("name", catalog.name(l.id())).member("hidden", catalog.isHidden(l.id()));
             strings(json, "ids", catalog.ids(l.id()));
             json.member("place", catalog.place(l.id()).orElse(null));
+            origins.flatMap(known -> known.host(l.id())).ifPresent(host -> json.member("host", host));
+            origins.flatMap(known -> known.probe(l.id())).ifPresent(probe -> json.member("probe", probe));
             derived(json.name("derived"), l);
             json.endObject();
         }

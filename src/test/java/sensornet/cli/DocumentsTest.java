@@ -57,6 +57,18 @@ class DocumentsTest {
     }
 
     @Test
+    void theHelpOfThePackageSaysPeer() {
+        System.setProperty("sensornet.script", "true");
+        try {
+            assertTrue(run("retire", "--help").contains("  peer retire laptop"));
+            assertTrue(run("--help").contains("  peer --peer-id attic"));
+        } finally {
+            System.clearProperty("sensornet.script");
+        }
+        assertTrue(run("man").contains("  peer retire laptop"));
+    }
+
+    @Test
     void bashCompletesCommandsAndOptions() throws Exception {
         Path script = Files.writeString(dir.resolve("completion"), run("completion"));
         assertEquals("status", complete(script, "peer stat"));

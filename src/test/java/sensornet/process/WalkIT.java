@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,12 @@ class WalkIT {
         return command;
     }
 
+    /** Runs a command of docs/what-to-do.md on the first host and returns what it printed. */
+    private String job(Lan lan, String command) throws IOException {
+        assertTrue(Files.readString(Path.of("docs", "what-to-do.md")).contains("\nsudo peer " + command + "\n"), command);
+        return Commands.output(peer(lan, 1, "set -a; . ./peer.env;", command));
+    }
+
     @Test
     void fromFreshHostsToAnAlarmAndAReportWhileTheHostOfTheOpenPageDies() throws IOException {
         Commands.assumeWorks("ntfy", "--help");
@@ -51,9 +58,11 @@ class WalkIT {
                 hosts.add(join(lan, 3, first("sensornet-join:\\S+", screen)));
                 try (TerminalSession doctor = terminal(lan, 3, documented("doctor"))) {
                     doctor.await("advice: dark= of channel").awaitExit(3); // the test's ntfy stands in the same network
-                    assertTrue(doctor.screen().strip().lines().count() == 1, doctor.screen());
+                    // The test's streams have paused since last month's row.
+                    assertEquals(1, doctor.screen().strip().lines().filter(line -> !line.contains("long pauses")).count(), doctor.screen());
                 }
                 abortAChangeAndThenChangeLimits(lan);
+                takeOverDefrostAndRetire(lan);
 
                 Await.until("a host has the group's name", () -> !avahi.resolve(name).isEmpty());
                 String address = avahi.resolve(name);
@@ -117,6 +126,59 @@ class WalkIT {
                     .answer("Remove the older rule 'lab2 above -15 for 20m'", "yes").await("Removed").awaitExit(0);
         }
         assertEquals(before, Files.readString(etc(1).resolve("peer.env")) + Files.readString(etc(1).resolve("calls")));
+    }
+
+    private void takeOverDefrostAndRetire(Lan lan) throws IOException {
+        String status = job(lan, "status --sensors 100");
+        assertTrue(status.lines().anyMatch(line -> line.matches("Freezer 2 .* id lab2, host lab2")), status);
+
+        assertTrue(job(lan, "alarm snooze 'Freezer 1' 6h").startsWith("Snoozed Freezer 1"));
+        assertTrue(job(lan, "retire 'Freezer 3'").contains("Removed the rule"));
+        String list = job(lan, "alarm list");
+        assertTrue(list.contains("snoozed: Freezer 1") && !list.contains("Freezer 3") && !list.contains("lab3"), list);
+        assertTrue(job(lan, "retire 'Freezer 3' --undo").contains("Added the rule"));
+        assertTrue(job(lan, "alarm snooze 'Freezer 1' 0").startsWith("Ended the snooze"));
+    }
+
+    /** The causes go one by one, and each time doctor names the next. */
+    @Test
+    void twoHostsDoNotMeet() throws IOException {
+        Commands.assumeWorks("python3", "--version");
+        try (Lan lan = new Lan(2)) {
+            lan.ip(2, "addr flush dev $");
+            lan.ip(2, "addr add 10.78.0.2/24 brd + dev $");
+            List<PeerProcess> hosts = new ArrayList<>();
+            for (int host = 1; host <= 2; host++) {
+                install(host);
+                Commands.run(peer(lan, host, "", "key --output own.key"));
+                Files.writeString(etc(host).resolve("peer.env"), "PEER_PEER_ID=lab" + host + "\nPEER_BIND=" + Lan.INTERFACE
+                        + "\nPEER_PORT=4711\nPEER_HTTP_PORT=8080\nPEER_KEY_FILE=" + etc(host).resolve("own.key") + "\nPEER_DATA_DIR="
+                        + etc(host).resolve("data") + "\n");
+                hosts.add(startHost(lan, host));
+            }
+            awaitDoctor(lan, "One in another subnet needs --seed " + Lan.address(1) + ":4711");
+
+            hosts.get(1).kill9();
+            lan.ip(2, "addr flush dev $");
+            lan.ip(2, "addr add " + Lan.address(2) + "/24 brd + dev $");
+            lan.mute(2);
+            startHost(lan, 2);
+            awaitDoctor(lan, "another host was heard, but takes no connection. If it is on, let each host's firewall");
+
+            lan.heal(2);
+            awaitDoctor(lan, "another host answers, but the two do not have the same key");
+        }
+    }
+
+    private void awaitDoctor(Lan lan, String words) {
+        Await.until("doctor says: " + words, () -> {
+            try (TerminalSession doctor = terminal(lan, 1, documented("doctor"))) {
+                doctor.awaitExit(3);
+                return doctor.screen().contains(words);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     private static String first(String pattern, String text) {

@@ -47,21 +47,25 @@ final class AlarmTables {
 
     /** One line for each limit, the longest first. */
     private static String silenceLimits(Map<?, ?> board) {
-        Map<?, ?> names = board.get("names") instanceof Map<?, ?> given ? given : Map.of();
         Map<Long, List<String>> sensors = new TreeMap<>(Comparator.reverseOrder());
         if (board.get("silence_limits") instanceof Map<?, ?> limits) {
             limits.forEach((id, seconds) -> sensors.computeIfAbsent(DurationText.rounded(((Number) seconds).longValue() * 1000),
-                    ms -> new ArrayList<>()).add(String.valueOf(names.containsKey(id) ? names.get(id) : id)));
+                    ms -> new ArrayList<>()).add(name(id, board)));
         }
         return sensors.entrySet().stream().map(each -> Table.printable("Silence limit " + Spans.words(each.getKey()) + ": "
                 + String.join(", ", each.getValue())) + "\n").collect(Collectors.joining());
+    }
+
+    /** An older peer gives no names. */
+    private static String name(Object id, Map<?, ?> answer) {
+        return String.valueOf(answer.get("names") instanceof Map<?, ?> names && names.containsKey(id) ? names.get(id) : id);
     }
 
     private static String coverage(Map<?, ?> board) {
         if (!(board.get("unwatched") instanceof List<?> ids)) {
             return ""; // an older peer
         }
-        return Table.printable(board.get("coverage") + (ids.isEmpty() ? "" : ids.stream().limit(MOST_IN_STATUS).map(String::valueOf)
+        return Table.printable(board.get("coverage") + (ids.isEmpty() ? "" : ids.stream().limit(MOST_IN_STATUS).map(id -> name(id, board))
                 .collect(Collectors.joining(", ", ": ", ids.size() > MOST_IN_STATUS ? " and more" : "")))) + "\n";
     }
 
@@ -122,7 +126,7 @@ final class AlarmTables {
         Table table = new Table("since", "state", ">lasted", "sensor or host", ">worst", "rule", "acknowledged by");
         for (Map<?, ?> alarm : objects(answer, "alarms")) {
             List<Map<?, ?>> acks = objects(alarm, "acknowledgements");
-            Object subject = alarm.get(alarm.containsKey("host") ? "host" : "sensor");
+            Object subject = alarm.containsKey("host") ? alarm.get("host") : name(alarm.get("sensor"), answer);
             table.row(time(alarm.get("since")), alarm.get("until") == null ? alarm.get("state") : "raised, cleared", lasted(alarm),
                     "".equals(subject) ? "group" : subject, worst(alarm, alarm.get("quantity"), answer), alarm.get("rule"),
                     acks.isEmpty() ? null : acks.stream().map(AlarmTables::acknowledgement).collect(Collectors.joining("; ")));
@@ -134,7 +138,7 @@ final class AlarmTables {
         long count = ((Number) answer.get("count")).longValue();
         List<Map<?, ?>> alarms = objects(answer, "alarms");
         Table table = new Table("would ring", "sensor", "since", ">lasted", ">worst");
-        alarms.forEach(alarm -> table.row(time(alarm.get("raised")), alarm.get("sensor"), time(alarm.get("since")),
+        alarms.forEach(alarm -> table.row(time(alarm.get("raised")), name(alarm.get("sensor"), answer), time(alarm.get("since")),
                 alarm.get("until") == null ? "still" : lasted(alarm), worst(alarm, answer.get("quantity"), answer)));
         return Table.printable(String.valueOf(answer.get("text"))) + "\nIt would " + (count == 0 ? "not have rung"
                 : "have rung " + count + (count == 1 ? " time" : " times")) + " in " + ((Number) answer.get("readings")).longValue()

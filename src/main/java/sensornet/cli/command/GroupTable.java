@@ -112,7 +112,7 @@ final class GroupTable {
                 ? meaning.label() + " " + meaning.amount(n.doubleValue(), style.scale()) : column + " " + value;
     }
 
-    /** Whether it is quiet, and its further quantities as far as they fit. */
+    /** Whether it is quiet, its further quantities as far as they fit, and where it is. */
     private String more(SensorStatus sensor, Object peer) {
         List<String> texts = new ArrayList<>();
         if (isAhead(sensor)) {
@@ -125,6 +125,9 @@ final class GroupTable {
         present.stream().limit(MOST_FURTHER).forEach(texts::add);
         if (present.size() > MOST_FURTHER) {
             texts.add("and " + (present.size() - MOST_FURTHER) + " more");
+        }
+        if (!sensor.origin().isEmpty()) {
+            texts.add(sensor.origin());
         }
         return String.join(", ", texts);
     }

@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -20,6 +22,7 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.imports.cell.DateOrder;
 import sensornet.imports.plan.ImportOptions;
+import sensornet.imports.send.ImportDesk;
 import sensornet.imports.send.Transfer;
 import sensornet.internal.time.MomentText;
 import sensornet.internal.undo.UndoableImports;
@@ -36,6 +39,10 @@ public final class ImportCommand implements Subcommand {
     @FunctionalInterface
     interface Connector {
         Transfer.Desk connect(ParseResult line) throws UsageException, IOException;
+    }
+
+    /** @param failure null if a peer has answered */
+    private record Reached(Transfer.Desk desk, ImportNames names, IOException failure) {
     }
 
     private final Connector connector;
@@ -70,7 +77,7 @@ public final class ImportCommand implements Subcommand {
                 .addPositional(PositionalParamSpec.builder().paramLabel("FILE").arity("0..*").type(List.class)
                         .auxiliaryTypes(String.class).description("CSV, TSV, JSON or XLSX, also .gz; - is the standard input.").build())
                 .addOption(flag(DRY_RUN, "Print the plan, and record nothing. Needs no running peer."))
-                .addOption(text(ImportOptions.SENSOR, "ID", "For rows that name no sensor. Default: the name of the file."))
+                .addOption(text(ImportOptions.SENSOR, "ID|NAME", "For rows that name no sensor. Default: the name of the file."))
                 .addOption(text(ImportOptions.ZONE, "ZONE", "For times without a zone: Europe/Berlin, UTC, +01:00 or local."))
                 .addOption(flag(DateOrder.DAY_FIRST.option(), "03/04/2025 is the 3rd of April."))
                 .addOption(flag(DateOrder.MONTH_FIRST.option(), "03/04/2025 is the 4th of March."))
@@ -138,31 +145,46 @@ public final class ImportCommand implements Subcommand {
         ImportPrompt prompt = new ImportPrompt(answers.or(() -> Optional.ofNullable(System.console()).map(Console::reader)
                 .map(BufferedReader::new)), err);
         try (ImportRun run = new ImportRun(line.matchedPositionalValue(0, List.of()), clock, out, err)) {
-            run.plan(options(line), prompt);
-            Transfer.Desk desk;
-            try {
-                desk = connector.connect(line);
-            } catch (IOException e) {
+            // A name has to be known before the plan. Otherwise a bad file is refused without a search for a peer.
+            Reached early = line.hasMatchedOption(ImportOptions.SENSOR) ? reach(line) : null;
+            run.plan(options(line, early == null ? ImportNames.NONE : early.names()), prompt);
+            Reached peer = early == null ? reach(line) : early;
+            if (peer.failure() != null) {
                 if (!line.hasMatchedOption(DRY_RUN)) {
-                    throw e;
+                    throw peer.failure();
                 }
-                run.showWithoutPeer(e.getMessage());
+                run.showWithoutPeer(peer.failure().getMessage());
                 return 0;
             }
-            run.show(desk);
+            run.show(peer.desk(), peer.names());
             if (line.hasMatchedOption(DRY_RUN)) {
                 out.println("Dry run: nothing was recorded.");
             } else {
-                run.send(desk);
+                run.send(peer.desk());
             }
             return 0;
         }
     }
 
-    private ImportOptions options(ParseResult line) throws UsageException {
+    private Reached reach(ParseResult line) throws UsageException {
+        try {
+            Transfer.Desk desk = connector.connect(line);
+            String check = desk.post(ImportDesk.CHECK, new byte[0]);
+            // The transfer begins with the same question. Its answer is long, so it is used again, but not for a second attempt.
+            Queue<String> unused = new ArrayDeque<>(List.of(check));
+            return new Reached((path, body) -> unused.isEmpty() ? desk.post(path, body) : unused.remove(), ImportNames.of(check), null);
+        } catch (IOException e) {
+            return new Reached(null, ImportNames.NONE, e);
+        }
+    }
+
+    private ImportOptions options(ParseResult line, ImportNames names) throws UsageException {
         ImportOptions options = ImportOptions.NONE;
         try {
-            for (String name : List.of(ImportOptions.SENSOR, ImportOptions.ZONE, ImportOptions.UNIT, ImportOptions.DECIMAL,
+            if (line.hasMatchedOption(ImportOptions.SENSOR)) {
+                options = options.with(ImportOptions.SENSOR, names.id(line.matchedOptionValue(ImportOptions.SENSOR, "")));
+            }
+            for (String name : List.of(ImportOptions.ZONE, ImportOptions.UNIT, ImportOptions.DECIMAL,
                     ImportOptions.SHEET, ImportOptions.HEADER, ImportOptions.SEPARATOR, ImportOptions.FORCED_ZONE)) {
                 options = line.hasMatchedOption(name) ? options.with(name, line.matchedOptionValue(name, "")) : options;
             }

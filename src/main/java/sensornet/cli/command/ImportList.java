@@ -2,7 +2,9 @@ package sensornet.cli.command;
 
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Table;
@@ -21,14 +23,17 @@ final class ImportList {
     }
 
     static String fetch(ParseResult line) throws UsageException, IOException {
-        return table(new PeerClient(PeerOptions.client(line), PeerOptions.find(line), LIMIT_MS).get(UndoableImports.LIST,
-                answer -> ImportListing.read(answer.members())));
+        PeerClient peer = new PeerClient(PeerOptions.client(line), PeerOptions.find(line), LIMIT_MS);
+        List<ImportListing> imports = peer.get(UndoableImports.LIST, answer -> ImportListing.read(answer.members()));
+        Map<String, String> names = new HashMap<>();
+        peer.sensors().forEach(sensor -> sensor.ids().forEach(id -> names.put(id, sensor.name())));
+        return table(imports, new ImportNames(names, List.of()));
     }
 
-    private static String table(List<ImportListing> imports) {
+    private static String table(List<ImportListing> imports, ImportNames names) {
         Table table = new Table("ID", "WHEN", "BY", "WHAT", "SENSORS", "FIRST", "LAST", "STATE");
         for (ImportListing each : imports) {
-            List<String> sensors = each.sensors();
+            List<String> sensors = each.sensors().stream().map(names::shown).toList();
             table.row(each.id(), each.made().at().truncatedTo(ChronoUnit.SECONDS), each.made().by(),
                     each.summary().replaceFirst("^import of ", ""),
                     String.join(" ", sensors.stream().limit(MOST_SENSORS).toList()) + (sensors.size() > MOST_SENSORS ? " ..." : ""),

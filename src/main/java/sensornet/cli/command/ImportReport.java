@@ -32,19 +32,20 @@ final class ImportReport {
     }
 
     /** @param isChecked whether a peer has said which rows it has */
-    static String of(Transfer transfer, boolean isChecked) {
+    static String of(Transfer transfer, boolean isChecked, ImportNames names) {
         Table table = new Table("SENSOR", "FIRST", "LAST", isChecked ? ">NEW" : ">ROWS", ">KNOWN", ">REPEATED");
         transfer.sensors().entrySet().stream().limit(MOST_SENSORS).forEach(each -> {
             SensorTally tally = each.getValue();
-            table.row(each.getKey(), Instant.ofEpochMilli(tally.first()), Instant.ofEpochMilli(tally.last()), tally.fresh(),
-                    isChecked ? String.valueOf(tally.known()) : "?", tally.repeated());
+            table.row(names.shown(each.getKey()), Instant.ofEpochMilli(tally.first()), Instant.ofEpochMilli(tally.last()),
+                    tally.fresh(), isChecked ? String.valueOf(tally.known()) : "?", tally.repeated());
         });
         StringBuilder text = new StringBuilder(table.toString());
         if (transfer.sensors().size() > MOST_SENSORS) {
             text.append("... and ").append(transfer.sensors().size() - MOST_SENSORS).append(" more sensors\n");
         }
         transfer.sensors().entrySet().stream().filter(each -> each.getValue().others() > 0).limit(MOST_SENSORS).forEach(each ->
-                text.append("Warning: ").append(each.getKey()).append(" already has other rows in that time (")
+                text.append("Warning: ").append(Table.printable(names.shown(each.getKey())))
+                        .append(" already has other rows in that time (")
                         .append(each.getValue().others()).append("). If the file is of another sensor, give --sensor\n"));
         long clashing = transfer.sensors().values().stream().mapToLong(SensorTally::clashing).sum();
         if (clashing > 0) {

@@ -103,12 +103,12 @@ final class ImportRun implements Closeable {
     }
 
     void showWithoutPeer(String why) throws UsageException, IOException {
-        show(null);
+        show(null, ImportNames.NONE);
         out.println("Dry run: nothing was recorded. Known rows could not be checked: " + why);
     }
 
     /** @param desk null if there is no peer */
-    void show(Transfer.Desk desk) throws UsageException, IOException {
+    void show(Transfer.Desk desk, ImportNames known) throws UsageException, IOException {
         out.print(plans);
         ProgressBar bar = new ProgressBar(err);
         try {
@@ -116,7 +116,7 @@ final class ImportRun implements Closeable {
         } finally {
             bar.clear();
         }
-        out.print(ImportReport.of(transfer, desk != null));
+        out.print(ImportReport.of(transfer, desk != null, known));
         Optional<String> mistake = transfer.nameTakenForId();
         if (mistake.isPresent()) {
             throw new UsageException(mistake.get());

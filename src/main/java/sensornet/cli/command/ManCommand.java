@@ -11,6 +11,7 @@ import picocli.CommandLine.ParseResult;
 import sensornet.cli.PeerCommand;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Subcommands;
+import sensornet.internal.text.CommandWord;
 
 /** {@code man}: the manual page in roff, made from the same options and texts as {@code --help}. */
 public final class ManCommand implements Subcommand {
@@ -79,7 +80,7 @@ public final class ManCommand implements Subcommand {
 
     private static void preformatted(StringBuilder roff, String... lines) {
         roff.append(".PP\n.nf\n");
-        Arrays.stream(lines).forEach(l -> roff.append(escaped(l)).append('\n'));
+        Arrays.stream(lines).forEach(l -> roff.append(escaped(CommandWord.asPeer(l))).append('\n'));
         roff.append(".fi\n");
     }
 

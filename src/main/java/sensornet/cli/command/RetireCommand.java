@@ -10,22 +10,25 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
 
-/** {@code retire}: the group stops missing a host. */
+/** {@code retire}: the group stops missing a host, or watching a sensor. */
 public final class RetireCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("retire");
-        spec.addPositional(AlarmCommand.parameter(0, "HOST", "A peer's id, or a pattern with *."));
-        spec.addOption(OptionSpec.builder("--undo").description("Miss it again when it is gone.").build());
+        spec.addPositional(AlarmCommand.parameter(0, "HOST|SENSOR",
+                "A peer's id, or a pattern of hosts with *; or a sensor's name or id."));
+        spec.addOption(OptionSpec.builder("--undo")
+                .description("Miss the host again when it is gone, or give the sensor its rules back.").build());
         ChangeOptions.addTo(spec);
-        spec.usageMessage().header("Stops missing a host: its alarms end, and it may come and go.", "",
-                "  java -jar peer.jar retire laptop", "");
+        spec.usageMessage().header("Takes a host or a sensor out of service, so that it rings no more.", "",
+                "  java -jar peer.jar retire laptop", "      this host may come and go",
+                "  java -jar peer.jar retire 'Freezer 4'", "      hides this sensor and removes its rules; its readings stay", "");
         return spec;
     }
 
     @Override
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
-        return AlarmCommand.change(line, "/retire", new JsonWriter().beginObject().member("host", line.matchedPositionalValue(0, ""))
+        return AlarmCommand.change(line, "/retire", new JsonWriter().beginObject().member("host", NameCommand.text(line, 0))
                 .member("undo", line.hasMatchedOption("--undo")), out);
     }
 }

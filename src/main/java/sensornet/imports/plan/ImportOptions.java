@@ -90,7 +90,7 @@ public final class ImportOptions {
         try {
             SensorIds.check(SENSOR, value);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(e.getMessage() + "; for a sensor that has a name, give its id", e);
+            throw new IllegalArgumentException(e.getMessage() + "; a name needs a running peer that knows it", e);
         }
     }
 

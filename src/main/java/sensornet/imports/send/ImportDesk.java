@@ -16,7 +16,6 @@ import sensornet.feed.PastReadings;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
-import sensornet.sensor.source.SensorIds;
 import sensornet.submit.KnownReadings;
 import sensornet.submit.ReadingBatch;
 import sensornet.submit.Submitted;
@@ -119,8 +118,7 @@ public final class ImportDesk {
             if (sensors.size() <= MOST_LISTED) {
                 answer.member("sensors", String.join(" ", sensors));
                 answer.name("names").beginObject();
-                names.get().entrySet().stream().filter(each -> SensorIds.isValid(each.getValue())).limit(MOST_NAMES)
-                        .forEach(each -> answer.member(each.getKey(), each.getValue()));
+                names.get().entrySet().stream().limit(MOST_NAMES).forEach(each -> answer.member(each.getKey(), each.getValue()));
                 answer.endObject();
             }
         }

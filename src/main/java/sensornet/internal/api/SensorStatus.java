@@ -3,15 +3,18 @@ package sensornet.internal.api;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One sensor of {@code /status} or {@code /sensors}. A number that it does not have is null.
  *
  * @param quietSince empty unless it is quiet
  * @param further its other quantities that have a value
+ * @param origin its id, host, probe and place in words, as far as they are known; may be empty
  */
 public record SensorStatus(List<String> ids, String name, boolean hidden, long sequence, Number ageSeconds, String quietSince,
-        Number temperature, Number humidity, Number pressure, Map<String, Number> further) {
+        Number temperature, Number humidity, Number pressure, Map<String, Number> further, String origin) {
 
     static SensorStatus read(Answer sensor) {
         Map<String, Number> further = new LinkedHashMap<>();
@@ -22,6 +25,12 @@ public record SensorStatus(List<String> ids, String name, boolean hidden, long s
         });
         return new SensorStatus(sensor.texts("ids"), sensor.text(sensor.text("name").isEmpty() ? "id" : "name"), sensor.is("hidden"),
                 sensor.whole("sequence"), sensor.number("age_seconds"), sensor.text("quiet_since"), sensor.number("temperature_c"),
-                sensor.number("humidity_pct"), sensor.number("pressure_hpa"), further);
+                sensor.number("humidity_pct"), sensor.number("pressure_hpa"), further, origin(sensor));
+    }
+
+    private static String origin(Answer sensor) {
+        boolean isNamed = !sensor.text("name").isEmpty() && !sensor.text("name").equals(sensor.text("id"));
+        return Stream.of("id", "host", "probe", "place").skip(isNamed ? 0 : 1).filter(key -> !sensor.text(key).isEmpty())
+                .map(key -> key + " " + sensor.text(key)).collect(Collectors.joining(", "));
     }
 }

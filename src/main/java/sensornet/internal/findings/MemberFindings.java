@@ -2,7 +2,8 @@ package sensornet.internal.findings;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import sensornet.catalog.Catalog;
 import sensornet.internal.api.AlarmStatus;
 import sensornet.internal.api.PeerStatus;
 import sensornet.internal.health.Finding;
@@ -38,8 +39,7 @@ public final class MemberFindings {
                     "if that lasts, see the logs of the hosts"));
         }
         if (members.size() == 1) {
-            found.add(Finding.advice("one_host", self, self + " is alone, so no host takes over when it dies",
-                    "add one with peer setup --join. If others run, " + toMeet));
+            found.add(Finding.advice("one_host", self, self + " is alone, so no host takes over when it dies", toMeet));
         }
         members.stream().filter(member -> !reports(member)).map(Member::id).forEach(id -> found.add(
                 hasRules && roster.older().contains(id) && roster.keepers().indexOf(id) == 0
@@ -61,15 +61,15 @@ public final class MemberFindings {
     }
 
     /** What only this member knows. */
-    public static List<Finding> ofSelf(Snapshot state, Predicate<String> isHidden) {
+    public static List<Finding> ofSelf(Snapshot state, Catalog names) {
         String self = state.self().id();
         List<Finding> found = new ArrayList<>();
         if (state.unreachable() != null) {
             found.add(unreachable(self, state.unreachable()));
         }
         // Without the reason: that may quote a program's output, with a password in it, and a report is kept and sent to phones.
-        state.silent().stream().filter(sensor -> !isHidden.test(sensor.id()))
-                .forEach(sensor -> found.add(valueless(self, new SilentSensor(sensor.id(), sensor.source(), null))));
+        state.silent().stream().filter(sensor -> !names.isHidden(sensor.id()))
+                .forEach(sensor -> found.add(valueless(self, new SilentSensor(sensor.id(), sensor.source(), null), names::name)));
         state.missing().keySet().forEach(host -> found.add(Finding.hostMissing(host))); // one that has joined since does not know
         return found;
     }
@@ -88,7 +88,12 @@ public final class MemberFindings {
 
     /** Its sensors that have never given a value, with the reasons that the group's list leaves out. */
     public static List<Finding> withReasons(PeerStatus status) {
-        return status.valueless().stream().map(sensor -> valueless(status.peer().id(), sensor)).toList();
+        return withReasons(status, id -> id);
+    }
+
+    /** @param names by id */
+    public static List<Finding> withReasons(PeerStatus status, UnaryOperator<String> names) {
+        return status.valueless().stream().map(sensor -> valueless(status.peer().id(), sensor, names)).toList();
     }
 
     /** In place of the list of a peer that has none, from its {@code /status} and the group's {@code /alarms}. */
@@ -116,8 +121,8 @@ public final class MemberFindings {
                 "check its cable or Wi-Fi, and its --bind");
     }
 
-    private static Finding valueless(String host, SilentSensor sensor) {
-        return Finding.trouble("no_value", sensor.id(), host + ": sensor " + sensor.id() + " (" + sensor.source()
+    private static Finding valueless(String host, SilentSensor sensor, UnaryOperator<String> names) {
+        return Finding.trouble("no_value", sensor.id(), host + ": sensor " + names.apply(sensor.id()) + " (" + sensor.source()
                 + ") has never given a value" + (sensor.reason() == null ? "" : ": " + sensor.reason()),
                 "check the device, its --sensor and the log of " + host + "; peer sensors lists what is attached");
     }

@@ -147,6 +147,12 @@ public final class SensorLife {
         return rules;
     }
 
+    /** Whether the pattern matched its name or one of its ids then. */
+    public boolean wasMeant(String pattern, long time) {
+        return Stream.concat(Stream.of(names.floorEntry(time).getValue()), idsAt(time).stream())
+                .anyMatch(word -> SensorPattern.matches(pattern, word));
+    }
+
     /** By its name, or by all its ids. */
     public boolean isHidden(long time) {
         Predicate<String> hides = word -> timeline.hidings().stream()

@@ -85,7 +85,7 @@ public final class DeviceSources {
             feeds.add(feed(id, null, () -> late(isLone ? lone() : again(was))));
         });
         if (feeds.isEmpty()) {
-            LOG.warn("Sensor {}: no device is {} now; {}. It is looked for at every interval; 'java -jar peer.jar sensors'"
+            LOG.warn("Sensor {}: no device is {} now; {}. It is looked for at every interval; 'peer sensors'"
                     + " lists what is there", setup.sensor(), setup.shown(), all.isEmpty() ? "there is none at all"
                     : "there are " + String.join(", ", all.stream().map(Device::shown).toList()));
             feeds.add(feed(setup.sensor(), null, () -> late(lone())));

@@ -253,7 +253,7 @@ class ImportCommandTest {
         assertThrows(UsageException.class, () -> run(file, "--day-first", "--month-first"));
         assertHas(assertThrows(UsageException.class, () -> run(file("local.csv", "time,temp\n2026-01-01 13:00,5\n"), "--time-zone=UTC"))
                 .getMessage(), "lies in the future");
-        assertEquals(List.of(), requests);
+        assertEquals(List.of(ImportDesk.CHECK), requests, "only \"a b\" might have been a sensor's name");
     }
 
     @Test

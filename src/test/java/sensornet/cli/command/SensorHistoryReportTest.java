@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -199,6 +200,21 @@ class SensorHistoryReportTest {
         assertEquals("Freezer is hidden\nThe rule 'Freezer above -15' goes on watching Freezer: remove it if that is over.",
                 record.command(JULY, desk -> desk.hide("Freezer", false)));
         assertEquals(List.of("{Freezer=360}", "{}"), List.of(sums("06", OUT), sums("08", OUT)));
+    }
+
+    @Test
+    void aSnoozeExplainsAnExcursionWithoutAnAlarmAndChangesNoFigure() throws IOException, UsageException {
+        freezer(30);
+        Map<String, String> day = Map.of("length", Long.toString(Duration.ofDays(1).toMillis()));
+        record.change("2025-05-20T00:00:00Z", "carl", Edit.put("alarm.snooze", "*", day));
+        record.change("2025-06-07T20:00:00Z", "dora", Edit.put("alarm.snooze", "Fridge*", day));
+        assertFalse(record.run(new ReportCommand(), "--month", "2025-06").contains("nooze"));
+
+        record.change("2025-06-07T21:00:00Z", "bert", Edit.put("alarm.snooze", "Free*", day));
+        String report = record.run(new ReportCommand(), "--month", "2025-06");
+        assertEquals(List.of(true, true, true, false, false),
+                Stream.of("Snoozes of", "none (snoozed)", "bert", "carl", "dora").map(report::contains).toList());
+        assertEquals("{Freezer=360}", sums("06", OUT));
     }
 
     @Test

@@ -1,0 +1,73 @@
+package sensornet.alarm;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import sensornet.logbook.Edit;
+
+/**
+ * Takes a sensor out of service: it is hidden, which ends the rules with a pattern for it, and its own rules go. Every release knows
+ * both steps. The hiding remembers the rules, so that an undo leaves no freezer unwatched.
+ */
+final class SensorRetirement {
+    /** The catalog's kind of event. */
+    private static final String HIDE = "hide";
+    private static final String RULES = "rules";
+
+    private final AlarmWatcher watcher;
+    private final AlarmBook book;
+    private final SensorNames names;
+    private final String id;
+    private final String name;
+
+    SensorRetirement(AlarmWatcher watcher, String id) {
+        this.watcher = watcher;
+        this.book = watcher.book;
+        this.names = watcher.lookback.names();
+        this.id = id;
+        this.name = names.name(id);
+    }
+
+    /** The rules go last, so that after a crash in between they can still be found. */
+    AlarmDesk.Accepted retire() {
+        List<String> own = book.ruleList().stream()
+                .filter(rule -> !rule.isAboutHosts() && !rule.subject().isPattern() && names.selects(rule.subject(), id))
+                .map(Rule::text).toList();
+        Set<String> all = removed();
+        all.addAll(own);
+        List<Edit> edits = new ArrayList<>();
+        names.ids(id).forEach(each -> edits.add(Edit.put(HIDE, each, Map.of(RULES, String.join("\n", all), Edit.SUMMARY, "Retired " + name,
+                "stop-recording", watcher.logbook.get(HIDE, each).map(hiding -> hiding.field("stop-recording")).orElse("false")))));
+        own.forEach(rule -> edits.add(book.rules.remove(rule, "Removed the rule " + rule)));
+        return new AlarmDesk.Accepted(edits, "Retired " + name + ": it is hidden, and rings no more. Its readings and past reports stay."
+                + lines("Removed", own) + "\nTo watch it again: peer retire " + new Selector(name) + " --undo");
+    }
+
+    AlarmDesk.Accepted undo() throws RuleException {
+        List<String> hidden = names.ids(id).stream().filter(each -> watcher.logbook.get(HIDE, each).isPresent()).toList();
+        if (hidden.isEmpty()) {
+            throw new RuleException(name + " is not retired: peer alarm list shows what watches it");
+        }
+        List<String> back = removed().stream().filter(rule -> !book.rules.has(rule)).toList();
+        if (book.rules.keys().size() + back.size() > AlarmDesk.MAX_RULES) {
+            throw new RuleException("the rules of " + name + " would pass the limit of " + AlarmDesk.MAX_RULES + ": remove some others");
+        }
+        List<Edit> edits = new ArrayList<>();
+        back.forEach(rule -> edits.add(book.rules.put(rule, Map.of(Edit.SUMMARY, "Added the rule " + rule, "bearer", id))));
+        hidden.forEach(each -> edits.add(Edit.remove(HIDE, each, Map.of(Edit.SUMMARY, name + " is no longer retired"))));
+        return new AlarmDesk.Accepted(edits, "No longer retired: " + name + lines("Added", back));
+    }
+
+    /** The rules that it had before it was retired. */
+    private Set<String> removed() {
+        return names.ids(id).stream().flatMap(each -> watcher.logbook.get(HIDE, each).stream())
+                .flatMap(hiding -> hiding.field(RULES).lines()).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private static String lines(String verb, List<String> rules) {
+        return rules.stream().map(rule -> "\n" + verb + " the rule " + rule).collect(Collectors.joining());
+    }
+}

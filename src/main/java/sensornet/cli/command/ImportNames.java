@@ -1,0 +1,50 @@
+package sensornet.cli.command;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import sensornet.cli.UsageException;
+import sensornet.imports.plan.ImportOptions;
+import sensornet.imports.send.ImportDesk;
+import sensornet.internal.text.NearestWord;
+import sensornet.internal.text.UserText;
+import sensornet.json.JsonReader;
+import sensornet.sensor.source.SensorIds;
+
+/**
+ * Rows are recorded by id, and people know their sensors by name.
+ *
+ * @param recorded the ids in the record
+ */
+record ImportNames(Map<String, String> byId, List<String> recorded) {
+    static final ImportNames NONE = new ImportNames(Map.of(), List.of());
+
+    /** @param check the answer to {@link ImportDesk#CHECK} without rows */
+    static ImportNames of(String check) {
+        if (!(JsonReader.read(check) instanceof Map<?, ?> answer && answer.get("names") instanceof Map<?, ?> names)) {
+            return NONE;
+        }
+        Map<String, String> byId = new TreeMap<>();
+        names.forEach((id, name) -> byId.put(id.toString(), name.toString()));
+        return new ImportNames(byId, List.of(String.valueOf(answer.get("sensors")).split(" ")));
+    }
+
+    /** The id that {@code --sensor} means. A word that is no name is an id, perhaps a new one. */
+    String id(String typed) throws UsageException {
+        List<String> ids = byId.keySet().stream().filter(id -> byId.get(id).equals(UserText.composed(typed))).toList();
+        if (recorded.contains(typed) || ids.isEmpty() && (byId.isEmpty() || SensorIds.isValid(typed))) {
+            return typed;
+        }
+        if (ids.size() != 1) {
+            throw new UsageException(ImportOptions.SENSOR + " '" + typed + "' " + (ids.isEmpty()
+                    ? "is no sensor's name, and cannot be a new id" + NearestWord.of(typed, byId.values())
+                            .map(near -> ": did you mean '" + near + "'?").orElse("")
+                    : "has had several probes: give the id of the one that measured then, " + String.join(" or ", ids)));
+        }
+        return ids.get(0);
+    }
+
+    String shown(String id) {
+        return byId.getOrDefault(id, id).equals(id) ? id : byId.get(id) + " (" + id + ")";
+    }
+}

@@ -1,0 +1,28 @@
+package sensornet.internal.choice;
+
+import java.util.Optional;
+import sensornet.logbook.Logbook;
+
+/** Where the readings of an id come from, as far as the logbook knows: of watched sensors, and of probes with a serial number. */
+public final class SensorOrigins {
+    /** What the alarms remember of a watched id. */
+    private static final String MEMO = "alarm.sensor";
+
+    private final Logbook logbook;
+    private final ProbeIds probes;
+
+    public SensorOrigins(Logbook logbook) {
+        this.logbook = logbook;
+        probes = new ProbeIds(logbook.all(ProbeClaim.KIND));
+    }
+
+    public Optional<String> host(String id) {
+        return probes.ofId(id).map(ProbeClaim::host).or(() -> logbook.get(MEMO, id).map(memo -> memo.field("host")))
+                .filter(host -> !host.isEmpty());
+    }
+
+    /** Its serial number. */
+    public Optional<String> probe(String id) {
+        return probes.ofId(id).map(ProbeClaim::serial);
+    }
+}

@@ -1,0 +1,67 @@
+package sensornet.internal.findings;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Why a host stays alone, by what its network has counted lately. One thread looks, and any may ask. */
+public final class Meeting {
+    /** Several times the pause between two calls of a host that seeks others. */
+    private static final long LATELY_MS = 30_000;
+
+    private enum Sign {
+        KEY("tls_foreign", "tls_rejected", "tls_mismatch", "tls_no_certificate"),
+        CERTIFICATE("tls_expired", "tls_wrong_name"),
+        UNREACHED("dial_unreached"),
+        GROUP("datagram_foreign_group", "refused_hello");
+
+        private final List<String> counters;
+
+        Sign(String... counters) {
+            this.counters = List.of(counters);
+        }
+    }
+
+    private record Seen(long count, long at) {
+    }
+
+    private final Map<Sign, Seen> seen = new ConcurrentHashMap<>();
+
+    /** @param now steady milliseconds, as for {@link #remedy} */
+    public void look(Map<String, Long> counters, long now) {
+        for (Sign sign : Sign.values()) {
+            long count = sign.counters.stream().mapToLong(name -> counters.getOrDefault(name, 0L)).sum();
+            if (count > seen.getOrDefault(sign, new Seen(0, 0)).count) {
+                seen.put(sign, new Seen(count, now));
+            }
+        }
+    }
+
+    private boolean has(Sign sign, long now) {
+        return seen.containsKey(sign) && now - seen.get(sign).at < LATELY_MS;
+    }
+
+    /**
+     * A host that hears nothing cannot tell another subnet from its own firewall. The other host can, since broadcasts still go out.
+     *
+     * @param address of this host, with its port
+     * @param firewall see {@link MemberFindings#firewall}
+     */
+    public String remedy(String address, String firewall, long now) {
+        if (has(Sign.CERTIFICATE, now)) {
+            return "another host answers, but a certificate is refused: the log of this host says whose, and why";
+        }
+        if (has(Sign.KEY, now)) {
+            return "another host answers, but the two do not have the same key: run peer setup --join on the newer one, or copy the"
+                    + " --key-file";
+        }
+        if (has(Sign.UNREACHED, now)) {
+            return "another host was heard, but takes no connection. If it is on, " + firewall;
+        }
+        String others = has(Sign.GROUP, now) ? "a host of another --group is heard. If it is yours, run peer setup --join on the newer one"
+                : "add one with peer setup --join";
+        return others + (address.startsWith("127.") ? ". If others run, give --bind the interface that reaches them, and "
+                : ". No host of this group is heard. One in another subnet needs --seed " + address + "; in the same subnet, ")
+                + firewall;
+    }
+}

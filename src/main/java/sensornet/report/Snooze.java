@@ -1,0 +1,35 @@
+package sensornet.report;
+
+import java.util.List;
+import java.util.Set;
+import sensornet.export.table.NamedSensor;
+import sensornet.internal.past.Tenure;
+import sensornet.logbook.Logbook;
+
+/**
+ * A time in which somebody held alarms back. It explains an excursion without an alarm, and changes no figure.
+ *
+ * @param subject an id or a pattern
+ * @param isOfOneAlarm the sensor's other alarms could still ring
+ */
+record Snooze(String subject, boolean isOfOneAlarm, long from, long to, String author) {
+    /** Those that touch the period. */
+    static List<Snooze> all(Logbook logbook, ReportPeriod period, long now) {
+        return Tenure.all(logbook, Set.of("alarm.snooze"), now).stream().filter(each -> each.put().field("length").matches("\\d{1,18}"))
+                .map(Snooze::of).filter(snooze -> snooze.touches(period.from(), period.to())).toList();
+    }
+
+    private static Snooze of(Tenure tenure) {
+        String sensor = tenure.put().field("sensor");
+        return new Snooze(sensor.isEmpty() ? tenure.put().key() : sensor, !sensor.isEmpty(), tenure.from(),
+                Math.min(tenure.to(), tenure.from() + Long.parseLong(tenure.put().field("length"))), tenure.put().author());
+    }
+
+    boolean touches(long start, long end) {
+        return from < end && to > start;
+    }
+
+    boolean isOf(NamedSensor sensor) {
+        return sensor.life().wasMeant(subject, from) || sensor.life().wasMeant(subject, to - 1);
+    }
+}

@@ -1,0 +1,111 @@
+package sensornet.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.InProcessPeer;
+import sensornet.cli.Subcommand;
+import sensornet.cli.Subcommands;
+import sensornet.cli.UsageException;
+import sensornet.process.Await;
+
+/** An owner knows "Freezer 4", and not its id. */
+class SensorsByNameTest {
+    @TempDir
+    Path dir;
+    private InProcessPeer peer;
+
+    @BeforeEach
+    void start() throws Exception {
+        peer = InProcessPeer.ready(dir);
+        peer.record(List.of("DATA|p4|" + Instant.now() + "|-5||", "DATA|p5|" + Instant.now() + "|-20||"));
+        run(new NameCommand(), "p4", "Freezer 4");
+        run(new NameCommand(), "p5", "Freezer 5");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        peer.close();
+    }
+
+    private String run(Subcommand command, String... words) throws UsageException, IOException {
+        List<String> args = new ArrayList<>(List.of(words));
+        args.addAll(List.of("--data-dir", dir.resolve("data").toString(), "--peer", "127.0.0.1:" + peer.httpPort()));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, UTF_8);
+        Subcommands.execute(command, args, out, out);
+        return bytes.toString(UTF_8);
+    }
+
+    private static void has(String part, String text) {
+        assertTrue(text.contains(part), text);
+    }
+
+    private String refusal(Subcommand command, String... words) {
+        return assertThrows(UsageException.class, () -> run(command, words)).getMessage();
+    }
+
+    @Test
+    void aRetiredFreezerRingsNoMoreAndAnUndoWatchesItAgain() throws Exception {
+        for (String rule : List.of("p4 above -15", "\"Freezer 4\" above -12", "Freezer* above -10", "p5 above -15")) {
+            run(new AlarmCommand(), "add", rule);
+        }
+        Await.until("it rings", () -> peer.get("/findings").contains("Freezer 4 is at -5"));
+        has("did you mean \"Freezer 4\"?", refusal(new RetireCommand(), "Frezer 4"));
+        has("one by one", refusal(new RetireCommand(), "Freezer*"));
+        has("is not retired", refusal(new RetireCommand(), "Freezer 4", "--undo"));
+
+        assertEquals(2, run(new RetireCommand(), "Freezer 4").lines().filter(line -> line.startsWith("Removed the rule")).count());
+        Await.until("nothing speaks of it", () -> !(peer.get("/findings") + peer.get("/sensors")).contains("Freezer 4"));
+        has("Freezer* above -10", run(new AlarmCommand(), "list"));
+        has("p5 above -15", run(new AlarmCommand(), "list"));
+
+        run(new RetireCommand(), "p4");
+        assertEquals(2, run(new RetireCommand(), "Freezer 4", "--undo").lines().filter(line -> line.startsWith("Added the rule")).count());
+        peer.record(List.of("DATA|p4|" + Instant.now() + "|-13||"));
+        Await.until("its own rule rings", () -> peer.get("/findings").contains("Freezer 4 is at -13"));
+    }
+
+    @Test
+    void listsAndAnswersHaveNames() throws Exception {
+        has("without a rule: Freezer 4, Freezer 5", run(new AlarmCommand(), "list"));
+        has("  Freezer 4  ", run(new AlarmCommand(), "try", "* above -15"));
+        run(new AlarmCommand(), "add", "* above -15");
+        Await.until("it has rung", () -> peer.get("/alarms/history").contains("p4"));
+        has("  Freezer 4  ", run(new AlarmCommand(), "history"));
+        run(new AlarmCommand(), "snooze", "p5", "1h");
+        has("snooze \\\"Freezer 5\\\" 0", peer.get("/findings"));
+        Await.until("its host is known", () -> peer.get("/sensors").contains("\"host\""));
+        has("id p4, host ", run(new StatusCommand()));
+        has("Freezer 5 is hidden", run(new HideCommand(), "p5"));
+        has("these are: Freezer 5", refusal(new HideCommand(), "Freezer 4", "--undo"));
+    }
+
+    @Test
+    void anImportTakesANameUnlessItHasSeveralIds() throws Exception {
+        String file = Files.writeString(dir.resolve("logger.csv"), "time,temperature_c\n2025-03-01T00:00:00Z,-18.25\n").toString();
+        has("did you mean 'Freezer 4'?", refusal(new ImportCommand(), file, "--sensor", "Frezer 4"));
+        has("Freezer 4 (p4)", run(new ImportCommand(), file, "--sensor", "Freezer 4"));
+        has("-18.25", peer.get("/export?sensor=p4"));
+        has("Freezer 4 (p4)", run(new ImportCommand(), "--list"));
+
+        run(new NameCommand(), "p5", "Freezer 4");
+        has("p4 or p5", refusal(new ImportCommand(), file, "--sensor", "Freezer 4"));
+        assertFalse(peer.get("/readings?since=2025-03-01").matches("(?s).*-18\\.25.*-18\\.25.*"));
+    }
+}

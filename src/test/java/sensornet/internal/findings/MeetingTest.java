@@ -1,0 +1,24 @@
+package sensornet.internal.findings;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MeetingTest {
+    @ParameterizedTest
+    @CsvSource({"tls_foreign, same key, false", "tls_mismatch, same key, false", "tls_expired, certificate, false",
+        "dial_unreached, takes no connection, true", "datagram_foreign_group, another --group, true"})
+    void aCauseIsNamedOnlyWhileItLasts(String counter, String words, boolean mayBeFirewall) {
+        Meeting meeting = new Meeting();
+        String unheard = meeting.remedy("10.0.0.1:4711", "FIREWALL", 0);
+        meeting.look(Map.of(counter, 3L), 1_000);
+        String remedy = meeting.remedy("10.0.0.1:4711", "FIREWALL", 2_000);
+        assertTrue(remedy.contains(words) && remedy.contains("FIREWALL") == mayBeFirewall, remedy);
+
+        meeting.look(Map.of(counter, 3L), 60_000);
+        assertEquals(unheard, meeting.remedy("10.0.0.1:4711", "FIREWALL", 60_000));
+    }
+}
