@@ -189,9 +189,9 @@ class PageIT {
         browser.awaitText("[data-sensor=door] .limits", "^Should be closed$");
         browser.view("Sensors");
         browser.await("the small lines", "[...document.querySelectorAll('.tile path')].filter(p => p.getAttribute('d')).length > 10");
-        browser.size(WIDTH, 680, false);
+        browser.size(WIDTH, 695, false);
         browser.screenshot(PICTURES.resolve("page.png"));
-        browser.size(WIDTH, 820, false);
+        browser.size(WIDTH, 860, false);
         browser.press("#alarms", "Chart");
         browser.awaitText("#sensor", "freezer-1[^]*-58.6 °C");
         browser.awaitText("#sensor-facts", "^LimitsTemperature ≤ -70 °CSilence limit\\d+ (min|h)Host.*Probefreezer-1Calibrationnone");
@@ -212,7 +212,7 @@ class PageIT {
                 + " + [...f.querySelectorAll('.legend span')].map(s => s.textContent)).join('; ')"
                 + " === 'lines freezer-1,freezer-2; lines incubator; onOff door; counter rain'");
         browser.awaitText("[data-kind=counter]", "^Rain per day, mm.*" + LabMonth.RAIN_MM + " in these bars");
-        browser.size(WIDTH, 1100, false);
+        browser.size(WIDTH, 1135, false);
         browser.screenshot(PICTURES.resolve("page-dark.png"));
         browser.dark(false);
         browser.press("header", "°F");
