@@ -194,7 +194,7 @@ class PageIT {
         browser.size(WIDTH, 860, false);
         browser.press("#alarms", "Chart");
         browser.awaitText("#sensor", "freezer-1[^]*-58.6 °C");
-        browser.awaitText("#sensor-facts", "^LimitsTemperature ≤ -70 °CSilence limit\\d+ (min|h)Host.*Probefreezer-1Calibrationnone");
+        browser.awaitText("#sensor-facts", "^LimitsTemperature ≤ -70 °CSilence limit\\d+ (min|h)Hostpi1Probefreezer-1Calibrationnone");
         browser.awaitText("figure .legend", "^freezer-1[^f]*limit -70.0-58.6$");
         browser.press("#history", "6 h");
         browser.await("six hours", "document.querySelector('[data-range=\"6h\"]').getAttribute('aria-pressed') === 'true'");
