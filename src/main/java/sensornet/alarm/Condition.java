@@ -26,6 +26,11 @@ public sealed interface Condition {
             return Double.isNaN(a) || excess(b) > excess(a) ? b : a;
         }
 
+        /** No API. Whether these are most likely a slip for a thermometer that shows so many °C. */
+        public boolean canHardlyRing(double celsius) {
+            return !isBad(celsius) && (RuleAdvice.lacksMinus(this, celsius) || RuleAdvice.isFar(this, celsius));
+        }
+
         double excess(double value) {
             return Math.max(low - value, value - high);
         }

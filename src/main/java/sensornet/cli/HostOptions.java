@@ -33,7 +33,7 @@ import sensornet.sensor.source.SensorIds;
 import sensornet.store.DataDirectory;
 import sensornet.tls.GroupKey;
 
-/** The options of this host's service: {@code peer.env} and the key, as they are or as setup is about to write them. */
+/** The options of this host's service: {@code peer.env}, {@code HOST.env} and the secrets, as they are or as setup will write them. */
 final class HostOptions {
     private static final String CONFIG_DIR = "--config-dir";
 
@@ -42,11 +42,39 @@ final class HostOptions {
     private EnvFile file;
     /** Empty while the key file stays as it is. */
     private List<GroupKey> newKeys = List.of();
+    /** {@code HOST.env}, which wins over {@code peer.env}. So a variable that it has is changed there. */
+    private EnvFile own = EnvFile.EMPTY;
+    private EnvFile savedOwn = EnvFile.EMPTY;
+    private String id = "";
+    private final DeviceTokens tokens = new DeviceTokens(this);
+    /** What {@link #save} has replaced. */
+    private final Map<Path, byte[]> former = new LinkedHashMap<>();
 
     HostOptions(Path directory) throws IOException {
         this.directory = directory;
         saved = EnvFile.read(directory.resolve("peer.env"));
         file = saved;
+        findId();
+    }
+
+    /** Again after a change of the data directory. */
+    void findId() throws IOException {
+        String found = savedId();
+        if (!found.equals(id)) {
+            id = found;
+            readOwn();
+        }
+    }
+
+    /** A host that gets another name takes its lines along, unless that name has a file. */
+    private void readOwn() throws IOException {
+        savedOwn = ownPath().equals(path()) ? EnvFile.EMPTY : EnvFile.read(ownPath());
+        own = savedOwn.bytes().length > 0 ? savedOwn : own;
+    }
+
+    void rename(String name) throws IOException {
+        setVariable(Opt.PEER_ID.variable(), SensorIds.check("peer id", name));
+        findId();
     }
 
     /** Adds {@code --config-dir}, and the options of a peer, which {@code peer --help} explains. */
@@ -75,8 +103,36 @@ final class HostOptions {
         return directory.resolve("peer.env");
     }
 
-    EnvFile file() {
-        return file;
+    private Path ownPath() {
+        return directory.resolve(SensorIds.safe(id) + ".env");
+    }
+
+    /** Those that the service reads, in its order. */
+    List<Path> paths() {
+        return own.bytes().length == 0 ? List.of(path()) : List.of(path(), ownPath());
+    }
+
+    List<String> slips() {
+        return Stream.concat(file.slips().stream(), own.slips().stream().map(slip -> ownPath() + ": " + slip)).toList();
+    }
+
+    /** As the peer gets them. */
+    Map<String, String> variables() {
+        Map<String, String> variables = file.values();
+        variables.putAll(own.values());
+        variables.computeIfPresent(Opt.PEER_ID.variable(), (name, value) -> id); // the name of the unit wins over both
+        return variables;
+    }
+
+    /** The file whose line counts. */
+    Path pathOf(String variable) {
+        return own.values().containsKey(variable) ? ownPath() : path();
+    }
+
+    void setVariable(String name, String value) {
+        boolean isOwn = own.values().containsKey(name);
+        own = isOwn ? own.with(name, value) : own;
+        file = isOwn && !name.equals(Opt.PEER_ID.variable()) ? file : file.with(name, value);
     }
 
     boolean has(Opt opt) {
@@ -84,7 +140,7 @@ final class HostOptions {
     }
 
     List<String> all(Opt opt) {
-        return RawOptions.ofVariable(opt, file.values().getOrDefault(opt.variable(), ""));
+        return RawOptions.ofVariable(opt, variables().getOrDefault(opt.variable(), ""));
     }
 
     String get(Opt opt, String otherwise) {
@@ -103,8 +159,7 @@ final class HostOptions {
         List<String> stripped = values.stream().map(String::strip).toList();
         String commas = String.join(",", stripped);
         if (!stripped.equals(all(opt))) {
-            file = file.with(opt.variable(),
-                    RawOptions.ofVariable(opt, commas).equals(stripped) ? commas : String.join("\n", stripped) + "\n");
+            setVariable(opt.variable(), RawOptions.ofVariable(opt, commas).equals(stripped) ? commas : String.join("\n", stripped) + "\n");
         }
     }
 
@@ -199,12 +254,14 @@ final class HostOptions {
                 spec.source(), spec.argument(), spec.options(), spec.isIdByPlace())).toList();
     }
 
-    /** As the file says. A host that was set up by hand has it only as the name of its unit, and so of its directory. */
     String peerId() {
-        if (has(Opt.PEER_ID)) {
-            return get(Opt.PEER_ID, "");
-        }
-        return dataDir().isAbsolute() ? recordIn(dataDir()).orElseGet(HostOptions::hostName) : hostName();
+        return id;
+    }
+
+    /** As the file says. A host that was set up by hand has it only as the name of its unit, and so of its directory. */
+    private String savedId() {
+        String named = file.values().getOrDefault(Opt.PEER_ID.variable(), "").strip();
+        return !named.isEmpty() ? named : dataDir().isAbsolute() ? recordIn(dataDir()).orElseGet(HostOptions::hostName) : hostName();
     }
 
     static String hostName() {
@@ -222,7 +279,7 @@ final class HostOptions {
         }
     }
 
-    private Path dataDir() {
+    Path dataDir() {
         return dataDir(directory, Path.of(get(Opt.DATA_DIR, Opt.DATA_DIR.byDefault)));
     }
 
@@ -233,6 +290,10 @@ final class HostOptions {
 
     Path peerDir() {
         return dataDir().resolve(peerId());
+    }
+
+    DeviceTokens tokens() {
+        return tokens;
     }
 
     Path keyFile() {
@@ -264,7 +325,8 @@ final class HostOptions {
      * @throws IllegalArgumentException the peer would not start
      */
     PeerConfig check() throws IOException {
-        Map<String, String> variables = file.values();
+        Map<String, String> variables = variables();
+        variables.computeIfPresent(Opt.SENSOR_OPTION.variable(), (name, text) -> tokens.withoutUnwritten(text));
         if (!newKeys.isEmpty()) {
             variables.remove(Opt.KEY_FILE.variable()); // not written yet
             variables.remove(Opt.HTTP_TOKEN_FILE.variable()); // needs the key
@@ -279,32 +341,53 @@ final class HostOptions {
     /** Makes a change, and takes it back if the peer would not start with it. */
     <T> T attempt(Supplier<T> change) throws IOException {
         EnvFile before = file;
+        EnvFile ownBefore = own;
         try {
             T result = change.get();
+            tokens.guardListeners();
             check();
             return result;
         } catch (IllegalArgumentException e) {
             file = before;
+            own = ownBefore;
+            tokens.forgetUnused();
             throw e;
         }
     }
 
     /** Returns the files that it has changed. A key that is replaced stays beside the new one. */
     Set<Path> save() throws IOException {
-        if (!Arrays.equals(EnvFile.read(path()).bytes(), saved.bytes())) {
-            throw new IOException(path() + " was changed meanwhile, so nothing is written: run setup again");
-        }
-        Map<Path, byte[]> files = new LinkedHashMap<>();
+        Map<Path, byte[]> files = tokens.unwritten();
         if (!newKeys.isEmpty()) {
             if (Files.exists(keyFile())) {
                 files.put(Path.of(keyFile() + "." + GroupKey.read(keyFile()).get(0).fingerprint()), Files.readAllBytes(keyFile()));
             }
             files.put(keyFile(), JoinLine.keyFile(newKeys).getBytes(StandardCharsets.US_ASCII));
         }
-        if (!Arrays.equals(file.bytes(), saved.bytes())) {
-            files.put(path(), file.bytes());
+        if (paths().contains(ownPath()) && !ownPath().equals(path())) {
+            stage(files, ownPath(), savedOwn, own);
+        }
+        stage(files, path(), saved, file);
+        for (Path path : files.keySet()) {
+            if (Files.exists(path)) {
+                former.put(path, Files.readAllBytes(path));
+            }
         }
         ConfigFiles.replace(files);
         return files.keySet();
+    }
+
+    private static void stage(Map<Path, byte[]> files, Path path, EnvFile read, EnvFile next) throws IOException {
+        if (!Arrays.equals(EnvFile.read(path).bytes(), read.bytes())) {
+            throw new IOException(path + " was changed meanwhile, so nothing is written: run setup again");
+        }
+        if (!Arrays.equals(next.bytes(), read.bytes())) {
+            files.put(path, next.bytes());
+        }
+    }
+
+    /** Puts back the files that {@link #save} has replaced. New ones stay: the old options do not name them. */
+    void restore() throws IOException {
+        ConfigFiles.replace(former);
     }
 }

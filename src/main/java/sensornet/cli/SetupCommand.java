@@ -44,7 +44,11 @@ final class SetupCommand implements Subcommand {
                 + " from standard input.").build());
         spec.addOption(OptionSpec.builder("--yes").description("Ask nothing. Takes the likeliest interface and sensors unless options"
                 + " name them, and no channel but those of --notify or the join line.").build());
-        spec.addOption(OptionSpec.builder("--no-start").description("Only write the files.").build());
+        spec.addOption(OptionSpec.builder("--force").description("Agree to a change that deletes readings or leaves something"
+                + " unwatched. --yes alone does not.").build());
+        spec.addOption(OptionSpec.builder("--no-start").description("Write the files, and start nothing.").build());
+        spec.addOption(OptionSpec.builder("--print-config").description("Show the options of this host's service, and which sensor is"
+                + " on which host and probe. Changes nothing.").build());
         HostOptions.addTo(spec);
         spec.usageMessage().header("Sets this host up: sensors, limits, key, service and phone.", "",
                 "  java -jar peer.jar setup", "      on the first host (with the package: sudo peer setup); later, to change one thing",
@@ -57,6 +61,10 @@ final class SetupCommand implements Subcommand {
     @Override
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
         Path directory = HostOptions.directory(line);
+        if (line.hasMatchedOption("--print-config")) {
+            out.print(HostOverview.of(new HostOptions(directory)));
+            return OK;
+        }
         ConfigFiles.checkWritable(directory);
         HostOptions before = new HostOptions(directory);
         HostOptions options = new HostOptions(directory);
@@ -65,24 +73,25 @@ final class SetupCommand implements Subcommand {
         boolean rings;
         try {
             rings = ask(line, options, prompter, questions);
+            options.tokens().guardListeners();
             options.check();
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage());
         }
         boolean joins = line.hasMatchedOption("--join");
-        rings |= !before.all(Opt.NOTIFY).containsAll(options.all(Opt.NOTIFY));
+        confirm(SetupLosses.of(before, options, questions.replaced(), joins), prompter, line.hasMatchedOption("--force"));
         Set<Path> written = options.save();
         prompter.say(written.isEmpty() ? "\nThe files stay as they are."
                 : "\nWrote " + written.stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
         warn(options, prompter);
         SetupStart start = new SetupStart(options, prompter, commands, out, err);
+        boolean runs = !line.hasMatchedOption("--no-start") && start.start(before, !written.isEmpty(), questions.answers(), joins);
         try {
-            if (line.hasMatchedOption("--no-start")) {
+            start.unschedule(before);
+            rings |= start.isNewToGroup(before, joins);
+            if (!runs) {
                 start.explain(questions.answers(), rings && !joins, joins);
-                return OK;
-            }
-            start.start(before, !written.isEmpty(), questions.answers(), joins);
-            if (!start.finish(questions.answers(), joins, rings)) {
+            } else if (!start.finish(questions.answers(), joins, rings)) {
                 throw new IOException("the peer runs, but a step above has failed: see sudo peer doctor");
             }
             return OK;
@@ -110,6 +119,7 @@ final class SetupCommand implements Subcommand {
         }
         boolean hasOptions = takeOptions(line, options);
         group.keepOrFound(hasRecorded);
+        options.tokens().guardListeners();
         if (!isFirst) {
             options.check();
             return !joins && !hasOptions && questions.changeOneThing();
@@ -137,8 +147,12 @@ final class SetupCommand implements Subcommand {
             List<String> values = HostOptions.given(line, opt);
             String last = values.get(values.size() - 1);
             PathText.checkLetters(opt.flag, String.join(" ", values));
-            if (opt.isRepeatable()) {
+            if (opt == Opt.SENSOR_OPTION) {
+                options.add(opt, options.tokens().placed(values));
+            } else if (opt.isRepeatable()) {
                 options.add(opt, opt == Opt.NOTIFY ? values.stream().map(SetupQuestions::loud).toList() : values);
+            } else if (opt == Opt.PEER_ID) {
+                options.rename(last);
             } else if (opt == Opt.KEY_FILE) {
                 options.useKeys(GroupKey.read(PathText.of(opt.flag + " " + last, last))); // a copy that the service can read
             } else if (PATHS.contains(opt) && !last.isBlank()) {
@@ -147,12 +161,23 @@ final class SetupCommand implements Subcommand {
                 options.set(opt, opt == Opt.BIND ? Hardware.checkInterface(last, sysfs) : last);
             }
         }
+        options.findId();
         return !given.isEmpty();
     }
 
+    private static void confirm(List<String> losses, Prompter prompter, boolean isForced) throws UsageException, IOException {
+        losses.forEach(loss -> prompter.say("Warning: " + loss));
+        if (!losses.isEmpty() && !isForced && !prompter.agrees("Make this change all the same?", false)) {
+            throw new UsageException("nothing is changed" + (prompter.asks() ? "" : ", since --yes does not agree to this: "
+                    + losses.get(0) + " If that is meant, add --force"));
+        }
+    }
+
     private static void warn(HostOptions options, Prompter prompter) throws IOException {
-        Stream.concat(options.file().slips().stream(), options.check().warnings().stream())
+        Stream.concat(options.slips().stream(), options.check().warnings().stream())
                 .forEach(line -> prompter.say("Warning: " + line));
+        options.tokens().unwritten().keySet()
+                .forEach(file -> prompter.say("Devices must send the token in " + file + ": see devices.md."));
         if (!options.has(Opt.NOTIFY)) {
             prompter.say("This host has no channel, so it tells nobody of an alarm. To use the public server ntfy.sh:"
                     + "\n  sudo peer setup --notify 'ntfy://" + SetupQuestions.newTopic() + "?reply=yes&dark=45m'");

@@ -2,12 +2,14 @@ package sensornet.cli;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.internal.setup.JoinLine;
 import sensornet.internal.setup.Prompter;
 import sensornet.tls.GroupKey;
@@ -18,7 +20,11 @@ final class SetupGroup {
     private static final List<Opt> SHARED = List.of(Opt.GROUP, Opt.BROADCAST_PORT, Opt.HEARTBEAT_INTERVAL, Opt.HEARTBEAT_TIMEOUT,
             Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR, Opt.ELECTION_TIMEOUT, Opt.PING, Opt.PING_INTERVAL, Opt.FSYNC, Opt.MDNS, Opt.HTTP_PORT);
     /** The handshake compares these, so a host must also take over that one is not set. */
-    private static final List<Opt> BINDING = SHARED.subList(0, SHARED.indexOf(Opt.KEEP_FOR) + 1);
+    static final List<Opt> BINDING = SHARED.subList(0, SHARED.indexOf(Opt.KEEP_FOR) + 1);
+    /** Without them a further host may reach no channel. */
+    private static final List<String> PROXY = List.of("https_proxy", "http_proxy", "no_proxy", "HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY");
+    /** By these fingerprints a host tells a new key of its own group from the key of another. */
+    private static final String FORMER_KEYS = "FORMER_KEYS";
     /** People type these on a phone, so none looks like another. */
     private static final String LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -63,7 +69,9 @@ final class SetupGroup {
             throw new IllegalArgumentException("this host uses a keystore, and that group a key: remove PEER_TLS_* from " + options.path());
         }
         List<String> own = options.keys().stream().map(GroupKey::fingerprint).toList();
-        if (!own.isEmpty() && line.keys().stream().noneMatch(key -> own.contains(key.fingerprint()))
+        boolean isRenewed = values(line, Opt.GROUP).equals(options.all(Opt.GROUP))
+                && Stream.of(line.options().getOrDefault(FORMER_KEYS, "").split(",")).anyMatch(own::contains);
+        if (!own.isEmpty() && !isRenewed && line.keys().stream().noneMatch(key -> own.contains(key.fingerprint()))
                 && !prompter.agrees("This host has the key of another group. Leave that group, and bring its record along?", false)) {
             throw new IllegalArgumentException(options.keyFile() + " is the key of another group, and stays: to leave that group, run"
                     + " setup --join without --yes, and agree");
@@ -74,13 +82,15 @@ final class SetupGroup {
                 options.set(opt, values(line, opt));
             }
         }
+        PROXY.stream().filter(line.options()::containsKey).forEach(name -> options.setVariable(name, line.options().get(name)));
         List<String> channels = urls(values(line, Opt.NOTIFY));
         options.add(Opt.NOTIFY, channels);
         options.add(Opt.SEED, values(line, Opt.SEED));
         List<String> kept = new ArrayList<>(options.all(Opt.NOTIFY));
         for (String url : urls(kept)) {
-            if (!channels.contains(url) && !prompter.agrees(line.host() + " does not have " + Opt.NOTIFY.show(url) + ". Keep it?", true)) {
+            if (!channels.contains(url) && !prompter.agrees(line.host() + " does not have " + Opt.NOTIFY.show(url) + ". Keep it?", false)) {
                 kept.remove(url);
+                prompter.say(Opt.NOTIFY.show(url) + " is removed, as on " + line.host() + ".");
             }
         }
         options.set(Opt.NOTIFY, kept);
@@ -95,6 +105,15 @@ final class SetupGroup {
         return channels.stream().filter(channel -> !channel.matches("(?is)([^=:/]*=)?run:.*")).toList();
     }
 
+    /** The fingerprints of the keys that setup has put aside. */
+    private List<String> formerKeys() throws IOException {
+        String prefix = options.keyFile().getFileName() + ".";
+        try (Stream<Path> files = Files.list(options.keyFile().toAbsolutePath().resolveSibling(""))) {
+            return files.map(each -> String.valueOf(each.getFileName())).filter(name -> name.startsWith(prefix))
+                    .map(name -> name.substring(prefix.length())).filter(end -> end.matches("\\w{8}")).sorted().toList();
+        }
+    }
+
     void showJoinLine() throws IOException {
         if (!options.has(Opt.KEY_FILE)) {
             prompter.say("\nThis group has no key, so there is no line for further hosts: see security.md.");
@@ -102,9 +121,11 @@ final class SetupGroup {
         }
         Map<String, String> shared = new HashMap<>();
         SHARED.stream().filter(options::has).forEach(opt -> shared.put(opt.variable(), options.get(opt, "")));
+        PROXY.stream().filter(options.variables()::containsKey).forEach(name -> shared.put(name, options.variables().get(name)));
+        shared.put(FORMER_KEYS, String.join(",", formerKeys()));
         shared.put(Opt.SEED.variable(), String.join(",", options.all(Opt.SEED)));
         shared.put(Opt.NOTIFY.variable(), urls(options.all(Opt.NOTIFY)).stream().map(url -> url + "\n").collect(Collectors.joining()));
-        prompter.say("\nOn each other host, run 'sudo peer setup --join' and paste this line; again after a change of channels."
+        prompter.say("\nOn each other host, run 'sudo peer setup --join' and paste this line; again after a change of channels or key."
                 + "\nKeep it secret: it holds the key and the channels' passwords.\n");
         prompter.say(new JoinLine(options.peerId(), options.keys(), shared).text());
     }

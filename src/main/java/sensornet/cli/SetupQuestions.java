@@ -8,20 +8,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import sensornet.catalog.Catalog;
 import sensornet.internal.setup.Hardware;
 import sensornet.internal.setup.Hardware.AttachedSensor;
 import sensornet.internal.setup.NtfyTopic;
 import sensornet.internal.setup.Prompter;
+import sensornet.internal.setup.SavedLogbook;
 import sensornet.internal.setup.SensorWish;
 import sensornet.internal.summary.SummarySchedule;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.SensorIds;
+import sensornet.tls.GroupKey;
 
 /** The questions of setup. The answers change the options in memory: nothing is written or contacted here. */
 final class SetupQuestions {
     /** Sources whose readings bring ids of their own, which are known only when the peer runs. */
-    private static final Set<String> STREAMS = Set.of("serial", "follow", "listen", "stdin");
+    static final Set<String> STREAMS = Set.of("serial", "follow", "listen", "stdin");
     /** About 99 bits. */
     private static final int TOPIC_LENGTH = 20;
 
@@ -29,8 +33,10 @@ final class SetupQuestions {
     private final Prompter prompter;
     private final Path sysfs;
     private final List<SensorWish> wishes = new ArrayList<>();
+    private final List<String> replaced = new ArrayList<>();
     private String schedule = "";
     private boolean reviewsSensors;
+    private boolean hasNewKey;
 
     /**
      * What is left for the running peer.
@@ -38,13 +44,19 @@ final class SetupQuestions {
      * @param schedule of a summary, or empty
      * @param reviewsSensors whether to offer the group's sensors for names and limits
      */
-    record Answers(List<SensorWish> wishes, String schedule, boolean reviewsSensors) {
+    record Answers(List<SensorWish> wishes, String schedule, boolean reviewsSensors, boolean hasNewKey) {
     }
 
+    /** @param celsius null unless setup could read it */
+    private record NewSensor(String label, Double celsius) {
+    }
+
+    /** Scripts type the numbers, so new items go to the end. */
     private enum MenuItem {
         ADD_SENSOR("Add a sensor"), LIMITS("Names and limits"), PHONE("Add a phone: show the QR codes, and ring"),
         ADD_CHANNEL("Add a channel"), SUMMARY("Add a daily summary"), NETWORK("Choose the network"), REMOVE_SENSOR("Remove a sensor"),
-        REMOVE_CHANNEL("Remove a channel"), NOTHING("Nothing: show the line for a further host");
+        REMOVE_CHANNEL("Remove a channel"), NOTHING("Nothing: show the line for a further host"),
+        REPLACE_PROBE("Replace a probe"), LOCK_OUT("Somebody leaves: a new key, and new topics");
 
         private final String label;
 
@@ -60,13 +72,18 @@ final class SetupQuestions {
     }
 
     Answers answers() {
-        return new Answers(List.copyOf(wishes), schedule, reviewsSensors && prompter.asks());
+        return new Answers(List.copyOf(wishes), schedule, reviewsSensors && prompter.asks(), hasNewKey);
+    }
+
+    /** The ids of the sensors whose names go to a new one. */
+    List<String> replaced() {
+        return List.copyOf(replaced);
     }
 
     /** @param taken the id of the host that printed the join line, or empty. Fresh Raspberry Pis all have the same host name */
     void hostName(String taken) throws IOException {
         String offered = options.peerId() + (options.peerId().equalsIgnoreCase(taken) ? "-" + SetupGroup.randomWord(3) : "");
-        options.set(Opt.PEER_ID, prompter.<String>ask("A name for this host, different on each", offered, answer -> {
+        options.rename(prompter.<String>ask("A name for this host, different on each", offered, answer -> {
             if (answer.equalsIgnoreCase(taken)) {
                 throw new IllegalArgumentException("the first host is called so: choose another name");
             }
@@ -80,7 +97,7 @@ final class SetupQuestions {
             network();
         }
         for (SensorSpec given : options.sensors()) {
-            wish(given, given.source());
+            wish(given, given.source(), null);
         }
         if (!options.has(Opt.SENSOR)) {
             options.set(Opt.SENSOR, "none");
@@ -104,7 +121,8 @@ final class SetupQuestions {
         List<MenuItem> items = List.of(MenuItem.values());
         prompter.list(options.peerId() + " is set up, in the group " + options.get(Opt.GROUP, Opt.GROUP.byDefault) + ".", items,
                 item -> item.label);
-        MenuItem item = prompter.ask("What do you want to do", Integer.toString(items.size()), answer -> Prompter.pick(answer, items));
+        MenuItem item = prompter.ask("What do you want to do", Integer.toString(MenuItem.NOTHING.ordinal() + 1),
+                answer -> Prompter.pick(answer, items));
         switch (item) {
             case ADD_SENSOR -> addSensors();
             case ADD_CHANNEL -> addChannel();
@@ -112,9 +130,11 @@ final class SetupQuestions {
             case NETWORK -> network();
             case REMOVE_SENSOR -> removeSensors();
             case REMOVE_CHANNEL -> removeChannels();
+            case REPLACE_PROBE -> replaceProbe();
+            case LOCK_OUT -> lockOut();
             default -> reviewsSensors = item == MenuItem.LIMITS;
         }
-        return item == MenuItem.PHONE;
+        return item == MenuItem.PHONE || item == MenuItem.LOCK_OUT;
     }
 
     private void network() throws IOException {
@@ -126,49 +146,107 @@ final class SetupQuestions {
     }
 
     private void addSensors() throws IOException {
-        List<SensorSpec> used = options.sensors();
-        List<AttachedSensor> found = Hardware.sensors(sysfs).stream().filter(sensor -> used.stream().noneMatch(sensor::isReadBy)).toList();
-        prompter.list(found.isEmpty() ? "No new sensor was found. A DS18B20 on a Raspberry Pi needs dtoverlay=w1-gpio: see measure.md."
-                : "Sensors that were found:", found, AttachedSensor::label);
+        List<AttachedSensor> found = unused(options.sensors());
         String likely = found.stream().filter(AttachedSensor::isLikelyWanted).map(sensor -> Integer.toString(found.indexOf(sensor) + 1))
                 .collect(Collectors.joining(","));
-        Map<String, String> labels = prompter.ask("Which to record: " + (found.isEmpty() ? "" : "numbers, or ")
-                + "a source such as exec:COMMAND, or none", likely.isEmpty() ? "none" : likely,
+        Map<String, NewSensor> added = prompter.ask("Which to record: " + (found.isEmpty() ? "" : "numbers, or ")
+                + "a source such as exec:COMMAND or listen:8086, or none", likely.isEmpty() ? "none" : likely,
                 answer -> options.attempt(() -> addSensors(answer, found)));
         for (SensorSpec spec : options.sensors()) {
-            if (labels.containsKey(spec.id())) {
-                wish(spec, labels.get(spec.id()));
+            if (added.containsKey(spec.id())) {
+                wish(spec, added.get(spec.id()).label(), added.get(spec.id()).celsius());
             }
         }
     }
 
-    /** Returns a label for each new id. */
-    private Map<String, String> addSensors(String answer, List<AttachedSensor> found) {
-        if (answer.matches("[\\d,\\s]+")) {
-            Map<String, String> labels = new HashMap<>();
-            Prompter.pickAll(answer, found).forEach(sensor -> labels.put(options.addSensor(sensor.source(), 0), sensor.label()));
-            return labels;
-        }
-        return answer.equals("none") ? Map.of() : Map.of(options.addSensor(answer, options.sensors().size()), Opt.SENSOR.show(answer));
+    /** Shows those that none of these options reads. */
+    private List<AttachedSensor> unused(List<SensorSpec> used) throws IOException {
+        List<AttachedSensor> found = Hardware.sensors(sysfs).stream().filter(sensor -> used.stream().noneMatch(sensor::isReadBy)).toList();
+        prompter.list(found.isEmpty() ? "No new sensor was found. A DS18B20 on a Raspberry Pi needs dtoverlay=w1-gpio: see measure.md."
+                : "Sensors that were found:", found, AttachedSensor::label);
+        return found;
     }
 
-    private void wish(SensorSpec spec, String label) throws IOException {
+    /** Returns them by their ids. */
+    private Map<String, NewSensor> addSensors(String answer, List<AttachedSensor> found) {
+        if (answer.matches("[\\d,\\s]+")) {
+            Map<String, NewSensor> added = new HashMap<>();
+            Prompter.pickAll(answer, found)
+                    .forEach(sensor -> added.put(options.addSensor(sensor.source(), 0), new NewSensor(sensor.label(), sensor.celsius())));
+            return added;
+        }
+        return answer.equals("none") ? Map.of()
+                : Map.of(options.addSensor(answer, options.sensors().size()), new NewSensor(Opt.SENSOR.show(answer), null));
+    }
+
+    private void wish(SensorSpec spec, String label, Double celsius) throws IOException {
         if (STREAMS.contains(spec.source())) {
             reviewsSensors = true;
         } else if (prompter.asks() && !spec.source().equals("none")) {
-            wishes.add(SensorWish.ask(prompter, spec.id(), label, wishes.stream().map(SensorWish::name).toList()));
+            wishes.add(SensorWish.ask(prompter, spec.id(), label, wishes.stream().map(SensorWish::name).toList(), celsius));
         }
     }
 
-    private void removeSensors() throws IOException {
+    private List<SensorSpec> listSensors(Catalog names) {
         List<SensorSpec> sensors = options.sensors();
         prompter.list("Sensors of this host:", sensors,
-                spec -> spec.id() + " (" + Opt.SENSOR.show(spec.source() + " " + spec.argument()).strip() + ")");
+                spec -> names.name(spec.id()) + " (" + Opt.SENSOR.show(spec.source() + " " + spec.argument()).strip() + ")");
+        return sensors;
+    }
+
+    private void removeSensors() throws IOException {
+        List<SensorSpec> sensors = listSensors(new SavedLogbook(options.peerDir()).names());
         List<SensorSpec> gone = prompter.ask("Which to remove (Enter for none)", "", answer -> Prompter.pickAll(answer, sensors));
         if (!gone.isEmpty()) {
             options.removeSensors(gone);
-            prompter.say("The readings stay. A rule on such a sensor rings for its silence: see 'peer alarm list' and 'alarm remove'.");
+            prompter.say("The readings stay. If a new probe takes its place, choose 'Replace a probe' instead, which keeps the rules.");
         }
+    }
+
+    /** The new probe gets an id of its own, so that the old calibration stays behind, and the old name, so that the rules go on. */
+    private void replaceProbe() throws IOException {
+        Catalog names = new SavedLogbook(options.peerDir()).names();
+        List<SensorSpec> sensors = listSensors(names);
+        SensorSpec old = prompter.ask("Which one is replaced", "", answer -> Prompter.pick(answer, sensors));
+        List<AttachedSensor> found = unused(sensors);
+        String id = prompter.ask("Which one takes its place: a number, a source, or none", found.size() == 1 ? "1" : "none",
+                answer -> options.attempt(() -> {
+                    List<String> added = List.copyOf(addSensors(answer, found).keySet());
+                    if (added.size() > 1 || sensors.stream().anyMatch(spec -> added.contains(spec.id()))) {
+                        throw new IllegalArgumentException("choose one sensor that is not in use");
+                    }
+                    return added.isEmpty() ? "" : added.get(0);
+                }));
+        if (!id.isEmpty()) {
+            options.removeSensors(options.sensors().stream().filter(spec -> spec.id().equals(old.id())).toList());
+            replaced.add(old.id());
+            wishes.add(new SensorWish(id, names.name(old.id()), "", true, true));
+        }
+    }
+
+    /** Who has a link can change things, and who knows a topic can read and acknowledge alarms. */
+    private void lockOut() throws IOException {
+        if (!options.has(Opt.KEY_FILE)) {
+            throw new IllegalArgumentException("this group has no key that setup could change: see security.md");
+        }
+        if (options.has(Opt.NOTIFY)) {
+            removeChannels();
+        }
+        List<String> channels = new ArrayList<>();
+        for (String channel : options.all(Opt.NOTIFY)) {
+            String renewed = channel;
+            for (NtfyTopic topic : NtfyTopic.in(channel)) {
+                if (prompter.agrees("Replace the topic " + topic.name() + "? All its phones must then subscribe anew.", true)) {
+                    renewed = renewed.replaceFirst("(?s)^([^?]*/|.*[?&]to=|.*,)" + Pattern.quote(topic.name()) + "(?=[/?&,]|$)",
+                            "$1" + newTopic());
+                }
+            }
+            channels.add(renewed);
+        }
+        options.set(Opt.NOTIFY, channels);
+        options.useKeys(List.of(GroupKey.random()));
+        hasNewKey = true;
+        prompter.say("With the new key, all links to the page stop working. Passwords of mail and chat channels stay as they are.");
     }
 
     private void removeChannels() throws IOException {

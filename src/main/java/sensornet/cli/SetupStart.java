@@ -18,15 +18,19 @@ import sensornet.internal.api.PeerClient;
 import sensornet.internal.api.SensorStatus;
 import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.findings.MemberFindings;
+import sensornet.internal.message.Errand;
 import sensornet.internal.setup.EnvFile;
 import sensornet.internal.setup.KnownProbes;
 import sensornet.internal.setup.NtfyTopic;
 import sensornet.internal.setup.Prompter;
 import sensornet.internal.setup.QrPicture;
 import sensornet.internal.setup.RunningPeer;
+import sensornet.internal.setup.SavedLogbook;
 import sensornet.internal.setup.SensorWish;
 import sensornet.internal.setup.SystemService;
 import sensornet.internal.setup.UnusedOptions;
+import sensornet.notify.NotifySettings;
+import sensornet.notify.delivery.ChannelSpec;
 import sensornet.sensor.SilentSensor;
 import sensornet.store.DataDirectory;
 
@@ -78,7 +82,8 @@ final class SetupStart {
         String unit = new SystemService(options.peerId()).unit();
         prompter.say("\nStart or restart the peer yourself:\n  " + (options.path().startsWith(SystemService.CONFIG)
                 ? "sudo systemctl enable " + unit + " && sudo systemctl restart " + unit
-                : "set -a; . " + EnvFile.quote(options.path().toString()) + "; set +a; peer &"));
+                : "set -a; " + options.paths().stream().map(path -> ". " + EnvFile.quote(path.toString()) + "; ")
+                        .collect(Collectors.joining()) + "set +a; peer &\nWithout the package, write 'java -jar peer.jar' for 'peer'."));
         for (SensorWish wish : answers.wishes()) {
             if (joins && unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
                 prompter.say("If 'peer logbook --kind probe' then shows another id for " + unsettled.get(wish.id()) + ", write that for "
@@ -100,20 +105,20 @@ final class SetupStart {
                 + command.stream().map(EnvFile::quote).collect(Collectors.joining(" ")));
     }
 
-    /** A peer that runs with these options already is left alone. */
-    void start(HostOptions before, boolean hasChanged, SetupQuestions.Answers answers, boolean joins) throws IOException {
+    /** Returns false if no service reads these options. A peer that runs with them already is left alone. */
+    boolean start(HostOptions before, boolean hasChanged, SetupQuestions.Answers answers, boolean joins) throws IOException {
         if (!hasChanged && DataDirectory.isInUse(options.peerDir())) {
-            return;
+            return true;
         }
         SystemService service = new SystemService(options.peerId());
+        if (!service.reads(options.path())) {
+            return false;
+        }
+        boolean hasRun = PeerDirectories.isOfPeer(before.peerDir()) && (before.has(Opt.BIND) || before.has(Opt.SENSOR));
+        boolean isRenamed = !before.peerId().equals(options.peerId()) && PeerDirectories.isOfPeer(before.peerDir());
         try {
-            if (!service.reads(options.path())) {
-                throw new IOException("the options are saved, but no service of systemd reads " + options.path()
-                        + ": install the package, or start the peer as shown above");
-            }
-            if (!before.peerId().equals(options.peerId()) && PeerDirectories.isOfPeer(before.peerDir())) {
+            if (isRenamed) {
                 new SystemService(before.peerId()).disable(); // it would hold the ports and the sensors
-                prompter.say("The group will miss " + before.peerId() + " until you run: sudo peer retire " + before.peerId());
             }
             prompter.say("Starting " + service.unit() + ". That takes a while on a small host.");
             service.restart();
@@ -122,9 +127,82 @@ final class SetupStart {
                 throw new IOException("the peer is started, but is in no group: see sudo peer doctor, and journalctl -u " + service.unit());
             }
         } catch (IOException e) {
-            explain(answers, false, joins);
-            throw e;
+            if (hasRun && hasChanged) {
+                throw goBack(before, isRenamed, e);
+            }
+            explain(answers, !joins, joins);
+            throw new IOException("the options are saved, but " + e.getMessage(), e);
         }
+        if (isRenamed) {
+            prompter.say("The group will miss " + before.peerId() + " until you run: sudo peer retire " + before.peerId());
+        }
+        return true;
+    }
+
+    /** A host that measured must not be left stopped. Returns what to tell. */
+    private IOException goBack(HostOptions before, boolean isRenamed, IOException failure) throws IOException {
+        options.restore();
+        String result = "the old options are back, and the peer runs with them";
+        try {
+            if (isRenamed) {
+                new SystemService(options.peerId()).disable();
+            }
+            new SystemService(before.peerId()).restart();
+        } catch (IOException e) {
+            result = "the old options are back, but the peer does not start with them either, so this host measures nothing";
+        }
+        return new IOException(result + ". With the new ones, " + failure.getMessage(), failure);
+    }
+
+    /**
+     * Takes the message of {@code dark=} back from the topics that this host has lost, since no peer can without the URL. While
+     * another host has such a channel, the message is still true.
+     */
+    void unschedule(HostOptions before) {
+        List<String> kept = config.notifySettings().destinations().stream().map(each -> each.sender().traits().target()).toList();
+        SavedLogbook logbook = new SavedLogbook(before.peerDir());
+        for (String channel : before.all(Opt.NOTIFY)) {
+            try {
+                for (NotifySettings.Destination old : NotifySettings.parse(List.of(channel), null, NEWS_LIMIT, Durations::parse)
+                        .destinations()) {
+                    String target = old.sender().traits().target();
+                    if (!kept.contains(target) && !logbook.scheduledOn(target).isEmpty() && !isOnOtherHosts(List.of(old.spec().id()), true)
+                            && !logbook.scheduledOn(target).stream()
+                                    .allMatch(message -> old.sender().perform(new Errand.Unschedule(message), null).isSent())) {
+                        prompter.say("Warning: " + Opt.NOTIFY.show(channel) + " was not reached, and will get one false 'dark'.");
+                    }
+                }
+            } catch (IllegalArgumentException e) {
+                // No peer has run with that channel.
+            }
+        }
+    }
+
+    /**
+     * Whether other running hosts have each of these channels.
+     *
+     * @param isRemoved a name that this host still has stands for another destination now, and so tells nothing
+     */
+    private boolean isOnOtherHosts(List<String> ids, boolean isRemoved) {
+        try {
+            List<String> others = peer().status().view().ids().stream().filter(id -> !id.equals(options.peerId())).toList();
+            return peer().alarms().channels().stream().filter(channel -> channel.hosts().stream().anyMatch(others::contains))
+                    .map(AlarmStatus.Channel::name).filter(id -> !isRemoved || !channelIds().contains(id)).toList().containsAll(ids);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private List<String> channelIds() {
+        return config.notifySettings().specs().stream().map(ChannelSpec::id).toList();
+    }
+
+    /** A test rings every phone. So of the hosts that get the same new channel, only the first sends one. */
+    boolean isNewToGroup(HostOptions before, boolean joins) {
+        List<String> added = options.all(Opt.NOTIFY).stream().filter(channel -> !before.all(Opt.NOTIFY).contains(channel)).toList();
+        List<String> ids = NotifySettings.parse(added, null, NEWS_LIMIT, Durations::parse).specs().stream().map(ChannelSpec::id).toList();
+        boolean isCorrected = before.all(Opt.NOTIFY).stream().anyMatch(channel -> !options.all(Opt.NOTIFY).contains(channel));
+        return !added.isEmpty() && !joins && (isCorrected || !isOnOtherHosts(ids, false));
     }
 
     /** Returns whether all went well. */
@@ -154,11 +232,13 @@ final class SetupStart {
         if (rings && !joins) {
             prompter.say("\nThe page, for a phone on this network. With this link it can also change things; 'peer link' only looks.");
             hasFailed |= !run(List.of("link", "--change"));
-            if (showTopics()) {
+            if (showTopics() && !answers.hasNewKey()) {
                 prompter.ask("Press Enter when the phone has subscribed, and it will ring", "", answer -> answer);
             }
         }
-        if (rings && options.has(Opt.NOTIFY)) {
+        if (answers.hasNewKey()) { // a test would fail for the old channels of the hosts that cannot be reached now
+            prompter.say("\nWhen all hosts have the new join line and the phones have subscribed, make them ring: sudo peer alarm test");
+        } else if (rings && options.has(Opt.NOTIFY)) {
             await(NEWS_LIMIT, () -> UnusedOptions.channelsNotInUse(config, config.peerId(), peer().alarms()).isEmpty());
             hasFailed |= !run(List.of("alarm", "test"));
         }
@@ -173,7 +253,7 @@ final class SetupStart {
         List<SensorStatus> sensors = peer().sensors().stream().filter(sensor -> !sensor.hidden()).toList();
         prompter.list("Sensors of the group so far (run setup again for later ones):", sensors, SetupStart::label);
         for (SensorStatus sensor : prompter.ask("Which get a name or limits (Enter for none)", "", n -> Prompter.pickAll(n, sensors))) {
-            grant(SensorWish.ask(prompter, sensor.ids().get(0), label(sensor), List.of()));
+            grant(SensorWish.ask(prompter, sensor.ids().get(0), label(sensor), List.of(), sensor.temperature()));
         }
     }
 
@@ -215,10 +295,11 @@ final class SetupStart {
         SensorStatus own = sensors.stream().filter(sensor -> sensor.ids().contains(id)).findFirst().orElseThrow();
         List<String> taken = sensors.stream().filter(sensor -> !sensor.equals(own)).map(SensorStatus::name).toList();
         List<AlarmStatus.LimitRule> before = peer().alarms().limits();
-        SensorWish wish = first;
-        while (taken.contains(wish.name()) && !prompter.agrees("The group has a " + wish.name() + ". Does " + id + " replace it?", false)
+        SensorWish wish = first.checked(prompter, own.temperature());
+        while (taken.contains(wish.name()) && !wish.replaces()
+                && !prompter.agrees("The group has a " + wish.name() + ". Does " + id + " replace it?", false)
                 || !wish.commands().stream().allMatch(this::run)) {
-            wish = SensorWish.ask(prompter, id, label(own), List.of());
+            wish = SensorWish.ask(prompter, id, label(own), List.of(), own.temperature());
         }
         boolean hasNewLimits = peer().alarms().limits().size() > before.size();
         for (AlarmStatus.LimitRule old : before) {

@@ -13,15 +13,27 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.internal.setup.JoinLine;
+import sensornet.logbook.Edit;
+import sensornet.logbook.EventId;
+import sensornet.logbook.EventText;
+import sensornet.logbook.LogbookEvent;
 import sensornet.sensor.SensorSpec;
+import sensornet.store.RealDisk;
+import sensornet.store.logbook.LogbookFile;
 import sensornet.tls.GroupKey;
 import sensornet.tls.SecretFiles;
 
@@ -34,7 +46,11 @@ class SetupCommandTest {
     Path dir;
 
     private String setup(String host, String input, String... options) throws UsageException, IOException {
-        List<String> args = new ArrayList<>(List.of("--no-start", "--config-dir", dir.resolve(host).toString()));
+        return run(host, input, Stream.concat(Stream.of("--no-start"), Stream.of(options)).toArray(String[]::new));
+    }
+
+    private String run(String host, String input, String... options) throws UsageException, IOException {
+        List<String> args = new ArrayList<>(List.of("--config-dir", dir.resolve(host).toString()));
         args.addAll(List.of(options));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
@@ -142,7 +158,7 @@ class SetupCommandTest {
         attach(1, "w1_slave_temp", "28-00000000000b", 5_000);
         assertFalse(setup("a", "1\n\n\n\n").contains("28-00000000000a"), "it is in use");
         write("a/journal", "");
-        setup("a", "", "--peer-id", "b");
+        setup("a", "yes\n", "--peer-id", "b");
         assertEquals(List.of("a", "a-2"), options("a").sensors().stream().map(SensorSpec::id).toList());
         setup("a", "", "--peer-id", "a");
         setup("a", "7\n1\n");
@@ -176,6 +192,112 @@ class SetupCommandTest {
         write("a/peer.env", env + "PEER_KEY_FILE=" + dir.resolve("a/group.key"));
         assertTrue(assertThrows(IOException.class, () -> setup("a", "", "--yes")).getMessage().contains("is missing"));
         assertFalse(Files.exists(dir.resolve("a/group.key")));
+    }
+
+    /** The only host of a lab, with a watched probe and a reading of each of the last 1,000 days. */
+    private void runningLab() throws Exception {
+        attach(0, "w1_slave_temp", "28-00000000000a", -20_000);
+        setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.resolve("data").toString(), "--notify", "anna=" + NTFY,
+                "--notify", NTFY + "2");
+        write("data/a/journal", "");
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(3_600);
+        write("data/a/a.csv", "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa\n" + IntStream.rangeClosed(1, 1_000)
+                .mapToObj(n -> n + "," + now.minus(1_001 - n, ChronoUnit.DAYS) + ",a,-20.0,,\n").collect(Collectors.joining()));
+        logbook(Edit.put("name", "a", Map.of("name", "Freezer 1")), Edit.put("rule", "Freezer* above -15 for 20m to anna", Map.of()));
+    }
+
+    private void logbook(Edit... edits) throws IOException {
+        try (LogbookFile file = new LogbookFile(new RealDisk(dir.resolve("data/a")))) {
+            file.append(IntStream.range(0, edits.length).mapToObj(i -> EventText.encode(
+                    new LogbookEvent(new EventId(i + 1, 1), i + 1, 0, "a", "", List.of(), edits[i]))).toList());
+        }
+    }
+
+    @Test
+    void whatAChangeWouldDeleteOrLeaveUnwatchedIsToldAndNeedsMoreThanYes() throws Exception {
+        runningLab();
+        String before = read("a/peer.env");
+        Map<String, String> told = Map.of("--keep-for=12m", "beginning with 1000 ", "--keep-for=100d", "beginning with 900 ",
+                "--peer-id=b", "stay behind", "--data-dir=" + dir.resolve("other"), "stay behind", "--keep-data=false", "its rules",
+                "--sensor=none", "Freezer 1 (hwmon) is no longer", "--sensor=a=mock", "no longer measured", "--quorum=2", "nothing is",
+                "--sensor-interval=15h", "only every");
+        for (Map.Entry<String, String> each : told.entrySet()) {
+            String refusal = assertThrows(UsageException.class, () -> setup("a", "", "--yes", each.getKey())).getMessage();
+            assertTrue(refusal.contains(each.getValue()), refusal);
+            assertThrows(UsageException.class, () -> setup("a", "\n", each.getKey()));
+        }
+        for (String answers : List.of("7\n1\n\n", "8\n1\n\n", "8\n1,2\n\n")) {
+            assertThrows(UsageException.class, () -> setup("a", answers));
+        }
+        String line = setup("b", "", "--yes", "--key-file", dir.resolve("a/group.key").toString(), "--keep-for", "30d");
+        assertTrue(assertThrows(UsageException.class, () -> setup("a", line, "--yes", "--join")).getMessage().contains("--keep-for"));
+        assertEquals(before, read("a/peer.env"));
+
+        setup("a", "", "--yes", "--keep-for", "2000d", "--sensor", "mock", "--fsync");
+        setup("a", "yes\n", "--keep-for", "200d");
+        setup("a", "", "--yes", "--force", "--keep-for", "100d");
+        assertEquals(List.of("100d"), options("a").all(Opt.KEEP_FOR));
+    }
+
+    @Test
+    void aLimitThatCanHardlyRingIsAskedAgain() throws Exception {
+        attach(0, "w1_slave_temp", "28-00000000000a", -20_000);
+        String out = setup("a", "a\n127.0.0.1\n\n\nabove 15\n\n\nabove -15\n\nno\n\n");
+        assertTrue(out.contains("can hardly ring") && out.contains("peer alarm add 'a above -15 for 20m'"), out);
+        assertTrue(setup("b", "b\n127.0.0.1\n\n\nabove 15\n\nyes\nno\n\n").contains("peer alarm add 'b above 15 for 20m'"));
+    }
+
+    @Test
+    void aListenerGetsATokenThatTheServiceFinds() throws Exception {
+        write("sys/class/net/lab0/carrier", "1");
+        setup("a", "", "--yes", "--peer-id", "a", "--bind", "lab0");
+        assertTrue(setup("a", "1\nlisten:x\nlisten:8086\n").contains(dir.resolve("a/device-token") + ":"));
+        assertEquals(List.of("a:token-file=" + dir.resolve("a/device-token")), options("a").all(Opt.SENSOR_OPTION));
+        assertFalse(SecretFiles.isOpenToOthers(dir.resolve("a/device-token")));
+        write("mine", "a-token-of-the-owner\n");
+        setup("a", "", "--sensor-option", "a:token-file=" + Path.of("").toAbsolutePath().relativize(dir.resolve("mine")));
+        assertEquals(List.of("a:token-file=" + dir.resolve("mine")), options("a").all(Opt.SENSOR_OPTION));
+    }
+
+    @Test
+    void withoutAServiceItShowsTheTopicAndSucceeds() throws Exception {
+        String out = run("a", "", "--yes", "--notify", NTFY);
+        assertTrue(out.contains("to the topic\n  lab\n") && out.contains(JoinLine.PREFIX), out);
+    }
+
+    @Test
+    void aVariableIsChangedInTheFileThatWins() throws Exception {
+        setup("a", "", "--yes", "--peer-id", "a", "--sensor", "mock");
+        String shared = read("a/peer.env");
+        write("a/a.env", "PEER_SENSOR=stdin\nhttps_proxy=http://127.0.0.1:2\n");
+        String line = setup("a", "", "--sensor", "exec:true");
+        assertEquals(shared, read("a/peer.env"));
+        assertTrue(read("a/a.env").startsWith("PEER_SENSOR=stdin,exec:true\n"));
+        assertTrue(run("a", "", "--print-config").matches("(?s).*exec:true +\\S+a\\.env\n.*"));
+        setup("b", line, "--yes", "--join");
+        assertTrue(read("b/peer.env").contains("https_proxy=http://127.0.0.1:2\n"));
+        setup("a", "", "--peer-id", "c");
+        assertEquals(read("a/a.env"), read("a/c.env"));
+    }
+
+    @Test
+    void aNewProbeTakesTheNameOfTheOldOneInOneRun() throws Exception {
+        runningLab();
+        attach(1, "w1_slave_temp", "28-00000000000b", -19_000);
+        assertTrue(run("a", "", "--print-config").matches("(?s).*\nFreezer 1 +a +a +hwmon:28-00000000000a\n"));
+        String out = setup("a", "10\n1\n\n");
+        assertTrue(out.contains("peer name a-2 'Freezer 1'") && !out.contains("Warning") && !out.contains("remove"), out);
+        assertEquals(List.of("a-2=hwmon:28-00000000000b"), options("a").all(Opt.SENSOR));
+    }
+
+    @Test
+    void whenSomebodyLeavesTheJoinLineTakesKeyAndChannelsAway() throws Exception {
+        setup("b", setup("a", "", "--yes", "--notify", "anna=" + NTFY, "--notify", NTFY + "2?reply=yes"), "--yes", "--join");
+        String key = read("a/group.key");
+        setup("b", setup("a", "11\n1\n\n"), "--yes", "--join");
+        assertNotEquals(key, read("b/group.key"));
+        assertEquals(read("a/group.key"), read("b/group.key"));
+        assertTrue(String.join(" ", options("b").all(Opt.NOTIFY)).matches("ntfy://127.0.0.1:1/sensornet-\\w{20}\\?reply=yes&priority=5"));
     }
 
     @Test

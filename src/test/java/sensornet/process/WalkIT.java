@@ -1,6 +1,7 @@
 package sensornet.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.tls.GroupKey;
 
 /**
  * The walk of {@code docs/install.md}: its {@code peer} commands as they stand there, and the package's {@code peer.env}. Three
@@ -24,6 +26,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class WalkIT {
     private static final int COMPUTER = 4;
     private static final String NTFY = Lan.address(COMPUTER) + ":8090";
+
+    private static final String THERMOMETER = "exec:echo '{\"temperature\": -20, \"humidity\": 40}'";
+    private static final String SYSTEMCTL = """
+            #!/bin/sh
+            echo "$*" >>calls
+            echo "$PWD/peer.env"
+            [ "$1" = restart ] || exit 0
+            for i in $(seq 600); do [ -e restarting ] || break; sleep 0.1; done
+            ! grep -qx PEER_PORT=1 peer.env
+            """;
 
     @RegisterExtension
     final Peers peers = new Peers();
@@ -38,6 +50,12 @@ class WalkIT {
     private String job(Lan lan, String command) throws IOException {
         assertTrue(Files.readString(Path.of("docs", "what-to-do.md")).contains("\nsudo peer " + command + "\n"), command);
         return Commands.output(peer(lan, 1, "set -a; . ./peer.env;", command));
+    }
+
+    /** Fails unless a recipe has that text. */
+    private static String recipe(String text) throws IOException {
+        assertTrue(Files.readString(Path.of("docs", "what-to-do.md")).contains(text), text);
+        return text;
     }
 
     @Test
@@ -77,6 +95,11 @@ class WalkIT {
                 Commands.run(peer(lan, 1, "set -a; . ./peer.env;", documented("report --output report.html")));
                 String report = Files.readString(etc(1).resolve("report.html"));
                 assertTrue(report.contains("Freezer 2") && report.contains("Freezer 3") && report.contains("-21.5"), report);
+
+                replaceTheDeadHost(lan, hosts, doomed + 1);
+                replaceAProbeAfterAChangeThatDoesNotStart(lan, hosts);
+                aColleagueLeaves(lan, hosts, topic);
+                allHostsAreLostAndASuccessorTakesOver(lan, hosts);
             } finally {
                 ntfy.destroyForcibly();
             }
@@ -87,7 +110,7 @@ class WalkIT {
         install(1);
         try (TerminalSession setup = terminal(lan, 1, documented("setup"))) {
             setup.answer("A name for this host", "lab1").answer("[" + Lan.INTERFACE + "]", "")
-                    .answer("Which to record", "exec:echo '{\"temperature\": -20, \"humidity\": 40}'")
+                    .answer("Which to record", THERMOMETER)
                     .answer("Its name", "Freezer 1").answer("Alarm when", "warm").answer("Alarm when", "above -15").answer("how long", "")
                     .answer("through ntfy.sh?", "no").answer("own ntfy server", "http://" + NTFY).answer("Buttons", "")
                     .answer("45 minutes", "").answer("each morning", "").answer("what time", "").await("Starting sensornet-peer@lab1");
@@ -108,7 +131,8 @@ class WalkIT {
             String then = YearMonth.now(ZoneOffset.UTC).minusMonths(1).atDay(15) + "T12:00:00Z";
             peer.feed(List.of("{\"timestamp\":\"" + then + "\",\"temperature\":-21.5}", "{\"temperature\":-20}"));
             setup.await("when its sensors have sent");
-            Await.until("it has recorded", () -> Files.exists(etc(host).resolve("data/lab" + host + "/lab" + host + ".csv")));
+            String sensors = "/sensors?token=" + GroupKey.read(etc(host).resolve("group.key")).get(0).viewToken();
+            Await.until("it lists its sensor", () -> lan.get(host, Lan.address(host) + ":8080", sensors).contains("\"lab" + host + '"'));
             setup.answer("", "").answer("Which get a name", Integer.toString(host)).answer("Its name", "Freezer " + host)
                     .answer("Alarm when", "above -15 for 20m").awaitExit(0);
             return peer;
@@ -181,6 +205,104 @@ class WalkIT {
         });
     }
 
+    /** As systemd would, when setup asks for it. */
+    private void restart(Lan lan, List<PeerProcess> hosts, int host, TerminalSession setup) throws IOException {
+        setup.await("Starting");
+        PeerProcess old = hosts.get(host - 1);
+        if (old.isAlive()) {
+            old.terminate();
+            old.exitCode();
+        }
+        hosts.set(host - 1, startHost(lan, host));
+        Files.delete(etc(host).resolve("restarting"));
+    }
+
+    /** From now on, that host's systemctl waits for {@link #restart}. */
+    private TerminalSession change(Lan lan, int host, String command) throws IOException {
+        Files.writeString(etc(host).resolve("restarting"), "");
+        recipe("\nsudo peer " + command + "\n");
+        return terminal(lan, host, command);
+    }
+
+    private void wipe(int host) throws IOException {
+        Files.move(etc(host), Files.createTempDirectory(peers.dir(), "lost").resolve("card"));
+        install(host);
+    }
+
+    private void replaceTheDeadHost(Lan lan, List<PeerProcess> hosts, int host) throws IOException {
+        String line;
+        try (TerminalSession living = terminal(lan, host % hosts.size() + 1, "setup")) {
+            living.answer("want to do", "").awaitExit(0);
+            line = first("sensornet-join:\\S+", living.screen());
+        }
+        wipe(host);
+        try (TerminalSession setup = change(lan, host, "setup --join")) {
+            setup.answer("Paste", line).answer("A name for this host", "lab" + host).answer("Which one", "")
+                    .answer("Which to record", THERMOMETER).answer("Its name", "").answer("Alarm when", "");
+            restart(lan, hosts, host, setup);
+            setup.await("lab1, lab2, lab3").awaitExit(0);
+        }
+    }
+
+    private void replaceAProbeAfterAChangeThatDoesNotStart(Lan lan, List<PeerProcess> hosts) throws IOException {
+        String before = Files.readString(etc(1).resolve("peer.env"));
+        try (TerminalSession setup = terminal(lan, 1, "setup --port 1")) {
+            setup.await("the old options are back, and the peer runs").awaitExit(1);
+        }
+        assertEquals(before, Files.readString(etc(1).resolve("peer.env")));
+        try (TerminalSession setup = change(lan, 1, "setup")) {
+            setup.await("10  " + recipe("Replace a probe")).answer("want to do", "10").await("Freezer 1").answer("is replaced", "1")
+                    .answer("takes its place", THERMOMETER.replace("-20", "-21"));
+            restart(lan, hosts, 1, setup);
+            setup.await("lab1-2 is now called Freezer 1").awaitExit(0);
+        }
+    }
+
+    private void aColleagueLeaves(Lan lan, List<PeerProcess> hosts, String topic) throws IOException {
+        String waiting = "/" + topic + "/json?poll=1&scheduled=1";
+        assertTrue(lan.get(COMPUTER, NTFY, waiting).contains("The site is dark"));
+        String screen;
+        try (TerminalSession setup = change(lan, 1, "setup")) {
+            setup.await("11  " + recipe("Somebody leaves")).answer("want to do", "11").answer("Which to remove", "")
+                    .answer("Replace the topic", "").await("miss each other").answer("all the same?", "yes");
+            restart(lan, hosts, 1, setup);
+            setup.awaitExit(0);
+            screen = setup.screen();
+        }
+        for (int host = 2; host <= hosts.size(); host++) {
+            try (TerminalSession setup = change(lan, host, "setup --join")) {
+                setup.answer("Paste", first("sensornet-join:\\S+", screen)).answer("Keep it?", "");
+                restart(lan, hosts, host, setup);
+                setup.awaitExit(0);
+            }
+        }
+        assertFalse(lan.get(COMPUTER, NTFY, waiting).contains("The site is dark"));
+        Commands.run(peer(lan, 1, "set -a; . ./peer.env;", recipe("alarm test")));
+        String rung = phone(lan, first("sensornet-\\w{20}", screen.replace(topic, "")));
+        assertEquals(1, rung.lines().filter(message -> message.contains("This is a test")).count(), rung);
+    }
+
+    /** The host's directory stands for both of the package's. */
+    private void allHostsAreLostAndASuccessorTakesOver(Lan lan, List<PeerProcess> hosts) throws IOException {
+        String file = "/mnt/backup/sensornet.tgz";
+        String backup = peers.dir().toAbsolutePath().resolve("backup.tgz").toString();
+        Commands.run("sh", "-c", recipe("tar -czf " + file + " -C / etc/sensornet var/lib/sensornet").replace(file, backup)
+                .replace("/ etc/sensornet var/lib/sensornet", etc(1) + " .") + "; [ $? -le 1 ]");
+        PeerProcess.kill9(hosts);
+        hosts.forEach(PeerProcess::exitCode);
+        wipe(1);
+        Commands.run("sh", "-c", recipe("tar -xzf " + file + " -C /").replace(file, backup).replace("-C /", "-C " + etc(1)));
+        try (TerminalSession setup = change(lan, 1, "setup --yes")) {
+            restart(lan, hosts, 1, setup);
+            setup.await("sensornet-join:").awaitExit(0);
+        }
+        try (TerminalSession successor = terminal(lan, 1, "setup " + recipe("--print-config"))) {
+            successor.await("ntfy://" + NTFY).awaitExit(0);
+            first("Freezer 1 +lab1-2 +lab1 +exec:", successor.screen());
+        }
+        assertTrue(Commands.output(peer(lan, 1, "set -a; . ./peer.env;", recipe("alarm list"))).contains("lab1 above -15"));
+    }
+
     private static String first(String pattern, String text) {
         return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow(() -> new AssertionError(text)).group();
     }
@@ -199,12 +321,12 @@ class WalkIT {
         return peers.dir().toAbsolutePath().resolve("host" + host);
     }
 
-    /** The package's options, and a systemctl that only notes what it is told. */
+    /** The package's options, and a systemctl that notes what it is told, and for which no peer starts on port 1. */
     private void install(int host) throws IOException {
         Path etc = Files.createDirectories(etc(host));
         Files.writeString(etc.resolve("peer.env"), Files.readString(Path.of("src", "deb", "peer.env")).replace("/etc/sensornet", "" + etc)
                 + "PEER_DATA_DIR=" + etc.resolve("data") + "\n");
-        Path systemctl = Files.writeString(etc.resolve("systemctl"), "#!/bin/sh\necho \"$*\" >>calls\necho '" + etc + "/peer.env'\n");
+        Path systemctl = Files.writeString(etc.resolve("systemctl"), SYSTEMCTL);
         assertTrue(systemctl.toFile().setExecutable(true));
     }
 

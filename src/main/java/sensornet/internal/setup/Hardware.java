@@ -48,6 +48,11 @@ public final class Hardware {
                     || found.option().replaceFirst("@\\d+$", "").equals(spec.source() + ":" + selector));
         }
 
+        /** Null if it has no temperature. */
+        public Double celsius() {
+            return found.temperature().matches("-?\\d+(\\.\\d+)?") ? Double.valueOf(found.temperature()) : null;
+        }
+
         public String label() {
             List<String> values = new ArrayList<>(List.of(found.temperature() + " °C", found.humidity() + " %", found.pressure() + " hPa"));
             found.further().forEach((name, value) -> values.add(name + " " + value));

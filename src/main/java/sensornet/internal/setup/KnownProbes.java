@@ -1,18 +1,12 @@
 package sensornet.internal.setup;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
 import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.choice.ProbeIds;
-import sensornet.logbook.LogbookEvent;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.SettledIds;
 import sensornet.store.DataDirectory;
-import sensornet.store.logbook.LogbookScan;
 
 /**
  * The ids of probes as a data directory has them, so that setup needs no peer. A new card has none: there the peer finds them out.
@@ -21,18 +15,7 @@ import sensornet.store.logbook.LogbookScan;
  */
 public record KnownProbes(ProbeIds group, SettledIds own) {
     public static KnownProbes in(Path directory) {
-        Map<String, LogbookEvent> newest = new HashMap<>();
-        try {
-            LogbookScan.of(directory, event -> {
-                if (event.kind().equals(ProbeClaim.KIND)) {
-                    newest.merge(event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
-                }
-                return true;
-            });
-        } catch (IOException e) {
-            // As with a new card. The peer will say what is wrong with the file.
-        }
-        return new KnownProbes(new ProbeIds(newest.values()), new SettledIds(directory.resolve(DataDirectory.SENSOR_IDS)));
+        return new KnownProbes(new SavedLogbook(directory).probes(), new SettledIds(directory.resolve(DataDirectory.SENSOR_IDS)));
     }
 
     /** Whether the option selects a probe by its serial number, which is its argument then. */

@@ -40,7 +40,7 @@ public record SystemService(String peerId) {
     private void control(String verb) throws IOException {
         ToolOutput output = ToolOutput.of(START, "systemctl", verb, unit());
         if (!output.succeeded()) {
-            throw new IOException("the options are saved, but systemctl " + verb + " " + unit() + " failed ("
+            throw new IOException("systemctl " + verb + " " + unit() + " failed ("
                     + output.text().lines().findFirst().orElse("no reason given") + "): see sudo peer doctor, and journalctl -u " + unit());
         }
     }

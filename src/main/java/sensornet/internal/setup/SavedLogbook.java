@@ -1,0 +1,83 @@
+package sensornet.internal.setup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import sensornet.alarm.Rule;
+import sensornet.alarm.RuleException;
+import sensornet.alarm.RuleParser;
+import sensornet.catalog.Catalog;
+import sensornet.internal.choice.ProbeClaim;
+import sensornet.internal.choice.ProbeIds;
+import sensornet.internal.message.ServiceAnswer;
+import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookEvent;
+import sensornet.store.logbook.LogbookScan;
+
+/** What the group has decided, as a data directory has it, so that setup needs no peer. A new card has nothing. */
+public final class SavedLogbook {
+    private static final String NAME = "name";
+    private static final String RULE = "rule";
+    private static final String DARK = "notify.dark";
+    private static final Set<String> KINDS = Set.of(NAME, RULE, DARK, ProbeClaim.KIND);
+
+    private final Map<String, LogbookEvent> newest = new TreeMap<>();
+
+    public SavedLogbook(Path directory) {
+        try {
+            LogbookScan.of(directory, event -> {
+                if (KINDS.contains(event.kind()) && event.action() != Edit.Action.LOG) {
+                    newest.merge(event.kind() + " " + event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
+                }
+                return true;
+            });
+        } catch (IOException e) {
+            // As with a new card. The peer will say what is wrong with the file.
+        }
+    }
+
+    private List<LogbookEvent> all(String kind) {
+        return newest.values().stream().filter(event -> event.kind().equals(kind) && event.action() == Edit.Action.PUT).toList();
+    }
+
+    public ProbeIds probes() {
+        return new ProbeIds(all(ProbeClaim.KIND));
+    }
+
+    public Catalog names() {
+        return new Catalog(all(NAME).stream().filter(event -> !event.field(NAME).isEmpty())
+                .collect(Collectors.toMap(LogbookEvent::key, event -> event.field(NAME))), List.of(), List.of());
+    }
+
+    public List<Rule> rules() {
+        List<Rule> rules = new ArrayList<>();
+        for (LogbookEvent event : all(RULE)) {
+            try {
+                rules.add(RuleParser.parse(event.key()));
+            } catch (RuleException e) {
+                // A later release wrote it, and this host does not judge by it either.
+            }
+        }
+        return rules;
+    }
+
+    /** Whether a rule selects that id, its name, or another id with that name. */
+    public boolean isWatched(String id) {
+        Catalog names = names();
+        return rules().stream().filter(rule -> !rule.isAboutHosts()).map(Rule::subject)
+                .anyMatch(subject -> subject.matches(names.name(id)) || names.ids(id).stream().anyMatch(subject::matches));
+    }
+
+    /** The messages of {@code dark=} that wait on the server of that channel. */
+    public List<ServiceAnswer.Scheduled> scheduledOn(String target) {
+        return all(DARK).stream().filter(event -> event.key().startsWith(target + " ") && event.field("due").matches("\\d{1,18}")
+                && event.field("id").matches("[a-z0-9-]{1,64}"))
+                .map(event -> new ServiceAnswer.Scheduled(event.field("id"), Long.parseLong(event.field("due")), 0)).toList();
+    }
+}
