@@ -87,6 +87,14 @@ class SilenceLimitTest extends FreezerScenario {
     }
 
     @Test
+    void twoReadingsAMonthApartAreNoPace() throws RuleException {
+        g.record("c", "radio", BEGIN - 30 * 24 * HOUR, Rule.TEMPERATURE, -20);
+        send("radio", Rule.TEMPERATURE, -20, 0);
+        g.add("radio above -15");
+        assertEquals(78 * HOUR, shown("radio"));
+    }
+
+    @Test
     void anOutageEachDayIsNoRoutine() throws RuleException {
         radio(5, 2 * HOUR);
         g.add("radio above -15");

@@ -21,6 +21,8 @@ public final class Rhythm {
     /** Learning ends at this time, or at so many proven intervals if that is longer. */
     static final long MOST_MS = 4 * HOUR;
     private static final int MOST_INTERVALS = 6;
+    /** Enough for a new sensor that reports daily. Two readings that are a month apart are no pace. */
+    private static final long MOST_UNPROVEN_MS = 78 * HOUR;
     /** A gap that is longer than this time and than so many proven intervals is an outage, and never routine. */
     private static final long LONGEST_ROUTINE_MS = HOUR / 2;
     private static final int LONGEST_ROUTINE_INTERVALS = 24;
@@ -121,7 +123,7 @@ public final class Rhythm {
      * @param extraMs more time for a new sensor that may turn out to upload
      */
     public SilenceLimit limit(long uploadMs, long extraMs) {
-        long most = proven == 0 ? Long.MAX_VALUE : Math.max(MOST_MS, MOST_INTERVALS * proven);
+        long most = proven == 0 ? MOST_UNPROVEN_MS : Math.max(MOST_MS, MOST_INTERVALS * proven);
         long usual = Math.max(Math.min(interval.millis(), most), uploadMs);
         long missed = usual <= 0 ? SilenceLimit.LONG_MS : Math.max(Math.min(UsualInterval.quietAfter(usual), most),
                 UsualInterval.quietAfter(uploadMs)) + extraMs;
