@@ -49,9 +49,10 @@ class HttpTextTest {
     }
 
     private String serve(Stranger stranger) {
+        ServerSocket own = server; // a test may open the next one before this thread accepts again
         thread(() -> {
             while (true) {
-                Socket socket = server.accept();
+                Socket socket = own.accept();
                 thread(() -> {
                     try (socket) {
                         stranger.talk(socket.getOutputStream());
