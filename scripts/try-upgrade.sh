@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Upgrades a group of three real peers from the release before to the present one, host by host, while it records; and takes another
-# group back. Ends with 0 if nothing was lost or doubled, with 2 if the git history is not there. See docs/operate.md, "Upgrade".
+# group back. Ends with 0 if nothing was lost or doubled, with 2 if the git history is not there. See docs/upgrade.md.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 mkdir -p target

@@ -19,7 +19,7 @@ import sensornet.json.JsonWriter;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
 
-/** The answers of {@link AlarmRoutes}. Times are ISO-8601 UTC, durations seconds. See docs/alarms.md. */
+/** The answers of {@link AlarmRoutes}. Times are ISO-8601 UTC, durations seconds. See docs/routes.md. */
 final class AlarmJson {
     private AlarmJson() {
     }
