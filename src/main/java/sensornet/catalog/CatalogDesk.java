@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import sensornet.alarm.Rule;
+import sensornet.alarm.Selector;
 import sensornet.internal.settings.GroupSettings;
 import sensornet.internal.text.NearestWord;
 import sensornet.internal.text.SensorPattern;
@@ -58,7 +59,8 @@ public final class CatalogDesk {
         if (name.contains("*")) {
             throw new IllegalArgumentException("the name '" + name + "' has a *, which rules would take for a pattern: leave it out");
         }
-        List<String> ids = idsMeantBy(sensor);
+        // After a nameless probe was replaced, its id is also the name of its successor, which must not be left behind.
+        List<String> ids = catalog.name(sensor).equals(sensor) ? existing(sensor) : idsMeantBy(sensor);
         if (recorded.contains(name) && !ids.contains(name) && !catalog.name(name).equals(name)) {
             throw new IllegalArgumentException("'" + name + "' is the id of " + catalog.name(name) + ": choose another name");
         }
@@ -99,8 +101,13 @@ public final class CatalogDesk {
         }
         String what = stopRecording ? "hidden and no longer recorded" : isStopped(keys) ? "hidden, and recorded again" : "hidden";
         return new Decision(catalog.name(pattern.text()) + " is " + what + which(pattern) + warnings(catalog.hiding(keys, stopRecording)),
-                keys.stream().map(key -> Edit.put(Hiding.KIND, key,
-                        Map.of(Hiding.STOPS, Boolean.toString(stopRecording), Edit.SUMMARY, catalog.name(key) + " is " + what))).toList());
+                keys.stream().map(key -> Edit.put(Hiding.KIND, key, Map.of(Hiding.STOPS, Boolean.toString(stopRecording),
+                        Hiding.RULES, retiredRules(key), Edit.SUMMARY, catalog.name(key) + " is " + what))).toList());
+    }
+
+    /** Only its hiding remembers the rules of a retired sensor, so no other command may drop them. */
+    private String retiredRules(String key) {
+        return catalog.logbook().flatMap(logbook -> logbook.get(Hiding.KIND, key)).map(hiding -> hiding.field(Hiding.RULES)).orElse("");
     }
 
     /** The end of an answer: the sensors that a pattern stands for. */
@@ -163,6 +170,10 @@ public final class CatalogDesk {
             throw new IllegalArgumentException(!wider.isEmpty() ? pattern + " is hidden by the pattern " + listed(wider) + ": undo that"
                     : pattern + " is not hidden; " + (all.isEmpty() ? "nothing is" : "these are: "
                             + listed(all.stream().map(catalog::name).distinct().toList())));
+        }
+        if (keys.stream().anyMatch(key -> !retiredRules(key).isEmpty())) {
+            throw new IllegalArgumentException(catalog.name(pattern) + " is retired, and would be shown without its rules: run peer retire "
+                    + new Selector(catalog.name(pattern)) + " --undo");
         }
         return new Decision(catalog.name(pattern) + (!wider.isEmpty() ? " is still hidden by " + listed(wider)
                 : isStopped(keys) ? " is shown and recorded again" : " is shown again"),

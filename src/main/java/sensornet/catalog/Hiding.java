@@ -13,6 +13,8 @@ import sensornet.logbook.LogbookEvent;
 public record Hiding(Selector pattern, boolean stopsRecording, String author, long since) {
     static final String KIND = "hide";
     static final String STOPS = "stop-recording";
+    /** Those that {@code retire} has removed. */
+    static final String RULES = "rules";
 
     static Hiding of(LogbookEvent event) {
         return new Hiding(new Selector(event.key()), event.field(STOPS).equals("true"), event.author(), event.timeMs());

@@ -18,6 +18,7 @@ import sensornet.alarm.Rule;
 import sensornet.csvfile.CsvBlocks;
 import sensornet.csvfile.CsvName;
 import sensornet.internal.api.PeerClient;
+import sensornet.internal.setup.KnownProbes;
 import sensornet.internal.setup.RunningPeer;
 import sensornet.internal.setup.SavedLogbook;
 import sensornet.internal.time.DurationText;
@@ -37,6 +38,7 @@ final class SetupLosses {
     private final HostOptions after;
     private final PeerConfig next;
     private final SavedLogbook logbook;
+    private final KnownProbes probes;
     private final List<String> others;
     private final List<String> losses = new ArrayList<>();
 
@@ -45,6 +47,7 @@ final class SetupLosses {
         this.after = after;
         next = after.check();
         logbook = new SavedLogbook(before.peerDir());
+        probes = KnownProbes.in(before.peerDir());
         others = otherHosts();
     }
 
@@ -97,6 +100,9 @@ final class SetupLosses {
                     + (isShort ? " (a year is 365d)" : "") + ". It deletes all older readings for good, beginning with "
                     + (rows >= MOST_COUNTED ? "at least " : "") + rows + " from before " + limit.truncatedTo(ChronoUnit.SECONDS)
                     + (next.archive() == null ? "." : ". Only the archive keeps them."));
+        } else if (logbook.hasImportBefore(limit.toEpochMilli())) { // those stand after young rows, and were not counted
+            losses.add("With --keep-for " + after.get(Opt.KEEP_FOR, "") + ", the imported readings from before "
+                    + limit.truncatedTo(ChronoUnit.SECONDS) + " expire too.");
         }
     }
 
@@ -122,7 +128,11 @@ final class SetupLosses {
         Path old = before.peerDir().toAbsolutePath().normalize();
         if (PeerDirectories.isOfPeer(old) && !old.equals(after.peerDir().toAbsolutePath().normalize()) && others.isEmpty()) {
             losses.add("The record and all rules and names stay behind in " + old + ", and no other host is there to hand them over."
-                    + " To keep them, stop the peer and copy that directory to " + after.peerDir() + " first.");
+                    + (PeerDirectories.isOfPeer(after.peerDir()) ? " This host goes on with what is in " + after.peerDir() + "."
+                    : " To keep them, stop the peer and copy that directory to " + after.peerDir() + " first."));
+        }
+        if (others.contains(after.peerId())) {
+            losses.add("Another host is called " + after.peerId() + ", and the group takes only one of that name.");
         }
         if (changes(Opt.KEEP_DATA) && !next.keepData()) {
             losses.add("Without --keep-data, a peer does not go on with its record and its rules.");
@@ -141,9 +151,7 @@ final class SetupLosses {
         }
         List<SensorSpec> kept = after.sensors();
         for (SensorSpec old : known) {
-            // The ids of a stream are not known here.
-            boolean isWatched = SetupQuestions.STREAMS.contains(old.source()) ? !logbook.rules().isEmpty() : logbook.isWatched(old.id());
-            if (!isWatched || old.source().equals("none") || replaced.contains(old.id())) {
+            if (!mayBeWatched(old) || old.source().equals("none") || replaced.contains(old.id())) {
                 continue;
             }
             String name = logbook.names().name(old.id());
@@ -158,6 +166,13 @@ final class SetupLosses {
         after.all(Opt.SENSOR_OPTION).stream().filter(option -> option.matches("([^=]*:)?(only|drop)=.*") && !logbook.rules().isEmpty()
                 && !before.all(Opt.SENSOR_OPTION).contains(option))
                 .forEach(option -> losses.add("No rule can watch what --sensor-option " + option + " leaves out."));
+    }
+
+    /** The ids of a stream are not known here, nor those of a program that has never printed its own. */
+    private boolean mayBeWatched(SensorSpec spec) {
+        boolean hasOtherIds = SetupQuestions.STREAMS.contains(spec.source())
+                || spec.source().equals("exec") && !Files.exists(before.peerDir().resolve(CsvName.of(spec.id())));
+        return hasOtherIds ? !logbook.rules().isEmpty() : probes.idsOf(spec).anyMatch(logbook::isWatched);
     }
 
     private void channels() {

@@ -247,6 +247,9 @@ final class SetupQuestions {
         options.useKeys(List.of(GroupKey.random()));
         hasNewKey = true;
         prompter.say("With the new key, all links to the page stop working. Passwords of mail and chat channels stay as they are.");
+        if (options.has(Opt.HTTP_TOKEN_FILE)) {
+            prompter.say("Warning: the token in " + options.get(Opt.HTTP_TOKEN_FILE, "") + " still opens the page: change it too.");
+        }
     }
 
     private void removeChannels() throws IOException {

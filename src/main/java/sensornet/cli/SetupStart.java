@@ -133,8 +133,8 @@ final class SetupStart {
             explain(answers, !joins, joins);
             throw new IOException("the options are saved, but " + e.getMessage(), e);
         }
-        if (isRenamed) {
-            prompter.say("The group will miss " + before.peerId() + " until you run: sudo peer retire " + before.peerId());
+        if (isRenamed) { // in a group that never knew that host, the command would retire its first sensor, which has the same id
+            prompter.say("If the group reports that host " + before.peerId() + " is missing, run: sudo peer retire " + before.peerId());
         }
         return true;
     }
@@ -298,7 +298,7 @@ final class SetupStart {
         SensorWish wish = first.checked(prompter, own.temperature());
         while (taken.contains(wish.name()) && !wish.replaces()
                 && !prompter.agrees("The group has a " + wish.name() + ". Does " + id + " replace it?", false)
-                || !wish.commands().stream().allMatch(this::run)) {
+                || !wish.commands().stream().map(command -> forAllIds(command, own)).allMatch(this::run)) {
             wish = SensorWish.ask(prompter, id, label(own), List.of(), own.temperature());
         }
         boolean hasNewLimits = peer().alarms().limits().size() > before.size();
@@ -308,6 +308,11 @@ final class SetupStart {
                 hasFailed |= !run(List.of("alarm", "remove", old.text()));
             }
         }
+    }
+
+    /** A new name for only one id would part a sensor from the probe that has replaced that id. */
+    private static List<String> forAllIds(List<String> command, SensorStatus sensor) {
+        return command.get(0).equals("name") && sensor.ids().size() > 1 ? List.of("name", sensor.name(), command.get(2)) : command;
     }
 
     /** Returns whether there are any. */

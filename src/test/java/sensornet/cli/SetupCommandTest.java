@@ -195,7 +195,7 @@ class SetupCommandTest {
     }
 
     /** The only host of a lab, with a watched probe and a reading of each of the last 1,000 days. */
-    private void runningLab() throws Exception {
+    private void runningLab(Edit... more) throws Exception {
         attach(0, "w1_slave_temp", "28-00000000000a", -20_000);
         setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.resolve("data").toString(), "--notify", "anna=" + NTFY,
                 "--notify", NTFY + "2");
@@ -203,7 +203,8 @@ class SetupCommandTest {
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(3_600);
         write("data/a/a.csv", "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa\n" + IntStream.rangeClosed(1, 1_000)
                 .mapToObj(n -> n + "," + now.minus(1_001 - n, ChronoUnit.DAYS) + ",a,-20.0,,\n").collect(Collectors.joining()));
-        logbook(Edit.put("name", "a", Map.of("name", "Freezer 1")), Edit.put("rule", "Freezer* above -15 for 20m to anna", Map.of()));
+        logbook(Stream.concat(Stream.of(more), Stream.of(Edit.put("name", "a", Map.of("name", "Freezer 1")),
+                Edit.put("rule", "Freezer* above -15 for 20m to anna", Map.of()))).toArray(Edit[]::new));
     }
 
     private void logbook(Edit... edits) throws IOException {
@@ -237,6 +238,51 @@ class SetupCommandTest {
         setup("a", "yes\n", "--keep-for", "200d");
         setup("a", "", "--yes", "--force", "--keep-for", "100d");
         assertEquals(List.of("100d"), options("a").all(Opt.KEEP_FOR));
+    }
+
+    @Test
+    void aSensorCountsAsWatchedAsItDoesForTheAlarms() throws Exception {
+        setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.resolve("data").toString(), "--sensor", "renamed=mock",
+                "--sensor", "all=hwmon", "--sensor", "script=exec:true", "--sensor", "retired=mock", "--sensor", "cpu=exec:false");
+        write("data/a/journal", "");
+        write("data/a/cpu.csv", "");
+        write("data/a/sensor-ids", "all-b\tall\thwmon\tw1_slave_temp\t28-00000000000b\ttemp1\n");
+        logbook(Edit.put("rule", "Former above -15", Map.of("bearer", "renamed")), Edit.put("rule", "all-b above -15", Map.of()),
+                Edit.put("rule", "ret* above -15", Map.of()), Edit.put("hide", "retired", Map.of()));
+        assertEquals(List.of("renamed", "all", "script"), setup("a", "", "--force", "--sensor", "none").lines()
+                .filter(line -> line.contains("no longer measured")).map(line -> line.split(" ")[1]).toList());
+    }
+
+    @Test
+    void aSlipIsToldAlsoBeforeItCostsAReading() throws Exception {
+        setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.resolve("data").toString(), "--sensor", "stdin", "--notify", NTFY);
+        write("data/a/journal", "");
+        logbook(Edit.put("rule", "* above -15", Map.of()));
+        assertTrue(setup("a", "", "--force", "--keep-for=12m").contains("(a year is 365d)"));
+        assertTrue(setup("a", "", "--force", "--sensor-option=drop=temperature_c").contains("No rule can watch"));
+        assertTrue(setup("a", "8\n1\nyes\n").contains("no channel left"));
+    }
+
+    @Test
+    void theOverviewShowsNoSecret() throws Exception {
+        setup("a", "", "--yes", "--sensor", "exec:curl -u me:hush1 http://127.0.0.1:1", "--notify", "ntfy://me:hush2@127.0.0.1:1/hush3",
+                "--ping", "http://127.0.0.1:1/hush4");
+        String out = run("a", "", "--print-config");
+        assertTrue(out.contains("exec:curl") && !out.contains("hush"), out);
+    }
+
+    @Test
+    void importedReadingsThatWouldExpireAreToldThoughTheyStandLast() throws Exception {
+        runningLab(Edit.put("import", "x", Map.of("spans", "a,0,1000")));
+        assertTrue(assertThrows(UsageException.class, () -> setup("a", "", "--yes", "--keep-for=2000d")).getMessage().contains("imported"));
+    }
+
+    @Test
+    void aTokenThatANewKeyDoesNotEndIsNamed() throws Exception {
+        setup("a", "", "--yes");
+        write("token", "a-token-of-the-owner\n");
+        setup("a", "", "--http-token-file", dir.resolve("token").toString());
+        assertTrue(setup("a", "11\n").contains(dir.resolve("token") + " still opens the page"));
     }
 
     @Test
@@ -294,7 +340,10 @@ class SetupCommandTest {
     void whenSomebodyLeavesTheJoinLineTakesKeyAndChannelsAway() throws Exception {
         setup("b", setup("a", "", "--yes", "--notify", "anna=" + NTFY, "--notify", NTFY + "2?reply=yes"), "--yes", "--join");
         String key = read("a/group.key");
-        setup("b", setup("a", "11\n1\n\n"), "--yes", "--join");
+        setup("other", "", "--yes", "--group", "other", "--key-file", dir.resolve("a/group.key").toString());
+        String line = setup("a", "11\n1\n\n");
+        assertThrows(UsageException.class, () -> setup("other", line, "--yes", "--join"));
+        setup("b", line, "--yes", "--join");
         assertNotEquals(key, read("b/group.key"));
         assertEquals(read("a/group.key"), read("b/group.key"));
         assertTrue(String.join(" ", options("b").all(Opt.NOTIFY)).matches("ntfy://127.0.0.1:1/sensornet-\\w{20}\\?reply=yes&priority=5"));

@@ -41,7 +41,10 @@ public final class ImportCommand implements Subcommand {
         Transfer.Desk connect(ParseResult line) throws UsageException, IOException;
     }
 
-    /** @param failure null if a peer has answered */
+    /**
+     * @param desk null if no peer was found
+     * @param failure null if a peer has answered
+     */
     private record Reached(Transfer.Desk desk, ImportNames names, IOException failure) {
     }
 
@@ -150,7 +153,7 @@ public final class ImportCommand implements Subcommand {
             run.plan(options(line, early == null ? ImportNames.NONE : early.names()), prompt);
             Reached peer = early == null ? reach(line) : early;
             if (peer.failure() != null) {
-                if (!line.hasMatchedOption(DRY_RUN)) {
+                if (!line.hasMatchedOption(DRY_RUN) || peer.desk() != null) {
                     throw peer.failure();
                 }
                 run.showWithoutPeer(peer.failure().getMessage());
@@ -167,14 +170,19 @@ public final class ImportCommand implements Subcommand {
     }
 
     private Reached reach(ParseResult line) throws UsageException {
+        Transfer.Desk desk;
         try {
-            Transfer.Desk desk = connector.connect(line);
+            desk = connector.connect(line);
+        } catch (IOException e) {
+            return new Reached(null, ImportNames.NONE, e);
+        }
+        try {
             String check = desk.post(ImportDesk.CHECK, new byte[0]);
             // The transfer begins with the same question. Its answer is long, so it is used again, but not for a second attempt.
             Queue<String> unused = new ArrayDeque<>(List.of(check));
             return new Reached((path, body) -> unused.isEmpty() ? desk.post(path, body) : unused.remove(), ImportNames.of(check), null);
         } catch (IOException e) {
-            return new Reached(null, ImportNames.NONE, e);
+            return new Reached(desk, ImportNames.NONE, e);
         }
     }
 

@@ -2,6 +2,7 @@ package sensornet.internal.setup;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.choice.ProbeIds;
 import sensornet.sensor.SensorSpec;
@@ -21,6 +22,11 @@ public record KnownProbes(ProbeIds group, SettledIds own) {
     /** Whether the option selects a probe by its serial number, which is its argument then. */
     public static boolean isProbe(SensorSpec spec) {
         return spec.source().equals("hwmon") && ProbeIds.isSerial(spec.argument());
+    }
+
+    /** The option's own id, and those of the further devices that it has found. */
+    public Stream<String> idsOf(SensorSpec spec) {
+        return Stream.concat(Stream.of(spec.id()), own.keys(SettledIds.key(spec.id(), "")).stream().map(own::get));
     }
 
     /** The id that such an option leads to, if it leaves the choice to the group, and the probe is known or the id taken. */

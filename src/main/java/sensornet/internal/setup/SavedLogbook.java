@@ -9,10 +9,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.alarm.Rule;
 import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
 import sensornet.catalog.Catalog;
+import sensornet.catalog.Hiding;
+import sensornet.imports.send.ImportSpan;
 import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.choice.ProbeIds;
 import sensornet.internal.message.ServiceAnswer;
@@ -25,7 +28,9 @@ public final class SavedLogbook {
     private static final String NAME = "name";
     private static final String RULE = "rule";
     private static final String DARK = "notify.dark";
-    private static final Set<String> KINDS = Set.of(NAME, RULE, DARK, ProbeClaim.KIND);
+    private static final String HIDE = "hide";
+    private static final String IMPORT = "import";
+    private static final Set<String> KINDS = Set.of(NAME, RULE, DARK, HIDE, IMPORT, ProbeClaim.KIND);
 
     private final Map<String, LogbookEvent> newest = new TreeMap<>();
 
@@ -52,7 +57,8 @@ public final class SavedLogbook {
 
     public Catalog names() {
         return new Catalog(all(NAME).stream().filter(event -> !event.field(NAME).isEmpty())
-                .collect(Collectors.toMap(LogbookEvent::key, event -> event.field(NAME))), List.of(), List.of());
+                .collect(Collectors.toMap(LogbookEvent::key, event -> event.field(NAME))),
+                all(HIDE).stream().map(event -> Hiding.of(event.key(), false)).toList(), List.of());
     }
 
     public List<Rule> rules() {
@@ -67,11 +73,20 @@ public final class SavedLogbook {
         return rules;
     }
 
-    /** Whether a rule selects that id, its name, or another id with that name. */
+    /** Whether a rule selects that id, also by a name that its sensor had when the rule was added. */
     public boolean isWatched(String id) {
         Catalog names = names();
-        return rules().stream().filter(rule -> !rule.isAboutHosts()).map(Rule::subject)
-                .anyMatch(subject -> subject.matches(names.name(id)) || names.ids(id).stream().anyMatch(subject::matches));
+        List<String> ids = names.ids(id);
+        return all(RULE).stream().anyMatch(event -> ids.contains(event.field("bearer")))
+                || rules().stream().filter(rule -> !rule.isAboutHosts()).map(Rule::subject)
+                        .filter(subject -> !subject.isPattern() || !names.isHidden(id))
+                        .anyMatch(subject -> subject.matches(names.name(id)) || ids.stream().anyMatch(subject::matches));
+    }
+
+    /** Whether an import has brought readings from before that time. */
+    public boolean hasImportBefore(long time) {
+        return all(IMPORT).stream().flatMap(event -> Stream.of(event.field("spans").split(" ")))
+                .flatMap(text -> ImportSpan.parse(text).stream()).anyMatch(span -> span.from() < time);
     }
 
     /** The messages of {@code dark=} that wait on the server of that channel. */

@@ -211,6 +211,8 @@ class ImportCommandTest {
         assertHas(plan, "--keep-for will expire 2 rows");
         assertHas(plan, "for 1 row the sensor has other values at the same time");
         assertEquals(List.of(ImportDesk.CHECK), requests);
+        dies = 2;
+        assertThrows(IOException.class, () -> run(file, "--dry-run"), "a peer that fails is not the same as none");
         desk = null;
         assertHas(run(file, "--dry-run"), "Known rows could not be checked");
         assertThrows(IOException.class, () -> run(file));

@@ -215,6 +215,9 @@ class SensorHistoryReportTest {
         assertEquals(List.of(true, true, true, false, false),
                 Stream.of("Snoozes of", "none (snoozed)", "bert", "carl", "dora").map(report::contains).toList());
         assertEquals("{Freezer=360}", sums("06", OUT));
+
+        record.change("2025-06-07T21:00:01Z", "bert", Edit.remove("alarm.snooze", "Free*"));
+        assertFalse(record.run(new ReportCommand(), "--month", "2025-06").contains("none (snoozed)"), "it was ended early");
     }
 
     @Test

@@ -75,10 +75,21 @@ class SensorsByNameTest {
         has("Freezer* above -10", run(new AlarmCommand(), "list"));
         has("p5 above -15", run(new AlarmCommand(), "list"));
 
+        has("peer retire \"Freezer 4\" --undo", refusal(new HideCommand(), "Freezer 4", "--undo"));
+        run(new HideCommand(), "Freezer 4", "--stop-recording");
         run(new RetireCommand(), "p4");
+        has("\"stop_recording\":true", peer.get("/catalog"));
         assertEquals(2, run(new RetireCommand(), "Freezer 4", "--undo").lines().filter(line -> line.startsWith("Added the rule")).count());
         peer.record(List.of("DATA|p4|" + Instant.now() + "|-13||"));
         Await.until("its own rule rings", () -> peer.get("/findings").contains("Freezer 4 is at -13"));
+    }
+
+    @Test
+    void aSensorThatIsCalledAfterItsFirstProbeGetsANameAsAWhole() throws Exception {
+        run(new NameCommand(), "p4", "--undo");
+        run(new NameCommand(), "p5", "p4");
+        run(new NameCommand(), "p4", "Cold room");
+        has("\"p5\":\"Cold room\"", peer.get("/alarms"));
     }
 
     @Test
