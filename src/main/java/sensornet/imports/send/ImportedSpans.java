@@ -27,6 +27,7 @@ public final class ImportedSpans implements ImportedRows {
     private final Logbook logbook;
     /** For each sensor the ends of its spans by their starts. A span that lies inside another is removed. */
     private volatile Map<String, NavigableMap<Long, Long>> bySensor = new ConcurrentHashMap<>();
+    private final Object learning = new Object();
     private Set<String> undone = Set.of();
 
     private ImportedSpans(Logbook logbook) {
@@ -78,17 +79,21 @@ public final class ImportedSpans implements ImportedRows {
     }
 
     /** No API. From now on, the spans of the imports with these ids do not count, except where another import has them too. */
-    public synchronized void leaveOut(Set<String> ids) {
-        if (!ids.equals(undone)) {
-            undone = Set.copyOf(ids);
-            Map<String, NavigableMap<Long, Long>> rest = new ConcurrentHashMap<>();
-            logbook.all(KIND).forEach(event -> learn(event, rest));
-            bySensor = rest;
+    public void leaveOut(Set<String> ids) {
+        synchronized (learning) {
+            if (!ids.equals(undone)) {
+                undone = Set.copyOf(ids);
+                Map<String, NavigableMap<Long, Long>> rest = new ConcurrentHashMap<>();
+                logbook.all(KIND).forEach(event -> learn(event, rest));
+                bySensor = rest;
+            }
         }
     }
 
-    private synchronized void learn(LogbookEvent event) {
-        learn(event, bySensor);
+    private void learn(LogbookEvent event) {
+        synchronized (learning) {
+            learn(event, bySensor);
+        }
     }
 
     private void learn(LogbookEvent event, Map<String, NavigableMap<Long, Long>> all) {

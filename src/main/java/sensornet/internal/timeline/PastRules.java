@@ -162,14 +162,14 @@ public final class PastRules {
             Map<String, Long> began = sensor.began(stint.id(), rows.began(), before);
             List<String> rivals = timeline.catalog().titles(stint.id()).stream().filter(title -> title.column().equals(quantity))
                     .flatMap(title -> title.rivals().stream()).toList();
-            for (String column : began.keySet()) {
+            began.forEach((column, start) -> {
                 // A column that stood in for the quantity gives way when a better one begins, unless they began together.
-                long until = rivals.contains(column) ? Long.MAX_VALUE : began.values().stream().filter(time -> time >= began.get(column)
+                long until = rivals.contains(column) ? Long.MAX_VALUE : began.values().stream().filter(time -> time >= start
                         && !isMeant(quantity, column, began, time)).min(Long::compare).orElse(Long.MAX_VALUE);
-                if (until > began.get(column) + SensorTimeline.AT_ONCE_MS) {
+                if (until > start + SensorTimeline.AT_ONCE_MS) {
                     columns.computeIfAbsent(column, same -> new ArrayList<>()).add(new Span(stint.from(), Math.min(stint.to(), until)));
                 }
-            }
+            });
         });
         return columns;
     }

@@ -3,6 +3,7 @@ package sensornet.sensor.device;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -21,7 +22,7 @@ final class ProbePoll implements PolledSource.Poll {
     private final BiFunction<String, Device, Named> naming;
     private final Function<Device, String> idOf;
     private volatile Named current;
-    private volatile long omittedBefore;
+    private final AtomicLong omittedBefore = new AtomicLong();
 
     /** @param idOf also gets null, for a device that is not there */
     ProbePoll(Named first, BiFunction<String, Device, Named> naming, Function<Device, String> idOf) {
@@ -41,7 +42,7 @@ final class ProbePoll implements PolledSource.Poll {
         }
         LOG.info("Sensor {} is {} {}, and not {}: the group knows which probe has which id", id, device.kind(), device.shown(), current.id);
         current.guarded.stop();
-        omittedBefore += current.guarded.omitted();
+        omittedBefore.addAndGet(current.guarded.omitted());
         current = naming.apply(id, device);
         return current.guarded.read(now);
     }
@@ -58,6 +59,6 @@ final class ProbePoll implements PolledSource.Poll {
 
     @Override
     public long omitted() {
-        return omittedBefore + current.guarded.omitted();
+        return omittedBefore.get() + current.guarded.omitted();
     }
 }
