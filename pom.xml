@@ -419,6 +419,9 @@
                 <exclude>META-INF/native-image/**</exclude>
                 <exclude>META-INF/versions/*/module-info.class</exclude>
                 <exclude>module-info.class</exclude>
+                <!-- Pack200 and phonetic codes come along with the reader of XLSX, which needs neither. peer.jar has to stay under 10 MB. -->
+                <exclude>org/apache/commons/compress/harmony/**</exclude>
+                <exclude>org/apache/commons/codec/language/**</exclude>
               </excludes>
             </filter>
           </filters>
