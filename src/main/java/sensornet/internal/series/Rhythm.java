@@ -9,7 +9,8 @@ import java.util.Arrays;
  */
 public final class Rhythm {
     private static final long HOUR = 3_600_000;
-    private static final int DAYS = 7;
+    /** Today and the last seven. */
+    private static final int DAYS = 8;
     /** So that one gap is never routine. */
     private static final int LEAST_PERIODS = 3;
     private static final int HOURS = 24 * DAYS;
@@ -26,8 +27,9 @@ public final class Rhythm {
     /** A gap that is longer than this time and than so many proven intervals is an outage, and never routine. */
     private static final long LONGEST_ROUTINE_MS = HOUR / 2;
     private static final int LONGEST_ROUTINE_INTERVALS = 24;
-    /** A slower pace is proven by so many readings, if they also fill the whole memory. */
+    /** A slower pace is proven by so many readings, if they also fill a week. */
     private static final int PROOF = 24;
+    private static final long PROOF_MS = 7 * 24 * HOUR;
 
     private final UsualInterval interval = new UsualInterval();
     private long previous = Long.MIN_VALUE;
@@ -78,7 +80,7 @@ public final class Rhythm {
         paceMs += Math.min(length, usual);
         pacePauses++;
         if (proven == 0 || pace <= proven ? paceMs >= HOUR && pacePauses > UsualInterval.MISSED
-                : paceMs >= MEMORY_MS && pacePauses >= PROOF) {
+                : paceMs >= PROOF_MS && pacePauses >= PROOF) {
             proven = pace;
         }
     }
@@ -100,7 +102,7 @@ public final class Rhythm {
         return Math.floorMod(of, HOURS);
     }
 
-    /** Twice the median of the longest gaps of the last seven days. In its first three days, a sensor's life is cut into three. */
+    /** Twice the median of the longest gaps of its days. In the first three, a sensor's life is cut into three parts instead. */
     private long routine() {
         if (routine < 0) {
             int period = (int) Math.min(HOURS / DAYS, hour / LEAST_PERIODS + 1);
@@ -109,7 +111,7 @@ public final class Rhythm {
                 gaps[back / period] = Math.max(gaps[back / period], longest[slot(hour - back)]);
             }
             Arrays.sort(gaps);
-            routine = 2L * gaps[(gaps.length - 1) / 2];
+            routine = 2L * gaps[gaps.length == DAYS ? DAYS / 2 : (gaps.length - 1) / 2]; // half of the days, or most of fewer
         }
         return routine;
     }
