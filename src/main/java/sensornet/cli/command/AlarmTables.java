@@ -100,7 +100,7 @@ final class AlarmTables {
         List<Map<?, ?>> quiet = objects(board, "quiet");
         if (!quiet.isEmpty()) {
             long more = ((Number) board.get("quiet_count")).longValue() - Math.min(MOST_QUIET, quiet.size());
-            line(text, "watched and silent: " + quiet.stream().limit(MOST_QUIET).map(sensor -> String.valueOf(sensor.get("name")))
+            line(text, "watched and quiet: " + quiet.stream().limit(MOST_QUIET).map(sensor -> String.valueOf(sensor.get("name")))
                     .collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : ""), false);
         }
         objects(board, "snoozes").forEach(s -> line(text, "snoozed: " + s.get("name") + " until " + time(s.get("until")), false));

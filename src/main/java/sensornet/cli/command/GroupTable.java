@@ -119,7 +119,7 @@ final class GroupTable {
             texts.add("dated " + length(-sensor.ageSeconds().longValue()) + " ahead of the clock of " + peer);
         }
         if (!sensor.quietSince().isEmpty()) {
-            texts.add("silent since " + sensor.quietSince().replaceAll("\\.\\d+Z", "Z"));
+            texts.add("quiet since " + sensor.quietSince().replaceAll("\\.\\d+Z", "Z"));
         }
         List<String> present = sensor.further().entrySet().stream().map(e -> extraField(e.getKey(), e.getValue())).toList();
         present.stream().limit(MOST_FURTHER).forEach(texts::add);
