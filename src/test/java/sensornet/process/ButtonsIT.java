@@ -82,7 +82,8 @@ class ButtonsIT {
             assertTrue(((String) worse.get("message")).matches("freezer is at 6 °C.*acknowledged at -14 °C"), worse.toString());
 
             all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":7}"));
-            Peers.awaitSameRows(3, all);
+            // The alarms get a row a moment after the files do.
+            Await.until("both have judged it", () -> all.stream().allMatch(peer -> HttpIT.get(peer, "/alarms").contains("is at 7 ")));
             ntfy.tap(worse, "Acknowledge");
             assertTrue(((String) await(ntfy, "Acknowledged").get("message")).contains("freezer is at 7 °C"));
         }
