@@ -30,8 +30,9 @@ public final class ProbeFindings {
     public static List<Finding> of(Logbook logbook, List<SensorTable.Last> sensors, Catalog names, Predicate<String> isWatched,
             Instant now) {
         ProbeIds probes = new ProbeIds(logbook.all(ProbeClaim.KIND));
-        Set<String> speaking = sensors.stream().filter(sensor -> sensor.quietSince(now) == null).map(SensorTable.Last::id)
-                .collect(Collectors.toSet());
+        // A sensor with one reading has no usual interval, and so would never count as quiet.
+        Set<String> speaking = sensors.stream().filter(sensor -> sensor.pace().usualMillis() >= 0 && sensor.quietSince(now) == null)
+                .map(SensorTable.Last::id).collect(Collectors.toSet());
         List<ProbeClaim> holding = probes.claims().stream()
                 .filter(claim -> probes.ofProbe(claim.serial()).filter(claim::equals).isPresent() && !names.isHidden(claim.id())).toList();
         List<ProbeClaim> missed = holding.stream()

@@ -54,6 +54,7 @@ class ProbeInPeerTest {
         try (InProcessPeer peer = start(dying, staying)) {
             awaitRow(peer, "a", "-20.000");
             awaitRow(peer, "a-2", "4.500");
+            Await.until("both probes are in the logbook", () -> peer.get("/logbook?kind=probe").split("is the probe").length > 2);
             run(peer, new NameCommand(), "a", "Freezer");
             run(peer, new AlarmCommand(), "add", "Freezer above -15");
             run(peer, new CalibrateCommand(), "a", "--offset", "1");

@@ -133,6 +133,15 @@ class OwnProbesTest {
     }
 
     @Test
+    void aProbeThatDiedAfterOneReadingMayBeReplacedToo() {
+        assertEquals(List.of("a-" + C), ids("a", C));
+        List<Last> sensors = List.of(new Last("a", 1, "", List.of(), "", new Pace(now - 3_600_000, -1)),
+                new Last("a-" + C, 3, "", List.of(), "", new Pace(now, 60_000)));
+        assertEquals(List.of("a-" + C), ProbeFindings.of(group.host("b"), sensors, Catalog.EMPTY, "a"::equals, Instant.ofEpochMilli(now))
+                .stream().map(Finding::subject).toList());
+    }
+
+    @Test
     void neitherReadingsNorTwoHostsThatWantOneIdFillTheLogbook() {
         OwnProbes one = start("a");
         OwnProbes other = start("b");
