@@ -45,7 +45,9 @@
     <longTests>**/NewsTest.java, **/DefectsTest.java, **/ExplorerTest.java, **/ForgedWordsTest.java, **/FuzzTest.java, **/HeardModelTest.java,
       **/HistoryCheckerTest.java, **/MakeCertsTest.java, **/PoisonTest.java, **/PolledModelTest.java, **/StoreCrashTest.java,
       **/LabWeekTest.java, **/TlsLinksTest.java, **/CrowdedAlarmTest.java, **/OldImportsTest.java, **/HalfHostTest.java,
-      **/RealSeriesTest.java</longTests>
+      **/RealSeriesTest.java, **/SilenceLimitTest.java, **/OneJudgeTest.java, **/PastDecisionsTest.java,
+      **/UploadAlarmTest.java, **/ImportIntoPeerTest.java, **/DamagedRowsTest.java, **/FastPathsTest.java, **/KeptColumnsTest.java,
+      **/LinksTest.java, **/ScenarioPartialTest.java</longTests>
     <longTests.skip>true</longTests.skip>
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <git.commit.time>unknown</git.commit.time>
