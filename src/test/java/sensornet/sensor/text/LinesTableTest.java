@@ -20,11 +20,11 @@ import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;
 
 /**
- * The table in docs/formats.md of what is recorded of which line, compared with what is recorded; {@code -Dtable.rewrite=true}
+ * The table in kinds.md of what is recorded of which line, compared with what is recorded; {@code -Dtable.rewrite=true}
  * writes it.
  */
 class LinesTableTest {
-    private static final Path PAGE = Path.of("docs", "formats.md");
+    private static final Path PAGE = Path.of("src", "test", "resources", "lines", "kinds.md");
     private static final Path KINDS = Path.of("src", "test", "resources", "lines", "kinds.txt");
     private static final String BEGIN = "| what it is | sensor | °C | % | hPa | extra fields |\n| --- | --- | --- | --- | --- | --- |\n";
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2024-01-04T11:05:31Z"), ZoneOffset.UTC);
@@ -41,12 +41,11 @@ class LinesTableTest {
         String page = Files.readString(PAGE);
         int from = page.indexOf(BEGIN) + BEGIN.length();
         assertTrue(from > BEGIN.length(), "there is no such table");
-        int to = page.indexOf("\n\n", from) + 1;
         String table = rows.stream().collect(Collectors.joining("\n", "", "\n"));
         if (Boolean.getBoolean("table.rewrite")) {
-            Files.writeString(PAGE, page.substring(0, from) + table + page.substring(to));
+            Files.writeString(PAGE, page.substring(0, from) + table);
         } else {
-            assertEquals(table, page.substring(from, to));
+            assertEquals(table, page.substring(from));
         }
     }
 
