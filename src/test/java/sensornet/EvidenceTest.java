@@ -13,14 +13,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What {@code docs/evidence.md} refers to exists. */
+/** The tests and invariants that the manual refers to exist. */
 class EvidenceTest {
     private static final Path PAGE = Path.of("docs", "evidence.md");
     private static final Path TESTS = Path.of("src", "test", "java", "sensornet");
 
     @Test
-    void everyTestThatThePageNamesExists() throws IOException {
-        Set<String> named = named("`([A-Z]\\w+(?:Test|IT))`");
+    void everyTestThatTheManualNamesExists() throws IOException {
+        StringBuilder manual = new StringBuilder(Files.readString(Path.of("CONTRIBUTING.md")));
+        try (Stream<Path> files = Files.list(PAGE.getParent())) {
+            for (Path file : files.filter(f -> f.toString().endsWith(".md")).toList()) {
+                manual.append(Files.readString(file));
+            }
+        }
+        Set<String> named = find("[`=']([A-Z]\\w+(?:Test|IT))\\b", manual.toString());
         assertTrue(named.size() > 20, named::toString);
         Set<String> classes;
         try (Stream<Path> files = Files.walk(TESTS)) {

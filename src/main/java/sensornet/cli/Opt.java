@@ -38,7 +38,7 @@ enum Opt {
             + " of listen: token-file (FILE, or none). Repeatable."),
     SENSOR_INTERVAL("--sensor-interval", "D", "15s", "For sources that are polled; 0 = as fast as the group accepts readings."),
     MAX_SENSORS("--max-sensors", "N", Integer.toString(PeerConfig.MAX_SENSORS), "Once the record has N sensors, this peer refuses and"
-            + " counts its readings of further sensor ids. Sensors that the record has always go on."),
+            + " counts its readings of further sensor ids. Sensors that the record has always continue."),
     NOTIFY("--notify", "[NAME=]URL", null, "Where alarms are sent: ntfy[s]://[HOST/]TOPIC, tgram://BOT_TOKEN/CHAT_ID,"
             + " pover://USER_KEY@APP_TOKEN, mailto[s]://USER:PASSWORD@DOMAIN?to=ADDRESS, slack://, discord://, workflows://,"
             + " http[s]://... (a JSON webhook) or run:COMMAND. For ntfy, ?reply=yes adds buttons, and dark=45m tells of a power cut."

@@ -22,7 +22,7 @@ final class ChaosProbes {
         hosts.pollAll();
         ViewLine view = Settling.oneView(hosts.up());
         if (view == null) {
-            violations.add("G9", "the view changed in a calm, when nothing was done: " + settling.describe(0));
+            violations.add("G9", "the view changed in a recovery phase, when nothing was done: " + settling.describe(0));
             return;
         }
         int number = probe.host() > 0 ? probe.host() : Integer.parseInt(view.leader().substring(1));

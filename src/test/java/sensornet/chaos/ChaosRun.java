@@ -140,7 +140,7 @@ final class ChaosRun {
             check.check(dirs);
         }
         report.figure("rows at the end", check.rows() + " of " + ledger.fed() + " fed");
-        report.figure("looked for in the calms", survival.found() + " readings were there; " + survival.excused()
+        report.figure("looked for after faults", survival.found() + " readings were there; " + survival.excused()
                 + " were gone with the data of every peer that had them"
                 + (settings.trims() ? "; with --keep-for, one reading in " + ChaosRow.STAMPED + " is looked for" : ""));
         List<String> verify = new ArrayList<>(List.of(settings.java().get(0), "-Xmx64m", "-jar",
@@ -188,7 +188,7 @@ final class ChaosRun {
         List<ChaosPeer> peers = hosts.all().stream().flatMap(h -> h.peers().stream()).toList();
         report.figure("time", (Instant.now().toEpochMilli() - started.toEpochMilli()) / 1000 + " s");
         report.figure("deeds", director.counts().values().stream().mapToInt(n -> n).sum() + ": " + director.counts());
-        report.figure("calms", director.calms() + ", longest until all were well " + director.longestSettleMs()
+        report.figure("recovery phases", director.calms() + ", longest until all were well " + director.longestSettleMs()
                 + " ms");
         report.figure("processes", peers.size() + "");
         report.figure("elections", peers.stream().mapToInt(p -> p.log.elections()).sum() + "");

@@ -106,7 +106,7 @@ sealed interface Deed {
     record Calm() implements Deed {
         @Override
         public String kind() {
-            return "calm";
+            return "recovery";
         }
     }
 

@@ -43,7 +43,7 @@ class PlanTest {
         assertTrue(kinds.containsAll(Set.of("air", "pair cut", "pair cut one way", "host mute", "host deaf",
                 "host cut off", "host mute but for broadcasts", "no broadcasts", "partition", "partition one way",
                 "cable out", "cable in", "SIGSTOP", "SIGCONT", "kill -9", "power cut", "SIGTERM", "start with data",
-                "start without data", "disk full", "disk has room", "clock", "gone", "calm", "probe PAUSE",
+                "start without data", "disk full", "disk has room", "clock", "gone", "recovery", "probe PAUSE",
                 "probe RESTART", "probe LEAVE", "probe WATCH")), kinds::toString);
         long last = 0;
         for (ChaosPlan.Event event : ChaosPlan.make(1, false, HOUR).events()) {

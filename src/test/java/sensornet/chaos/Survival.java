@@ -85,7 +85,7 @@ final class Survival {
             if (number > 0) {
                 reported.add(source);
                 violations.add(ledger.isAlive(source) ? "G3" : "G5", "number " + number + " of p" + source.host + " run " + source.run
-                        + " is missing in a calm, although it " + ledger.reason(source, number));
+                        + " is missing in a recovery phase, although it " + ledger.reason(source, number));
             }
         }
     }

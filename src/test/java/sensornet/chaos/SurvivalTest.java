@@ -58,11 +58,12 @@ class SurvivalTest {
         survival.begin();
         assertFalse(isComplete(1, 27, 0));
         survival.giveUp();
-        assertEquals(List.of("G5: number 28 of p1 run 1 is missing in a calm, although it was shown, and of those who had it [p3] "
+        assertEquals(List.of("G5: number 28 of p1 run 1 is missing in a recovery phase, "
+                + "although it was shown, and of those who had it [p3] "
                 + "kept their data"), violations.texts());
 
         survival.begin();
-        assertTrue(isComplete(1, 27, 0), "the next calm does not wait for it again");
+        assertTrue(isComplete(1, 27, 0), "the next recovery does not wait for it again");
     }
 
     @Test
@@ -98,7 +99,8 @@ class SurvivalTest {
         survival.begin();
         assertFalse(isComplete(1, FED, 0));
         survival.giveUp();
-        assertEquals(List.of("G3: number 31 of p1 run 1 is missing in a calm, although it was fed to a peer that is still running"),
+        assertEquals(List.of("G3: number 31 of p1 run 1 is missing in a recovery phase, "
+                + "although it was fed to a peer that is still running"),
                 violations.texts());
     }
 

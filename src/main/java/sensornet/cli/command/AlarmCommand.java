@@ -45,7 +45,7 @@ public final class AlarmCommand implements Subcommand {
                         "  java -jar peer.jar alarm ack freezer1 --comment 'door was open'",
                 "").footer(grammar());
         add(spec, changing("add", "Adds a rule, and prints it in words."), "RULE", "In quotes.").usageMessage().footer(grammar());
-        add(spec, changing("edit", "Changes a rule. An open alarm goes on if it breaks the new one too.")
+        add(spec, changing("edit", "Changes a rule. An open alarm continues if it breaks the new one too.")
                 .addPositional(parameter(0, "RULE|N", "The rule in quotes, or its number in the list."))
                 .addPositional(parameter(1, "NEW_RULE", "In quotes.")));
         add(spec, reading("suggest", "Prints rules with a margin around the last month's usual temperatures. Changes nothing.")

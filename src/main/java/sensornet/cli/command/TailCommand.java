@@ -50,7 +50,7 @@ public final class TailCommand implements Subcommand {
         spec.addOption(OptionSpec.builder("--from").type(String.class).paramLabel("SEQ|end").defaultValue("1")
                 .description("The first sequence number to print; end = only new readings. Default: 1.").build());
         spec.addOption(OptionSpec.builder("--resume").type(String.class).paramLabel("FILE")
-                .description("Go on where the last run with this file stopped. Without the file: from --from on.").build());
+                .description("Resume where the last run with this file stopped. Without the file: from --from on.").build());
         spec.addOption(OptionSpec.builder("--identity")
                 .description("Also print who took each reading, that peer's own counter, and the reading's position.").build());
         spec.addOption(OptionSpec.builder("-f", "--follow").description("Continue with new readings until Ctrl-C.").build());
@@ -63,7 +63,7 @@ public final class TailCommand implements Subcommand {
         spec.usageMessage().header("Prints the delivered readings in sequence order, each once, for other programs.", "",
                         "  java -jar peer.jar tail --follow", "      all readings, and new ones as they come",
                         "  java -jar peer.jar tail --resume sent --follow --format json | mosquitto_pub -t sensors -q 1 -l",
-                        "      sends to MQTT, and goes on where it stopped when it is started again", "")
+                        "      sends to MQTT, and resumes where it stopped when it is started again", "")
                 .footer("", "csv is as in the files, with the header line if it starts at 1, and another one in front of a reading with",
                         "a quantity that the last one does not name; json is one object a line; influx is InfluxDB's line protocol.",
                         "If a merge of two groups changes numbers, a line on stderr says so, and each reading is still printed once.",
