@@ -265,13 +265,18 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     @Override
     public List<Receipt> test(String author) throws IOException {
+        return test(author, "");
+    }
+
+    @Override
+    public List<Receipt> test(String author, String to) throws IOException {
         LogbookChanges.awaitCatchUp(logbook);
         if (channels().isEmpty()) {
             throw new ChangeRefused(409, "no host of the group has a channel: start the peers with --notify URL");
         }
-        Notice notice = Notice.test(UUID.randomUUID().toString(), System.currentTimeMillis(),
+        Notice notice = new Notice(UUID.randomUUID().toString(), Notice.State.TEST, 0, "", "", "", null, System.currentTimeMillis(),
                 "This is a test by " + author + ". Alarms will reach you this way."
-                        + " Try it once with the phone as it is at night: locked, and in Do Not Disturb.");
+                        + " Try it once with the phone as it is at night: locked, and in Do Not Disturb.", to);
         LogbookChanges.append(logbook, author, List.of(notice.edit())); // the receipts say more than a confirmation
         long deadline = thread.now().steady() + TEST_MS;
         List<Receipt> receipts = List.of();

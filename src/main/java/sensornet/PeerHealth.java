@@ -17,7 +17,6 @@ import sensornet.catalog.LiveCatalog;
 import sensornet.internal.duty.Lapses;
 import sensornet.internal.findings.ChannelFindings;
 import sensornet.internal.findings.MachineFindings;
-import sensornet.internal.findings.Meeting;
 import sensornet.internal.findings.MemberFindings;
 import sensornet.internal.findings.ProbeFindings;
 import sensornet.internal.findings.SensorFindings;
@@ -43,7 +42,6 @@ final class PeerHealth implements AutoCloseable {
 
     private final RateLimitedLog limited = new RateLimitedLog(LOG);
     private final Instant built = BuildTime.get();
-    private final Meeting meeting = new Meeting();
     private final PeerConfig config;
     private final Logbook logbook;
     private final PeerAlarms alarms;
@@ -52,6 +50,7 @@ final class PeerHealth implements AutoCloseable {
     private final HostReports reports;
     private volatile Supplier<Snapshot> state;
     private volatile Supplier<List<Finding>> ofParts;
+    private volatile Supplier<String> toMeet;
     private volatile Optional<Finding> power = Optional.empty();
     private volatile Thread thread;
 
@@ -68,8 +67,10 @@ final class PeerHealth implements AutoCloseable {
      * Call it before the protocol starts.
      *
      * @param parts the findings of the store, the network and the inputs; must not block
+     * @param meeting see {@link Whereabouts#toMeet}
      */
-    void start(Supplier<Snapshot> snapshots, Supplier<List<Finding>> parts) {
+    void start(Supplier<Snapshot> snapshots, Supplier<List<Finding>> parts, Supplier<String> meeting) {
+        toMeet = meeting;
         state = snapshots;
         ofParts = parts;
         thread = Threads.start("health", this::run);
@@ -80,7 +81,7 @@ final class PeerHealth implements AutoCloseable {
             try {
                 power = look % (POWER_MS / LOOK_MS) == 0 ? MachineFindings.power(config.peerId(), Sysfs.ROOT) : power;
                 Snapshot now = state.get();
-                meeting.look(now.counters(), steady());
+                toMeet.get(); // so that it knows when a cause was last seen
                 reports.publish(own(now), steady());
             } catch (RuntimeException e) { // such as a full logbook; a thread that ends would stop the peer
                 limited.warn("report", "The other hosts do not learn this host's findings: " + e);
@@ -111,9 +112,7 @@ final class PeerHealth implements AutoCloseable {
         List<Rule> rules = AlarmRecords.rules(logbook);
         boolean hasRules = !rules.isEmpty();
 
-        List<Finding> found = new ArrayList<>(MemberFindings.ofView(now, logbook.roster(), hasRules,
-                meeting.remedy(config.port() == 0 ? now.self().host() + ":PORT, with a fixed --port here" : now.self().address(),
-                        MemberFindings.firewall(config.broadcastPort(), config.mdns(), config.port(), config.httpPort()), steady())));
+        List<Finding> found = new ArrayList<>(MemberFindings.ofView(now, logbook.roster(), hasRules, toMeet.get()));
         found.addAll(new Lapses(logbook).findings());
         found.addAll(ChannelFindings.of(alarms.channels(), hasRules));
         members.stream().filter(MemberFindings::reports).forEach(member -> found.addAll(reports.of(member.id())));

@@ -10,7 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
 import sensornet.group.ViewListener;
+import sensornet.internal.findings.Meeting;
 import sensornet.model.Identity;
+import sensornet.model.Member;
 import sensornet.model.View;
 import sensornet.net.AddressWatch;
 import sensornet.net.BindAddress;
@@ -42,6 +44,7 @@ final class Whereabouts implements AddressWatch.Bound, ViewListener {
     private final PeerConfig config;
     private final Counters counters;
     private final Owner owner;
+    private final Meeting meeting = new Meeting();
     private final SecureRandom random = new SecureRandom();
     private volatile BindAddress address;
     /** Null on loopback, whose address never changes. */
@@ -148,12 +151,20 @@ final class Whereabouts implements AddressWatch.Bound, ViewListener {
         }
         synchronized (protocol.group()) {
             return hasMetOthers || protocol.group().view() == null ? Optional.empty()
-                    : Optional.of("No other host of group " + config.group() + " has been found. If there is one, each firewall has"
-                            + " to let in UDP port " + config.broadcastPort() + " and TCP port " + network.self().port()
-                            + (config.port() == 0 ? " (a random one: set --port)" : "")
-                            + (config.httpPort() > 0 ? ", and for the page TCP port " + config.httpPort() : "")
-                            + (config.mdns() ? ", and for its name UDP port 5353" : ""));
+                    : Optional.of("No other host of group " + config.group() + " has been found: " + toMeet());
         }
+    }
+
+    /** What would let this host meet others. It knows a cause for a while after a call has seen it, so call it regularly. */
+    String toMeet() {
+        long now = System.nanoTime() / 1_000_000;
+        Member self = network.self();
+        meeting.look(counters.snapshot(), now);
+        return meeting.remedy(config.port() == 0 ? self.host() + ":PORT, with a fixed --port here" : self.address(),
+                "let each host's firewall through UDP port " + config.broadcastPort() + " and TCP port " + self.port()
+                        + (config.port() == 0 ? " (a random one: set --port)" : "")
+                        + (config.httpPort() > 0 ? ", for the page TCP port " + config.httpPort() : "")
+                        + (config.mdns() ? ", and for its name UDP port 5353" : ""), now);
     }
 
     /** Begins to watch the address; call it when the peer runs. */

@@ -47,7 +47,6 @@ final class HostOptions {
     private EnvFile savedOwn = EnvFile.EMPTY;
     private String id = "";
     private final DeviceTokens tokens = new DeviceTokens(this);
-    /** What {@link #save} has replaced. */
     private final Map<Path, byte[]> former = new LinkedHashMap<>();
 
     HostOptions(Path directory) throws IOException {
@@ -386,8 +385,8 @@ final class HostOptions {
         }
     }
 
-    /** Puts back the files that {@link #save} has replaced. New ones stay: the old options do not name them. */
-    void restore() throws IOException {
-        ConfigFiles.replace(former);
+    /** The files that {@link #save} has replaced, as they were. New ones are not among them: the old options do not name those. */
+    Map<Path, byte[]> former() {
+        return former;
     }
 }

@@ -18,6 +18,7 @@ import sensornet.internal.setup.ConfigFiles;
 import sensornet.internal.setup.Hardware;
 import sensornet.internal.setup.JoinLine;
 import sensornet.internal.setup.Prompter;
+import sensornet.internal.setup.SystemService;
 import sensornet.net.Interfaces;
 import sensornet.tls.GroupKey;
 
@@ -70,16 +71,19 @@ final class SetupCommand implements Subcommand {
         HostOptions options = new HostOptions(directory);
         Prompter prompter = new Prompter(in, out, !line.hasMatchedOption("--yes"));
         SetupQuestions questions = new SetupQuestions(options, prompter, sysfs);
+        boolean joins = line.hasMatchedOption("--join");
+        String firstHost;
         boolean rings;
         try {
-            rings = ask(line, options, prompter, questions);
+            JoinLine pasted = joins ? prompter.joinLine() : null;
+            firstHost = joins ? pasted.host() : "";
+            rings = ask(line, pasted, options, prompter, questions);
             options.tokens().guardListeners();
             options.check();
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage());
         }
-        boolean joins = line.hasMatchedOption("--join");
-        confirm(SetupLosses.of(before, options, questions.replaced(), joins), prompter, line.hasMatchedOption("--force"));
+        confirm(SetupLosses.of(before, options, questions.replaced(), firstHost), prompter, line.hasMatchedOption("--force"));
         Set<Path> written = options.save();
         prompter.say(written.isEmpty() ? "\nThe files stay as they are."
                 : "\nWrote " + written.stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
@@ -88,10 +92,10 @@ final class SetupCommand implements Subcommand {
         boolean runs = !line.hasMatchedOption("--no-start") && start.start(before, !written.isEmpty(), questions.answers(), joins);
         try {
             start.unschedule(before);
-            rings |= start.isNewToGroup(before, joins);
+            List<String> rung = rings ? options.all(Opt.NOTIFY) : joins ? List.of() : start.newToGroup(before);
             if (!runs) {
-                start.explain(questions.answers(), rings && !joins, joins);
-            } else if (!start.finish(questions.answers(), joins, rings)) {
+                start.explain(questions.answers(), rung, joins);
+            } else if (!start.finish(questions.answers(), joins, rings, rung)) {
                 throw new IOException("the peer runs, but a step above has failed: see sudo peer doctor");
             }
             return OK;
@@ -100,19 +104,20 @@ final class SetupCommand implements Subcommand {
         }
     }
 
-    /** Returns whether a phone is to be shown the way. */
-    private boolean ask(ParseResult line, HostOptions options, Prompter prompter, SetupQuestions questions)
+    /**
+     * Returns whether a phone is to be shown the way.
+     *
+     * @param pasted null unless it joins
+     */
+    private boolean ask(ParseResult line, JoinLine pasted, HostOptions options, Prompter prompter, SetupQuestions questions)
             throws UsageException, IOException {
         boolean isEdited = options.has(Opt.BIND) || options.has(Opt.SENSOR);
         boolean hasRecorded = isEdited && PeerDirectories.isOfPeer(options.peerDir());
         boolean isFirst = !hasRecorded && !(isEdited && Files.exists(options.keyFile()));
-        boolean joins = line.hasMatchedOption("--join");
+        boolean joins = pasted != null;
         SetupGroup group = new SetupGroup(options, prompter);
-        String firstHost = "";
         if (joins) {
-            JoinLine pasted = prompter.joinLine();
             group.join(pasted);
-            firstHost = pasted.host();
         }
         if (hasRecorded && !HostOptions.given(line, Opt.PEER_ID).stream().allMatch(options.peerId()::equals)) {
             options.removeSensors(List.of()); // writes their ids out, so that they keep their names and rules
@@ -125,12 +130,16 @@ final class SetupCommand implements Subcommand {
             return !joins && !hasOptions && questions.changeOneThing();
         }
         if (!options.has(Opt.PEER_ID)) {
-            questions.hostName(firstHost);
+            questions.hostName(joins ? pasted.host() : "");
         }
         if (options.has(Opt.SENSOR) || !options.has(Opt.SENSOR_OPTION)) {
             options.check(); // or every later answer would be refused for a fault that is not its own
         }
         questions.firstTime(joins);
+        if (!options.dataDir().isAbsolute() && !options.path().startsWith(SystemService.CONFIG)) {
+            // Or a later run in another directory would see no record to warn about, and a peer would begin a new one.
+            options.set(Opt.DATA_DIR, options.dataDir().toAbsolutePath().toString());
+        }
         options.set(Opt.KEEP_DATA, options.get(Opt.KEEP_DATA, "true"));
         if (!Interfaces.isThisMachineOnly(options.get(Opt.BIND, ""))) { // a bookmark and a firewall need fixed ports
             options.set(Opt.PORT, options.get(Opt.PORT, "4711"));

@@ -7,6 +7,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ final class SetupGroup {
     /** The handshake compares these, so a host must also take over that one is not set. */
     static final List<Opt> BINDING = SHARED.subList(0, SHARED.indexOf(Opt.KEEP_FOR) + 1);
     /** Without them a further host may reach no channel. */
-    private static final List<String> PROXY = List.of("https_proxy", "http_proxy", "no_proxy", "HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY");
+    private static final List<String> PROXY = List.of("https_proxy", "http_proxy", "no_proxy");
     /** By these fingerprints a host tells a new key of its own group from the key of another. */
     private static final String FORMER_KEYS = "FORMER_KEYS";
     /** People type these on a phone, so none looks like another. */
@@ -82,7 +83,7 @@ final class SetupGroup {
                 options.set(opt, values(line, opt));
             }
         }
-        PROXY.stream().filter(line.options()::containsKey).forEach(name -> options.setVariable(name, line.options().get(name)));
+        takeProxy(line);
         List<String> channels = urls(values(line, Opt.NOTIFY));
         options.add(Opt.NOTIFY, channels);
         options.add(Opt.SEED, values(line, Opt.SEED));
@@ -94,6 +95,29 @@ final class SetupGroup {
             }
         }
         options.set(Opt.NOTIFY, kept);
+    }
+
+    /** A host in another network may need a proxy of its own. */
+    private void takeProxy(JoinLine line) throws IOException {
+        Map<String, String> own = proxy(options.variables());
+        Map<String, String> theirs = proxy(line.options());
+        if (theirs.isEmpty() || theirs.equals(own)) {
+            return;
+        }
+        if (!own.isEmpty() && prompter.agrees(line.host() + " has other proxy settings. Keep those of this host?", true)) {
+            prompter.say("This host keeps its own proxy settings, which differ from those of " + line.host() + ".");
+        } else {
+            PROXY.forEach(name -> options.setVariable(name, theirs.getOrDefault(name, "")));
+            PROXY.forEach(name -> options.setVariable(name.toUpperCase(Locale.ROOT), ""));
+        }
+    }
+
+    /** As the peer reads them: small letters win over capitals. */
+    private static Map<String, String> proxy(Map<String, String> variables) {
+        Map<String, String> proxy = new HashMap<>();
+        PROXY.forEach(name -> proxy.put(name, variables.getOrDefault(name, variables.getOrDefault(name.toUpperCase(Locale.ROOT), ""))));
+        proxy.values().removeIf(String::isEmpty);
+        return proxy;
     }
 
     private static List<String> values(JoinLine line, Opt opt) {
@@ -121,7 +145,7 @@ final class SetupGroup {
         }
         Map<String, String> shared = new HashMap<>();
         SHARED.stream().filter(options::has).forEach(opt -> shared.put(opt.variable(), options.get(opt, "")));
-        PROXY.stream().filter(options.variables()::containsKey).forEach(name -> shared.put(name, options.variables().get(name)));
+        shared.putAll(proxy(options.variables()));
         shared.put(FORMER_KEYS, String.join(",", formerKeys()));
         shared.put(Opt.SEED.variable(), String.join(",", options.all(Opt.SEED)));
         shared.put(Opt.NOTIFY.variable(), urls(options.all(Opt.NOTIFY)).stream().map(url -> url + "\n").collect(Collectors.joining()));

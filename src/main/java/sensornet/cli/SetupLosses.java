@@ -52,22 +52,27 @@ final class SetupLosses {
     }
 
     /**
-     * One sentence for each; none on a host without a record.
+     * One sentence for each; on a host without a record, only for what would cost the record to come.
      *
      * @param replaced the ids of sensors that get a successor
-     * @param joins whether the options of the group come from another of its hosts
+     * @param firstHost the host from which the options of the group come; empty if from none
      */
-    static List<String> of(HostOptions before, HostOptions after, Collection<String> replaced, boolean joins) throws IOException {
-        if (!PeerDirectories.isOfPeer(before.peerDir()) && !PeerDirectories.isOfPeer(after.peerDir())) {
-            return List.of();
-        }
+    static List<String> of(HostOptions before, HostOptions after, Collection<String> replaced, String firstHost) throws IOException {
         SetupLosses found = new SetupLosses(before, after);
+        if (!PeerDirectories.isOfPeer(before.peerDir()) && !PeerDirectories.isOfPeer(after.peerDir())) {
+            if (firstHost.isEmpty()) { // otherwise the group has decided
+                found.expiry();
+            }
+            return found.losses;
+        }
         found.expiry();
         found.record();
         found.sensors(replaced);
         found.channels();
-        if (!joins) {
+        if (firstHost.isEmpty()) {
             found.group();
+        } else {
+            found.ownChannels(firstHost);
         }
         return found.losses;
     }
@@ -93,12 +98,14 @@ final class SetupLosses {
             return;
         }
         Instant limit = Instant.now().minus(next.keepFor());
-        long rows = rowsBefore(limit.toEpochMilli(), PeerDirectories.isOfPeer(after.peerDir()) ? after.peerDir() : before.peerDir());
+        Path record = PeerDirectories.isOfPeer(after.peerDir()) ? after.peerDir() : before.peerDir();
+        long rows = PeerDirectories.isOfPeer(record) ? rowsBefore(limit.toEpochMilli(), record) : 0;
         boolean isShort = next.keepFor().toDays() == 0;
         if (rows > 0 || isShort) {
             losses.add("--keep-for " + after.get(Opt.KEEP_FOR, "") + " means " + DurationText.words(next.keepFor().toMillis())
-                    + (isShort ? " (a year is 365d)" : "") + ". It deletes all older readings for good, beginning with "
-                    + (rows >= MOST_COUNTED ? "at least " : "") + rows + " from before " + limit.truncatedTo(ChronoUnit.SECONDS)
+                    + (isShort ? " (a year is 365d)" : "") + ". It deletes all older readings for good"
+                    + (rows == 0 ? "" : ", beginning with " + (rows >= MOST_COUNTED ? "at least " : "") + rows + " from before "
+                    + limit.truncatedTo(ChronoUnit.SECONDS))
                     + (next.archive() == null ? "." : ". Only the archive keeps them."));
         } else if (logbook.hasImportBefore(limit.toEpochMilli())) { // those stand after young rows, and were not counted
             losses.add("With --keep-for " + after.get(Opt.KEEP_FOR, "") + ", the imported readings from before "
@@ -188,6 +195,14 @@ final class SetupLosses {
                 losses.add("The rule '" + rule.text() + "' loses its channel: afterwards change it with 'peer alarm edit'.");
             }
         }
+    }
+
+    /** A channel that the other host has had was removed there on purpose. Any other is this host's own. */
+    private void ownChannels(String firstHost) {
+        before.all(Opt.NOTIFY).stream().filter(channel -> HostChannels.lost(channel, after).stream()
+                .anyMatch(lost -> !logbook.hasHad(firstHost, HostChannels.target(lost))))
+                .forEach(channel -> losses.add(Opt.NOTIFY.show(channel) + " gets no more alarms from this host, and " + firstHost
+                        + " has never had it. To keep it, give it with --notify."));
     }
 
     private void group() throws IOException {

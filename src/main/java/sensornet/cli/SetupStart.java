@@ -13,12 +13,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.PeerConfig;
 import sensornet.base.Threads;
+import sensornet.client.ChangeAccess;
+import sensornet.client.HttpText;
 import sensornet.internal.api.AlarmStatus;
+import sensornet.internal.api.Answer;
 import sensornet.internal.api.PeerClient;
 import sensornet.internal.api.SensorStatus;
 import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.findings.MemberFindings;
+import sensornet.internal.health.Finding;
+import sensornet.internal.health.FindingList;
 import sensornet.internal.message.Errand;
+import sensornet.internal.message.ServiceAnswer;
 import sensornet.internal.setup.EnvFile;
 import sensornet.internal.setup.KnownProbes;
 import sensornet.internal.setup.NtfyTopic;
@@ -29,6 +35,7 @@ import sensornet.internal.setup.SavedLogbook;
 import sensornet.internal.setup.SensorWish;
 import sensornet.internal.setup.SystemService;
 import sensornet.internal.setup.UnusedOptions;
+import sensornet.json.JsonWriter;
 import sensornet.notify.NotifySettings;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.sensor.SilentSensor;
@@ -75,9 +82,9 @@ final class SetupStart {
     }
 
     /** For a peer that setup does not start: says what is left to do, so that no answer is lost. */
-    void explain(SetupQuestions.Answers answers, boolean showsTopics, boolean joins) {
-        if (showsTopics) {
-            showTopics();
+    void explain(SetupQuestions.Answers answers, List<String> rung, boolean joins) {
+        if (!joins) {
+            showTopics(rung);
         }
         String unit = new SystemService(options.peerId()).unit();
         prompter.say("\nStart or restart the peer yourself:\n  " + (options.path().startsWith(SystemService.CONFIG)
@@ -94,7 +101,7 @@ final class SetupStart {
         if (!answers.schedule().isEmpty()) {
             show(List.of("summary", "add", answers.schedule()));
         }
-        if (options.has(Opt.NOTIFY)) {
+        if (!rung.isEmpty()) {
             show(List.of("alarm", "test"));
         }
         show(List.of("link", "--change"));
@@ -110,48 +117,22 @@ final class SetupStart {
         if (!hasChanged && DataDirectory.isInUse(options.peerDir())) {
             return true;
         }
-        SystemService service = new SystemService(options.peerId());
-        if (!service.reads(options.path())) {
+        if (!new SystemService(options.peerId()).reads(options.path())) {
             return false;
         }
-        boolean hasRun = PeerDirectories.isOfPeer(before.peerDir()) && (before.has(Opt.BIND) || before.has(Opt.SENSOR));
-        boolean isRenamed = !before.peerId().equals(options.peerId()) && PeerDirectories.isOfPeer(before.peerDir());
-        try {
-            if (isRenamed) {
-                new SystemService(before.peerId()).disable(); // it would hold the ports and the sensors
-            }
-            prompter.say("Starting " + service.unit() + ". That takes a while on a small host.");
-            service.restart();
-            hasStarted = true;
+        new SetupRestart(before, options, prompter, hasChanged, () -> {
+            prompter.say("\nThe peer has not started. 'sudo peer doctor' says why, and 'sudo peer setup --OPTION VALUE' changes an option"
+                    + " and tries again. Then the commands below are left to do.");
+            explain(answers, options.all(Opt.NOTIFY), joins);
+            new SetupGroup(options, prompter).showJoinLine();
+        }).run(() -> {
             if (config.httpPort() >= 0 && !await(PEER_LIMIT, () -> !peer().status().view().ids().isEmpty())) {
-                throw new IOException("the peer is started, but is in no group: see sudo peer doctor, and journalctl -u " + service.unit());
+                throw new IOException("the peer is started, but is in no group: see sudo peer doctor, and journalctl -u "
+                        + new SystemService(options.peerId()).unit());
             }
-        } catch (IOException e) {
-            if (hasRun && hasChanged) {
-                throw goBack(before, isRenamed, e);
-            }
-            explain(answers, !joins, joins);
-            throw new IOException("the options are saved, but " + e.getMessage(), e);
-        }
-        if (isRenamed) { // in a group that never knew that host, the command would retire its first sensor, which has the same id
-            prompter.say("If the group reports that host " + before.peerId() + " is missing, run: sudo peer retire " + before.peerId());
-        }
+        }, err);
+        hasStarted = true;
         return true;
-    }
-
-    /** A host that measured must not be left stopped. Returns what to tell. */
-    private IOException goBack(HostOptions before, boolean isRenamed, IOException failure) throws IOException {
-        options.restore();
-        String result = "the old options are back, and the peer runs with them";
-        try {
-            if (isRenamed) {
-                new SystemService(options.peerId()).disable();
-            }
-            new SystemService(before.peerId()).restart();
-        } catch (IOException e) {
-            result = "the old options are back, but the peer does not start with them either, so this host measures nothing";
-        }
-        return new IOException(result + ". With the new ones, " + failure.getMessage(), failure);
     }
 
     /**
@@ -159,21 +140,14 @@ final class SetupStart {
      * another host has such a channel, the message is still true.
      */
     void unschedule(HostOptions before) {
-        List<String> kept = config.notifySettings().destinations().stream().map(each -> each.sender().traits().target()).toList();
         SavedLogbook logbook = new SavedLogbook(before.peerDir());
         for (String channel : before.all(Opt.NOTIFY)) {
-            try {
-                for (NotifySettings.Destination old : NotifySettings.parse(List.of(channel), null, NEWS_LIMIT, Durations::parse)
-                        .destinations()) {
-                    String target = old.sender().traits().target();
-                    if (!kept.contains(target) && !logbook.scheduledOn(target).isEmpty() && !isOnOtherHosts(List.of(old.spec().id()), true)
-                            && !logbook.scheduledOn(target).stream()
-                                    .allMatch(message -> old.sender().perform(new Errand.Unschedule(message), null).isSent())) {
-                        prompter.say("Warning: " + Opt.NOTIFY.show(channel) + " was not reached, and will get one false 'dark'.");
-                    }
+            for (NotifySettings.Destination old : HostChannels.lost(channel, options)) {
+                List<ServiceAnswer.Scheduled> waiting = logbook.scheduledOn(HostChannels.target(old));
+                if (!waiting.isEmpty() && !isOnOtherHosts(List.of(old.spec().id()), true)
+                        && !waiting.stream().allMatch(message -> old.sender().perform(new Errand.Unschedule(message), null).isSent())) {
+                    prompter.say("Warning: " + Opt.NOTIFY.show(channel) + " was not reached, and will get one false 'dark'.");
                 }
-            } catch (IllegalArgumentException e) {
-                // No peer has run with that channel.
             }
         }
     }
@@ -197,23 +171,31 @@ final class SetupStart {
         return config.notifySettings().specs().stream().map(ChannelSpec::id).toList();
     }
 
-    /** A test rings every phone. So of the hosts that get the same new channel, only the first sends one. */
-    boolean isNewToGroup(HostOptions before, boolean joins) {
+    /** The channels to ring after a change: of the hosts that get the same new one, only the first rings it. */
+    List<String> newToGroup(HostOptions before) {
         List<String> added = options.all(Opt.NOTIFY).stream().filter(channel -> !before.all(Opt.NOTIFY).contains(channel)).toList();
-        List<String> ids = NotifySettings.parse(added, null, NEWS_LIMIT, Durations::parse).specs().stream().map(ChannelSpec::id).toList();
-        boolean isCorrected = before.all(Opt.NOTIFY).stream().anyMatch(channel -> !options.all(Opt.NOTIFY).contains(channel));
-        return !added.isEmpty() && !joins && (isCorrected || !isOnOtherHosts(ids, false));
+        List<String> fresh = added.stream().filter(channel -> !isOnOtherHosts(HostChannels.ids(channel), false)).toList();
+        if (fresh.size() < added.size()) { // a host that still has the old URL might send the test
+            prompter.say("No phone rings for a channel that other hosts have. When all have the change: sudo peer alarm test");
+        }
+        return fresh;
     }
 
-    /** Returns whether all went well. */
-    boolean finish(SetupQuestions.Answers answers, boolean joins, boolean rings) throws IOException {
+    /**
+     * Returns whether all went well.
+     *
+     * @param showsPage whether a phone is to be shown the way; then all channels are rung
+     * @param rung the channels that are to get a test
+     */
+    boolean finish(SetupQuestions.Answers answers, boolean joins, boolean showsPage, List<String> rung) throws IOException {
         if (config.httpPort() < 0) {
             prompter.say("With --http-port off this peer takes no commands: set names and limits on another host.");
             return true;
         }
         if (joins && !await(NEWS_LIMIT, () -> peer().status().view().ids().size() > 1)) {
-            fail("this host records, but has not found the others yet: "
-                    + MemberFindings.firewall(config.broadcastPort(), config.mdns(), config.port(), config.httpPort()));
+            fail("this host records, but has not found the others yet: " + peer().get(FindingList.PATH, PeerClient::findings).all().stream()
+                    .filter(finding -> finding.kind().equals(MemberFindings.ALONE)).findAny().map(Finding::remedy)
+                    .orElse("see sudo peer doctor"));
         }
         prompter.say("Hosts of the group " + config.group() + ": " + String.join(", ", peer().status().view().ids()));
         for (SensorWish wish : answers.wishes()) {
@@ -229,21 +211,37 @@ final class SetupStart {
         if (answers.reviewsSensors()) {
             reviewSensors();
         }
-        if (rings && !joins) {
+        if (!joins && (showsPage || !rung.isEmpty())) {
             prompter.say("\nThe page, for a phone on this network. With this link it can also change things; 'peer link' only looks.");
             hasFailed |= !run(List.of("link", "--change"));
-            if (showTopics() && !answers.hasNewKey()) {
+            if (showTopics(rung) && !answers.hasNewKey()) {
                 prompter.ask("Press Enter when the phone has subscribed, and it will ring", "", answer -> answer);
             }
         }
         if (answers.hasNewKey()) { // a test would fail for the old channels of the hosts that cannot be reached now
             prompter.say("\nWhen all hosts have the new join line and the phones have subscribed, make them ring: sudo peer alarm test");
-        } else if (rings && options.has(Opt.NOTIFY)) {
+        } else if (!rung.isEmpty()) {
             await(NEWS_LIMIT, () -> UnusedOptions.channelsNotInUse(config, config.peerId(), peer().alarms()).isEmpty());
-            hasFailed |= !run(List.of("alarm", "test"));
+            hasFailed |= !(showsPage ? run(List.of("alarm", "test")) : ringOnly(rung));
         }
         prompter.say("\nWhen all hosts are set up, 'sudo peer doctor' says whether you would be told tonight.");
         return !hasFailed;
+    }
+
+    /** As {@code alarm test}, which would wake all the other people too. */
+    private boolean ringOnly(List<String> channels) throws IOException {
+        List<String> names = channels.stream().flatMap(channel -> HostChannels.ids(channel).stream()).toList();
+        String page = peer().pages().get(0);
+        try {
+            String said = new ChangeTarget(peer().http(), page, ChangeAccess.read(options.peerDir()).token(), "setup@" + options.peerId())
+                    .post("/alarms/test", new JsonWriter().beginObject().member("to", String.join(",", names)).endObject().toString());
+            List<Answer> receipts = Answer.read(new HttpText.Said(page, said, null), answer -> answer.each("receipts", each -> each));
+            receipts.forEach(each -> prompter.say(("Test of " + each.text("channel") + " from " + each.text("host") + ": "
+                    + each.text("status") + " " + each.text("problem")).strip()));
+            return !receipts.isEmpty() && receipts.stream().allMatch(each -> each.text("status").equals("sent"));
+        } catch (UsageException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private void reviewSensors() throws IOException {
@@ -316,8 +314,8 @@ final class SetupStart {
     }
 
     /** Returns whether there are any. */
-    private boolean showTopics() {
-        List<NtfyTopic> topics = options.all(Opt.NOTIFY).stream().flatMap(channel -> NtfyTopic.in(channel).stream()).distinct().toList();
+    private boolean showTopics(List<String> channels) {
+        List<NtfyTopic> topics = channels.stream().flatMap(channel -> NtfyTopic.in(channel).stream()).distinct().toList();
         for (NtfyTopic topic : topics) {
             prompter.say("\nInstall the app ntfy. On Android, scan this code; or subscribe in the app to the topic\n  " + topic.name()
                     + "\non the server " + topic.server());

@@ -51,7 +51,7 @@ public final class AlarmRoutes {
             String length = request.text("for");
             return routes.change(request, (desk, now) -> desk.snooze(subject, length, now));
         });
-        front.serveChange("/alarms/test", request -> AlarmJson.receipts(alarms.test(request.author())));
+        front.serveChange("/alarms/test", request -> AlarmJson.receipts(alarms.test(request.author(), request.text("to", ""))));
         front.serveChange("/retire", request -> {
             String host = request.text("host");
             boolean undo = request.flag("undo");

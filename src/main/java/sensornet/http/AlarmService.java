@@ -50,6 +50,11 @@ public interface AlarmService {
     /** Sends a message through every channel, and says what has become of it. */
     List<Receipt> test(String author) throws IOException;
 
+    /** No API. @param to the only channels that get it, with commas between them; empty for all */
+    default List<Receipt> test(String author, String to) throws IOException {
+        return test(author);
+    }
+
     /** In which the group shows temperatures. */
     default TemperatureScale scale() {
         return TemperatureScale.C;

@@ -181,6 +181,7 @@ class WalkIT {
                 hosts.add(startHost(lan, host));
             }
             awaitDoctor(lan, "One in another subnet needs --seed " + Lan.address(1) + ":4711");
+            hosts.get(0).awaitLogged("One in another subnet needs --seed " + Lan.address(1) + ":4711");
 
             hosts.get(1).kill9();
             lan.ip(2, "addr flush dev $");

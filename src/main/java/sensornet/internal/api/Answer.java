@@ -39,7 +39,7 @@ public record Answer(Map<?, ?> members) {
     }
 
     /** @param name empty if the whole answer is an array */
-    <T> List<T> each(String name, Function<Answer, T> reader) {
+    public <T> List<T> each(String name, Function<Answer, T> reader) {
         return list(name).map(Answer::of).map(reader).toList();
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Why a host stays alone, by what its network has counted lately. One thread looks, and any may ask. */
+/** Why a host stays alone, by what its network has counted lately. Any thread. */
 public final class Meeting {
     /** Several times the pause between two calls of a host that seeks others. */
     private static final long LATELY_MS = 30_000;
@@ -45,7 +45,7 @@ public final class Meeting {
      * A host that hears nothing cannot tell another subnet from its own firewall. The other host can, since broadcasts still go out.
      *
      * @param address of this host, with its port
-     * @param firewall see {@link MemberFindings#firewall}
+     * @param firewall what it has to let in
      */
     public String remedy(String address, String firewall, long now) {
         if (has(Sign.CERTIFICATE, now)) {

@@ -15,6 +15,8 @@ import sensornet.status.Snapshot;
 
 /** What is wrong with the group's view, and what a member knows about itself. */
 public final class MemberFindings {
+    public static final String ALONE = "one_host";
+
     private MemberFindings() {
     }
 
@@ -39,7 +41,7 @@ public final class MemberFindings {
                     "if that lasts, see the logs of the hosts"));
         }
         if (members.size() == 1) {
-            found.add(Finding.advice("one_host", self, self + " is alone, so no host takes over when it dies", toMeet));
+            found.add(Finding.advice(ALONE, self, self + " is alone, so no host takes over when it dies", toMeet));
         }
         members.stream().filter(member -> !reports(member)).map(Member::id).forEach(id -> found.add(
                 hasRules && roster.older().contains(id) && roster.keepers().indexOf(id) == 0
@@ -47,12 +49,6 @@ public final class MemberFindings {
                                 + " spellings, such as with weekdays, and misses late excursions", "upgrade " + id)
                         : oldRelease(id)));
         return found;
-    }
-
-    /** The remedy for a host that stays alone. */
-    public static String firewall(int broadcastPort, boolean hasMdns, int port, int httpPort) {
-        return "let each host's firewall through UDP " + broadcastPort + (hasMdns ? " and 5353" : "") + ", and TCP "
-                + (port == 0 ? "on a fixed --port" : port) + (httpPort > 0 ? " and " + httpPort : "");
     }
 
     /** A report in the name of any other member is from before its downgrade. */

@@ -3,6 +3,7 @@ package sensornet.internal.setup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,15 +31,23 @@ public final class SavedLogbook {
     private static final String DARK = "notify.dark";
     private static final String HIDE = "hide";
     private static final String IMPORT = "import";
+    private static final String CHANNELS = "channels";
+    /** The place of the target in the words of a channel. */
+    private static final int TARGET_WORD = 6;
     private static final Set<String> KINDS = Set.of(NAME, RULE, DARK, HIDE, IMPORT, ProbeClaim.KIND);
 
     private final Map<String, LogbookEvent> newest = new TreeMap<>();
+    private final Set<String> targets = new HashSet<>();
 
     public SavedLogbook(Path directory) {
         try {
             LogbookScan.of(directory, event -> {
                 if (KINDS.contains(event.kind()) && event.action() != Edit.Action.LOG) {
                     newest.merge(event.kind() + " " + event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
+                }
+                if (event.kind().equals(CHANNELS)) { // also the older ones
+                    event.fields().values().stream().flatMap(text -> Stream.of(text.split(" ")).skip(TARGET_WORD).limit(1))
+                            .forEach(target -> targets.add(event.key() + " " + target));
                 }
                 return true;
             });
@@ -87,6 +96,11 @@ public final class SavedLogbook {
     public boolean hasImportBefore(long time) {
         return all(IMPORT).stream().flatMap(event -> Stream.of(event.field("spans").split(" ")))
                 .flatMap(text -> ImportSpan.parse(text).stream()).anyMatch(span -> span.from() < time);
+    }
+
+    /** Whether that host has ever run with a channel to that target. */
+    public boolean hasHad(String host, String target) {
+        return targets.contains(host + " " + target);
     }
 
     /** The messages of {@code dark=} that wait on the server of that channel. */

@@ -1,0 +1,87 @@
+package sensornet.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.internal.setup.JoinLine;
+
+/** What setup keeps of a host, and whom it would ring. {@code SetupIT} has the cases with a peer. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "as SetupCommandTest")
+class SetupChangeTest {
+    private static final String NTFY = "ntfy://127.0.0.1:1/";
+
+    @TempDir
+    Path dir;
+
+    private String setup(String host, String input, String... options) throws UsageException, IOException {
+        List<String> args = new ArrayList<>(List.of("--no-start", "--config-dir", dir.resolve(host).toString()));
+        args.addAll(List.of(options));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
+        SetupCommand command = new SetupCommand(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), dir.resolve("sys"),
+                (name, words, stdout, stderr) -> Assertions.fail("--no-start has run " + name));
+        assertEquals(0, Subcommands.execute(command, args, print, print));
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    private HostOptions options(String host) throws IOException {
+        return new HostOptions(dir.resolve(host));
+    }
+
+    private void append(String host, String line) throws IOException {
+        Files.writeString(Files.createDirectories(dir.resolve(host)).resolve("peer.env"), line + "\n", StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+    }
+
+    @Test
+    void minutesForMonthsNeedMoreThanYesAlsoOnAFreshHost() throws Exception {
+        String refusal = assertThrows(UsageException.class, () -> setup("a", "", "--yes", "--keep-for=12m")).getMessage();
+        assertTrue(refusal.contains("a year is 365d"), refusal);
+        assertFalse(Files.exists(dir.resolve("a")));
+        setup("b", setup("a", "", "--yes", "--force", "--keep-for=12m"), "--yes", "--join");
+        assertEquals(List.of("12m"), options("b").all(Opt.KEEP_FOR));
+    }
+
+    @Test
+    void aHostKeepsItsOwnProxyUnlessTheOwnerSaysNo() throws Exception {
+        append("a", "https_proxy=http://127.0.0.1:2");
+        String line = setup("a", "", "--yes").lines().filter(each -> each.startsWith(JoinLine.PREFIX)).findFirst().orElseThrow();
+        append("b", "HTTPS_PROXY=http://127.0.0.1:3");
+        assertTrue(setup("b", line, "--yes", "--join").contains("keeps its own proxy"));
+        assertFalse(options("b").variables().containsKey("https_proxy"));
+        setup("b", line + "\nno\n", "--join");
+        assertEquals("http://127.0.0.1:2", options("b").variables().get("https_proxy"));
+        assertEquals("", options("b").variables().get("HTTPS_PROXY"));
+    }
+
+    @Test
+    void onlyANewChannelIsShownAndTested() throws Exception {
+        setup("a", "", "--yes", "--notify", NTFY + "anna");
+        String out = setup("a", "", "--notify", NTFY + "ben");
+        assertTrue(out.contains("topic\n  ben\n") && !out.contains("topic\n  anna\n") && out.contains("alarm test"), out);
+        assertFalse(setup("a", "", "--fsync").contains("alarm test"));
+    }
+
+    @Test
+    void theRecordIsFoundFromAnyWorkingDirectory() throws Exception {
+        setup("a", "", "--yes");
+        assertEquals(Path.of("data").toAbsolutePath(), options("a").dataDir());
+    }
+}
