@@ -11,7 +11,7 @@ final class HostChannels {
     }
 
     /** None if no peer can have run with that value. */
-    private static List<Destination> destinations(String channel) {
+    static List<Destination> destinations(String channel) {
         try {
             return NotifySettings.parse(List.of(channel), null, Duration.ofMinutes(1), Durations::parse).destinations();
         } catch (IllegalArgumentException e) {

@@ -25,6 +25,7 @@ import sensornet.internal.time.DurationText;
 import sensornet.net.Interfaces;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.sensor.SensorSpec;
+import sensornet.store.DataDirectory;
 import sensornet.tls.GroupKey;
 
 /** What new options would delete or leave unwatched. It compares the results, so options, the menu and a join line are judged alike. */
@@ -170,8 +171,8 @@ final class SetupLosses {
                 losses.add(name + " is measured only every " + DurationText.words(next.sensorInterval().toMillis()) + ".");
             }
         }
-        after.all(Opt.SENSOR_OPTION).stream().filter(option -> option.matches("([^=]*:)?(only|drop)=.*") && !logbook.rules().isEmpty()
-                && !before.all(Opt.SENSOR_OPTION).contains(option))
+        after.all(Opt.SENSOR_OPTION).stream().filter(option -> option.matches("([^=]*:)?(only|drop|\\w+-range)=.*")
+                && !logbook.rules().isEmpty() && !before.all(Opt.SENSOR_OPTION).contains(option))
                 .forEach(option -> losses.add("No rule can watch what --sensor-option " + option + " leaves out."));
     }
 
@@ -187,6 +188,9 @@ final class SetupLosses {
             losses.add("This host has no channel left, so it tells nobody of an alarm.");
             return;
         }
+        if (tellsAtOnce(before) && !tellsAtOnce(after)) {
+            losses.add("Each channel that is left has after=, so this host tells of an alarm only late.");
+        }
         List<String> kept = next.notifySettings().specs().stream().map(ChannelSpec::name).toList();
         for (Rule rule : logbook.rules()) {
             List<String> named = rule.channel() == null ? List.of() : List.of(rule.channel().split(",\\s*"));
@@ -195,6 +199,11 @@ final class SetupLosses {
                 losses.add("The rule '" + rule.text() + "' loses its channel: afterwards change it with 'peer alarm edit'.");
             }
         }
+    }
+
+    private static boolean tellsAtOnce(HostOptions options) {
+        return options.all(Opt.NOTIFY).stream().flatMap(channel -> HostChannels.destinations(channel).stream())
+                .anyMatch(each -> each.spec().delayMs() == 0);
     }
 
     /** A channel that the other host has had was removed there on purpose. Any other is this host's own. */
@@ -206,7 +215,10 @@ final class SetupLosses {
     }
 
     private void group() throws IOException {
-        if (others.isEmpty()) {
+        // A stopped peer cannot say who runs, and the others may well do.
+        List<String> parted = DataDirectory.isInUse(before.peerDir()) ? others
+                : logbook.hosts().stream().filter(host -> !host.equals(before.peerId())).toList();
+        if (parted.isEmpty()) {
             return;
         }
         List<String> own = before.keys().stream().map(GroupKey::fingerprint).toList();
@@ -214,11 +226,11 @@ final class SetupLosses {
         List<String> causes = Stream.concat(SetupGroup.BINDING.stream().filter(this::changes).map(opt -> opt.flag),
                 hasOtherKey ? Stream.of("key") : Stream.empty()).toList();
         if (!causes.isEmpty()) {
-            losses.add("With another " + String.join(" and ", causes) + ", this host and " + String.join(", ", others)
+            losses.add("With another " + String.join(" and ", causes) + ", this host and " + String.join(", ", parted)
                     + " record apart and miss each other, until you paste the new join line there.");
         }
         if (changes(Opt.BIND) && Interfaces.isThisMachineOnly(next.bind())) {
-            losses.add("With --bind " + next.bind() + ", this host no longer reaches " + String.join(", ", others) + ".");
+            losses.add("With --bind " + next.bind() + ", this host no longer reaches " + String.join(", ", parted) + ".");
         }
     }
 }

@@ -221,7 +221,7 @@ class SetupCommandTest {
         Map<String, String> told = Map.of("--keep-for=12m", "beginning with 1000 ", "--keep-for=100d", "beginning with 900 ",
                 "--peer-id=b", "stay behind", "--data-dir=" + dir.resolve("other"), "stay behind", "--keep-data=false", "its rules",
                 "--sensor=none", "Freezer 1 (hwmon) is no longer", "--sensor=a=mock", "no longer measured", "--quorum=2", "nothing is",
-                "--sensor-interval=15h", "only every");
+                "--sensor-interval=15h", "only every", "--sensor-option=temperature-range=-30..-18", "No rule can watch");
         for (Map.Entry<String, String> each : told.entrySet()) {
             String refusal = assertThrows(UsageException.class, () -> setup("a", "", "--yes", each.getKey())).getMessage();
             assertTrue(refusal.contains(each.getValue()), refusal);
@@ -261,6 +261,19 @@ class SetupCommandTest {
         assertTrue(setup("a", "", "--force", "--keep-for=12m").contains("(a year is 365d)"));
         assertTrue(setup("a", "", "--force", "--sensor-option=drop=temperature_c").contains("No rule can watch"));
         assertTrue(setup("a", "8\n1\nyes\n").contains("no channel left"));
+    }
+
+    @Test
+    void anotherGroupNameIsToldAlsoWhileThePeerIsStopped() throws Exception {
+        runningLab(Edit.put("channels", "b", Map.of()));
+        assertTrue(setup("a", "", "--force", "--group=other").contains("this host and b record apart"));
+    }
+
+    @Test
+    void aHostThatKeepsOnlyEscalationsIsTold() throws Exception {
+        runningLab();
+        assertFalse(setup("a", "", "--notify", "anna=" + NTFY + "?after=30m").contains("Warning"));
+        assertTrue(setup("a", "8\n1\nyes\n").contains("only late"));
     }
 
     @Test

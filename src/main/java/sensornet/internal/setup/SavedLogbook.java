@@ -34,7 +34,7 @@ public final class SavedLogbook {
     private static final String CHANNELS = "channels";
     /** The place of the target in the words of a channel. */
     private static final int TARGET_WORD = 6;
-    private static final Set<String> KINDS = Set.of(NAME, RULE, DARK, HIDE, IMPORT, ProbeClaim.KIND);
+    private static final Set<String> KINDS = Set.of(NAME, RULE, DARK, HIDE, IMPORT, CHANNELS, ProbeClaim.KIND);
 
     private final Map<String, LogbookEvent> newest = new TreeMap<>();
     private final Set<String> targets = new HashSet<>();
@@ -96,6 +96,11 @@ public final class SavedLogbook {
     public boolean hasImportBefore(long time) {
         return all(IMPORT).stream().flatMap(event -> Stream.of(event.field("spans").split(" ")))
                 .flatMap(text -> ImportSpan.parse(text).stream()).anyMatch(span -> span.from() < time);
+    }
+
+    /** Those that had channels when they last ran. */
+    public List<String> hosts() {
+        return all(CHANNELS).stream().map(LogbookEvent::key).toList();
     }
 
     /** Whether that host has ever run with a channel to that target. */
