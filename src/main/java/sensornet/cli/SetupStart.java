@@ -20,6 +20,7 @@ import sensornet.internal.api.Answer;
 import sensornet.internal.api.PeerClient;
 import sensornet.internal.api.SensorStatus;
 import sensornet.internal.choice.ProbeClaim;
+import sensornet.internal.findings.Meeting;
 import sensornet.internal.findings.MemberFindings;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
@@ -195,7 +196,7 @@ final class SetupStart {
         if (joins && !await(NEWS_LIMIT, () -> peer().status().view().ids().size() > 1)) {
             fail("this host records, but has not found the others yet: " + peer().get(FindingList.PATH, PeerClient::findings).all().stream()
                     .filter(finding -> finding.kind().equals(MemberFindings.ALONE)).findAny().map(Finding::remedy)
-                    .orElse("see sudo peer doctor"));
+                    .orElse("see sudo peer doctor").replace(Meeting.ADD_ONE, "see that they run"));
         }
         prompter.say("Hosts of the group " + config.group() + ": " + String.join(", ", peer().status().view().ids()));
         for (SensorWish wish : answers.wishes()) {

@@ -6,6 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Why a host stays alone, by what its network has counted lately. Any thread. */
 public final class Meeting {
+    /** How a remedy begins if no other host is known. No advice for a host that has just joined. */
+    public static final String ADD_ONE = "add one with peer setup --join";
     /** Several times the pause between two calls of a host that seeks others. */
     private static final long LATELY_MS = 30_000;
 
@@ -59,7 +61,7 @@ public final class Meeting {
             return "another host was heard, but takes no connection. If it is on, " + firewall;
         }
         String others = has(Sign.GROUP, now) ? "a host of another --group is heard. If it is yours, run peer setup --join on the newer one"
-                : "add one with peer setup --join";
+                : ADD_ONE;
         return others + (address.startsWith("127.") ? ". If others run, give --bind the interface that reaches them, and "
                 : ". No host of this group is heard. One in another subnet needs --seed " + address + "; in the same subnet, ")
                 + firewall;
