@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {board, calmSentence, placed} from '../../main/resources/page/alarms.js';
+import {board, calmSentence, headline, placed} from '../../main/resources/page/alarms.js';
 import {learn} from '../../main/resources/page/sensors.js';
 
 function calm(within, unwatched) {
@@ -20,4 +20,13 @@ test('a sentence of the peer gets the place', async () => {
   assert.equal(placed('Freezer 1 has not changed', {sensor: 'a'}), 'Freezer 1 (Hall) has not changed');
   assert.equal(placed('No humidity from Freezer 1.', {sensor: 'a'}), 'No humidity from Freezer 1 (Hall).');
   assert.equal(placed('pi2 is missing', {}), 'pi2 is missing');
+});
+
+test('the sentence on top names the place of a silent sensor, with or without an alarm', async () => {
+  await learn([{id: 'a', ids: ['a'], name: 'Freezer 1', place: 'Hall'}], []);
+  const silent = {sensor: 'a', since: '2020-01-01T00:00:00Z'};
+  Object.assign(board, {quiet: [silent], quiet_count: 1});
+  assert.match(headline().head, /^Freezer 1 \(Hall\) has been silent since/);
+  board.alarms = [{...silent, kind: 'quiet', state: 'raised'}];
+  assert.match(headline().head, /^Alarm: Freezer 1 \(Hall\) has been silent since/);
 });

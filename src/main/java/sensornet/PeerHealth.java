@@ -125,7 +125,7 @@ final class PeerHealth implements AutoCloseable {
         found.addAll(ProbeFindings.of(logbook, sensors, names,
                 id -> rules.stream().anyMatch(rule -> !rule.isAboutHosts() && catalog.selects(rule.subject(), id)), now.at()));
         if (sensors.isEmpty()) {
-            found.add(Finding.advice("no_readings", "", "the group has no readings", "add a sensor with peer setup, or --sensor"));
+            found.add(Finding.advice("no_readings", "", "the group has no readings", "add a sensor with peer setup"));
         }
         return new FindingList(found).plus(HostReports.fitting(config.peerId(), own(now))); // also if its report cannot be written
     }

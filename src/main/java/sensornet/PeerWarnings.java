@@ -31,7 +31,8 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card
 
     private Stream<Finding> ofHost(String prefix) {
         DiskSpace.Room room = space.room();
-        return Stream.of(trouble("disk_filling", prefix, room == null ? null : room.warning(), "free some space, or see --keep-for"),
+        return Stream.of(trouble("disk_filling", prefix, room == null ? null : room.warning(),
+                        "free some space, or keep fewer readings with peer setup --keep-for"),
                 trouble("expiry", prefix, Sandbox.explain(store.trimTrouble()), "check its clock, --keep-for and --archive"),
                 trouble("sensors_refused", prefix, services.limit().warning(), "see its log"),
                 trouble("logbook_unwritable", prefix, logbook.trouble(), "free some space, or replace its disk")).flatMap(Optional::stream);

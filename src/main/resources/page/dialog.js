@@ -117,6 +117,7 @@ export function showAccess() {
 }
 
 export function listen() {
+  addEventListener('popstate', close); // it would stand over another view, or another sensor
   $('lock').addEventListener('click', () => {
     if (!mayChange()) return form({title: 'Allow changes', action: 'Keep the token', send: () => {}});
     remember('change', '');

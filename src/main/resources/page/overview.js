@@ -11,7 +11,7 @@ import {polled} from './poll.js';
 import {showSensor} from './sensor.js';
 import {allSensors, askSensors, canonical, countToday, IDS_AT_ONCE, isSending, learn, sensorOf} from './sensors.js';
 import {attempt, now} from './server.js';
-import {change, charted, onChange, RANGES, settle, state} from './state.js';
+import {change, charted, hasTiles, onChange, RANGES, settle, state} from './state.js';
 import {receiversOf, refreshSparks, showTiles} from './tiles.js';
 import {count} from './units.js';
 import {showWall} from './wall.js';
@@ -54,7 +54,7 @@ export async function refresh(hosts, shared = []) {
   showOpen = () => {
     /** @type {Sensor | undefined} */
     const open = sensorOf(state.sensor);
-    const none = asked.includes(state.sensor) ? 'The record has no reading of this sensor.' : '';
+    const none = asked.includes(state.sensor) ? 'No sensor in the record has this id. Choose one under Sensors.' : '';
     if (open) showSensor(glanceOf(open), open.ids.some(id => mock.has(id)) ? 'made up' : '', receiversOf(open, shared).text);
     else showSensor(undefined, none, '');
   };
@@ -68,7 +68,7 @@ export async function refresh(hosts, shared = []) {
 
 /** What needs the record, and can be slow: present values and alarms do not wait for it. */
 export async function refreshHistory() {
-  if (['tiles', 'both'].includes(state.view)) await attempt(() => state.isList ? refreshExtremes(shown) : refreshSparks(begin));
+  if (hasTiles(state)) await attempt(() => state.isList ? refreshExtremes(shown) : refreshSparks(begin));
 }
 
 /** @type {(quiet: Set<string>) => Promise<(sensor: Sensor) => Glance>} */

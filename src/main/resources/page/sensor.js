@@ -10,12 +10,12 @@ import {state} from './state.js';
 import {described, length} from './units.js';
 
 /** @type {(one: Glance, receivers: string) => [string, string][]} */
-function factsOf({sensor, allLimits}, receivers) {
+export function factsOf({sensor, allLimits}, receivers) {
   const silence = silenceLimitOf(sensor), others = sensor.ids.filter(id => id !== sensor.newestId);
   const ids = sensor.newestId + (others.length ? ` (also ${others.join(', ')})` : '');
   return [['Limits', allLimits.join('; ') || 'none'],
     ['Silence limit', silence ? length(silence) : 'none, as no rule watches it'],
-    ['Host', receivers || sensor.host || 'not known'],
+    ['Host', receivers || sensor.host || (silence ? 'not known yet' : 'noted once a rule watches it')],
     ['Probe', sensor.probe ? `${sensor.probe}, recorded as ${ids}` : ids],
     ['Calibration', calibrationOf(sensor.newestId)]];
 }

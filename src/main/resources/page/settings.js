@@ -60,7 +60,7 @@ async function invitation() {
   if (name && new URL(url).origin === page.origin) page.hostname = name;
   const {link, rows} = await ask('share', {page: page.origin});
   return [qrCode(rows), make('p', {}, make('a', {href: link}, link)), make('p', {}, LOOPBACK.test(page.hostname)
-    ? 'This address works on this machine only. For a phone, start the hosts with --bind and --key-file, or with --http-bind.'
+    ? 'This address works on this machine only. For a phone, run peer setup on this host, and choose its network.'
     : 'Whoever scans this in your network can look, but change nothing. “Add to Home Screen” in the browser’s menu keeps it at hand.')];
 }
 

@@ -10,6 +10,8 @@ const ID = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 const SHORTEST_MS = 10_000;
 const listeners = [];
 
+export const hasTiles = ({view}) => view === 'tiles' || view === 'both';
+
 /**
  * from and to, in milliseconds, are 0 unless somebody has zoomed or picked times: they stay until a range is chosen. range, sensors and
  * quantities are null until there is something to choose from. degrees is the viewer's own choice, if any, and fahrenheit what holds.
@@ -22,8 +24,9 @@ function read() {
   const list = (name, form = ID) => given.has(name) ? given.get(name).split(',').filter(id => form.test(id)) : null;
   const [from, to] = [Date.parse(given.get('from')), Date.parse(given.get('to'))];
   const page = Number(given.get('page')), sensor = list('sensor')?.[0] ?? '', view = given.get('view');
+  const isOld = given.has('sensors') && !location.hash.startsWith('#view='); // 0.4.0 wrote view=list last
   return {
-    sensor, view: sensor ? 'sensor' : VIEWS.includes(view) ? view : !view && given.has('sensors') ? 'both' : 'tiles',
+    sensor, view: sensor ? 'sensor' : VIEWS.includes(view) ? view : isOld ? 'both' : 'tiles',
     range: Object.hasOwn(RANGES, given.get('range')) ? given.get('range') : null,
     from: from < to ? from : 0, to: from < to ? to : 0,
     sensors: list('sensors')?.slice(0, MOST_CHARTED) ?? null, quantities: list('quantities', /^[a-z][a-z0-9_]{0,47}$/), favourites: list('favourites')?.slice(0, 24) ?? [],
@@ -35,8 +38,7 @@ function read() {
 
 /** @param how 'pushState' for a step that the browser's Back takes back */
 function write(how = 'replaceState') {
-  const isList = state.isList && ['tiles', 'both'].includes(state.view);
-  const parts = state.sensor ? {sensor: state.sensor} : isList ? {view: 'list'} : state.view === 'both' && state.sensors ? {} : {view: state.view};
+  const parts = state.sensor ? {sensor: state.sensor} : state.view === 'both' && state.sensors ? {} : {view: state.view};
   if (state.range) parts.range = state.range;
   if (state.to) Object.assign(parts, {from: new Date(state.from).toISOString(), to: new Date(state.to).toISOString()});
   for (const name of ['sensors', 'quantities']) if (state[name]) parts[name] = state[name].join();
@@ -45,6 +47,7 @@ function write(how = 'replaceState') {
   if (state.sort !== 'name') parts.sort = state.sort;
   if (state.page) parts.page = state.page;
   if (state.degrees) parts.degrees = state.degrees;
+  if (state.isList && hasTiles(state)) parts.view = 'list';
   const text = Object.entries(parts).map(([name, value]) => name + '=' + encodeURIComponent(value).replaceAll('%2C', ',').replaceAll('%3A', ':'));
   history[how]('own', '', '#' + text.join('&'));
 }
@@ -101,7 +104,8 @@ export function zoom(from, to) {
 
 addEventListener('popstate', event => {
   if (event.state !== 'own') return location.reload(); // somebody has typed or followed another address, which may bring a token
-  const {degrees, fahrenheit, favourites} = state; // going back does not take these choices back
-  settle({...read(), degrees, fahrenheit, favourites});
+  const {degrees, fahrenheit, favourites, isList} = state; // going back does not take these choices back
+  const earlier = read();
+  settle({...earlier, degrees, fahrenheit, favourites, ...!hasTiles(earlier) && {isList}}); // only the tiles' address says whether they are a list
   refresh();
 });

@@ -151,7 +151,7 @@ final class BoardBuilder {
         }
         book.ruleList().forEach(rule -> rule.channels().stream().filter(name -> !channels.contains(name)).forEach(name -> troubles
                 .add(Finding.trouble("rule_without_channel", rule.text(), "no host has the channel of the rule '" + rule.text() + "'",
-                        "start a peer with --notify " + name + "=URL"))));
+                        "add the channel " + name + "=URL with peer setup, or correct the rule"))));
         return troubles;
     }
 }

@@ -98,8 +98,10 @@ class SixtySensorsIT {
         browser.evaluate("document.getElementById('done').replaceChildren()");
         browser.size(375, 740, true);
         picture("tiles-phone");
-        browser.evaluate("scrollTo(0, 2000)");
-        browser.press("[data-sensor=ULT-2]", "ULT-2");
+        assertEquals(3L, browser.evaluate("new Set(" + all(".tile") + ".map(tile => tile.offsetLeft)).size"), "tiles in a row");
+        browser.evaluate("scrollTo(0, 1500)");
+        assertEquals(true, browser.evaluate("document.querySelector('[data-sensor=ULT-2] .name').click(),"
+                + " document.getElementById('history').matches('.stale')"), "no earlier chart stands under its name");
         browser.awaitText("#history:not(.stale) .legend", "^ULT-2 patient samples 2019[^U]*$");
         browser.awaitText("#sensor", "ULT-2 patient samples 2019Basement");
         browser.awaitText("#sensor-facts", "≤ -70 °CSilence limit\\d+ min.*ProbeULT-2");
@@ -107,8 +109,14 @@ class SixtySensorsIT {
         browser.awaitText("#alarms", "^$");
         browser.await("the chart is on the screen", "document.querySelector('.plot').getBoundingClientRect().bottom < innerHeight");
         picture("sensor-phone");
+        browser.evaluate("HTMLAnchorElement.prototype.click = function () { window.saved = new URL(this.href); }");
+        browser.press("#history", "Download");
+        submit("Download");
+        assertEquals("ULT-2", browser.evaluate("saved.searchParams.getAll('sensor').join()"));
+        browser.press("#sensor", "Change");
         browser.evaluate("history.back()");
-        browser.await("the tiles, where they were left", "document.getElementById('tiles').checkVisibility() && scrollY === 2000");
+        browser.await("the tiles, where they were left", "document.getElementById('tiles').checkVisibility() && scrollY === 1500"
+                + " && !document.querySelector('dialog[open]')");
         for (String view : List.of("Charts", "Alarms", "Hosts", "Logbook")) {
             browser.view(view);
             browser.await(view + " fits", "document.documentElement.scrollWidth === 375"

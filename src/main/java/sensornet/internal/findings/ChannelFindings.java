@@ -24,11 +24,11 @@ public final class ChannelFindings {
         List<Finding> found = new ArrayList<>();
         if (!hasChannel) {
             found.add(new Finding("no_channel", hasRules ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, "",
-                    who + " has no channel, so nobody is told of an alarm", "add one with peer setup, or --notify"));
+                    who + " has no channel, so nobody is told of an alarm", "add one with peer setup"));
         }
         if (!tellsOfDarkness) {
             found.add(Finding.advice("no_dark", "", "nothing tells you when all hosts are dead, as in a power cut",
-                    "add dark=45m to an ntfy URL, or set --ping"));
+                    "add an ntfy channel with peer setup, and agree to the message for a power cut (dark=45m in its URL)"));
         }
         return found;
     }

@@ -114,12 +114,12 @@ public final class MemberFindings {
 
     private static Finding unreachable(String host, String why) {
         return Finding.trouble("host_unreachable", host, host + " cannot be reached by other hosts: " + why,
-                "check its cable or Wi-Fi, and its --bind");
+                "check its cable or Wi-Fi, or choose its network with peer setup");
     }
 
     private static Finding valueless(String host, SilentSensor sensor, UnaryOperator<String> names) {
         return Finding.trouble("no_value", sensor.id(), host + ": sensor " + names.apply(sensor.id()) + " (" + sensor.source()
                 + ") has never given a value" + (sensor.reason() == null ? "" : ": " + sensor.reason()),
-                "check the device, its --sensor and the log of " + host + "; peer sensors lists what is attached");
+                "check the device and the log of " + host + "; peer sensors lists what is attached, and peer setup changes what is read");
     }
 }

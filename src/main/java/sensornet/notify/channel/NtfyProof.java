@@ -76,7 +76,7 @@ final class NtfyProof {
         }
         if (traits.hasButtons() && isLoopback) {
             found.add(Finding.advice("buttons_local", channel, "the buttons of channel " + channel + " point to localhost, which on a"
-                    + " phone is the phone itself", "in --notify, give the server the address that the phone uses"));
+                    + " phone is the phone itself", "with peer setup, give the server the address that the phone uses"));
         }
         if (traits.darkMs() > 0 && (isLoopback || hasLocalAddress || LOCAL_NAME.matcher(host).matches())) {
             found.add(Finding.advice("dark_local", channel, "dark= of channel " + channel + " is on a server in the local network, which"

@@ -170,11 +170,10 @@ final class ChannelProof {
         if (problem.isEmpty() && confirmed != null) {
             return Optional.of(Finding.trouble("channel_unreachable", lane.spec.id(),
                     "host " + self + " could not send on channel " + lane.spec.id() + " (" + confirmed.problem() + "), but another could",
-                    "compare the --notify of " + self + " with that of the others, and restart it"));
+                    "compare the channel's address on " + self + " with that on the others, and correct it with peer setup"));
         }
-        String option = lane.spec.kind() == ChannelSpec.Kind.PING ? "--ping" : "--notify";
         return problem.isEmpty() ? Optional.empty() : Optional.of(Finding.trouble("channel_unreachable", lane.spec.id(),
                 "host " + self + " cannot reach channel " + lane.spec.id() + " (" + problem + ")",
-                "check the network and the " + option + " of " + self + ", and run peer alarm test"));
+                "check the network of " + self + " and the channel's address, and run peer alarm test"));
     }
 }
