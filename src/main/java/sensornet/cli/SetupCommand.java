@@ -72,18 +72,15 @@ final class SetupCommand implements Subcommand {
         Prompter prompter = new Prompter(in, out, !line.hasMatchedOption("--yes"));
         SetupQuestions questions = new SetupQuestions(options, prompter, sysfs);
         boolean joins = line.hasMatchedOption("--join");
-        String firstHost;
         boolean rings;
         try {
-            JoinLine pasted = joins ? prompter.joinLine() : null;
-            firstHost = joins ? pasted.host() : "";
-            rings = ask(line, pasted, options, prompter, questions);
+            rings = ask(line, joins ? prompter.joinLine() : null, options, prompter, questions);
             options.tokens().guardListeners();
             options.check();
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage());
         }
-        confirm(SetupLosses.of(before, options, questions.replaced(), firstHost), prompter, line.hasMatchedOption("--force"));
+        confirm(SetupLosses.of(before, options, questions.replaced(), joins), prompter, line.hasMatchedOption("--force"));
         Set<Path> written = options.save();
         prompter.say(written.isEmpty() ? "\nThe files stay as they are."
                 : "\nWrote " + written.stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");

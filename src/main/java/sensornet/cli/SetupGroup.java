@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.internal.setup.JoinLine;
 import sensornet.internal.setup.Prompter;
+import sensornet.internal.setup.SavedLogbook;
 import sensornet.tls.GroupKey;
 
 /** Which group a host belongs to: the one that it has, a new one, or that of a join line. */
@@ -88,8 +89,13 @@ final class SetupGroup {
         options.add(Opt.NOTIFY, channels);
         options.add(Opt.SEED, values(line, Opt.SEED));
         List<String> kept = new ArrayList<>(options.all(Opt.NOTIFY));
+        SavedLogbook logbook = new SavedLogbook(options.peerDir());
         for (String url : urls(kept)) {
-            if (!channels.contains(url) && !prompter.agrees(line.host() + " does not have " + Opt.NOTIFY.show(url) + ". Keep it?", false)) {
+            // What the other host has had was removed there on purpose. After a new key, any old channel may be that of somebody who left.
+            boolean isOwn = !isRenewed
+                    && HostChannels.destinations(url).stream().map(HostChannels::target)
+                            .allMatch(target -> logbook.hasNeverHad(line.host(), target));
+            if (!channels.contains(url) && !prompter.agrees(line.host() + " does not have " + Opt.NOTIFY.show(url) + ". Keep it?", isOwn)) {
                 kept.remove(url);
                 prompter.say(Opt.NOTIFY.show(url) + " is removed, as on " + line.host() + ".");
             }

@@ -56,12 +56,12 @@ final class SetupLosses {
      * One sentence for each; on a host without a record, only for what would cost the record to come.
      *
      * @param replaced the ids of sensors that get a successor
-     * @param firstHost the host from which the options of the group come; empty if from none
+     * @param joins whether the options of the group come from a join line
      */
-    static List<String> of(HostOptions before, HostOptions after, Collection<String> replaced, String firstHost) throws IOException {
+    static List<String> of(HostOptions before, HostOptions after, Collection<String> replaced, boolean joins) throws IOException {
         SetupLosses found = new SetupLosses(before, after);
         if (!PeerDirectories.isOfPeer(before.peerDir()) && !PeerDirectories.isOfPeer(after.peerDir())) {
-            if (firstHost.isEmpty()) { // otherwise the group has decided
+            if (!joins) { // otherwise the group has decided
                 found.expiry();
             }
             return found.losses;
@@ -70,10 +70,8 @@ final class SetupLosses {
         found.record();
         found.sensors(replaced);
         found.channels();
-        if (firstHost.isEmpty()) {
+        if (!joins) {
             found.group();
-        } else {
-            found.ownChannels(firstHost);
         }
         return found.losses;
     }
@@ -204,14 +202,6 @@ final class SetupLosses {
     private static boolean tellsAtOnce(HostOptions options) {
         return options.all(Opt.NOTIFY).stream().flatMap(channel -> HostChannels.destinations(channel).stream())
                 .anyMatch(each -> each.spec().delayMs() == 0);
-    }
-
-    /** A channel that the other host has had was removed there on purpose. Any other is this host's own. */
-    private void ownChannels(String firstHost) {
-        before.all(Opt.NOTIFY).stream().filter(channel -> HostChannels.lost(channel, after).stream()
-                .anyMatch(lost -> !logbook.hasHad(firstHost, HostChannels.target(lost))))
-                .forEach(channel -> losses.add(Opt.NOTIFY.show(channel) + " gets no more alarms from this host, and " + firstHost
-                        + " has never had it. To keep it, give it with --notify."));
     }
 
     private void group() throws IOException {

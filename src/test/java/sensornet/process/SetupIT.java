@@ -95,11 +95,13 @@ class SetupIT {
         assertFalse(Files.exists(etc.resolve("anna")));
 
         List<GroupKey> keys = GroupKey.read(etc.resolve("group.key"));
-        try (TerminalSession setup = setup("--join --yes --no-start")) {
-            setup.answer("", new JoinLine("b", keys, Map.of()).text()).await("b has never had it").awaitExit(2);
+        try (TerminalSession setup = setup("--yes --no-start --notify ntfy://127.0.0.1:1/own")) {
+            setup.awaitExit(0);
         }
         try (TerminalSession setup = setup("--join --yes --no-start")) {
             setup.answer("", new JoinLine("a", keys, Map.of()).text()).await("is removed").awaitExit(0);
         }
+        assertTrue(Files.readString(etc.resolve("peer.env")).contains(":1/own"));
+        assertFalse(Files.readString(etc.resolve("peer.env")).contains(":1/lab"));
     }
 }

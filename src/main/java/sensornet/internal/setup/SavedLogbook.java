@@ -103,9 +103,9 @@ public final class SavedLogbook {
         return all(CHANNELS).stream().map(LogbookEvent::key).toList();
     }
 
-    /** Whether that host has ever run with a channel to that target. */
-    public boolean hasHad(String host, String target) {
-        return targets.contains(host + " " + target);
+    /** Whether that host is known with its channels, and has never run with one to that target. */
+    public boolean hasNeverHad(String host, String target) {
+        return hosts().contains(host) && !targets.contains(host + " " + target);
     }
 
     /** The messages of {@code dark=} that wait on the server of that channel. */
