@@ -1,6 +1,8 @@
 package sensornet.internal.health;
 
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,7 +17,11 @@ public record FindingList(List<Finding> all) {
 
     /** Findings of one severity keep their order. What several hosts say alike counts once. */
     public FindingList {
-        all = List.copyOf(all.stream().distinct().sorted(Comparator.comparing(Finding::severity)).limit(MAX_LISTED).toList());
+        // Not distinct(): Java links the hashCode of a record at its first use, which takes a tenth of the time of "peer status".
+        Set<List<?>> seen = new HashSet<>();
+        all = List.copyOf(all.stream()
+                .filter(each -> seen.add(Arrays.asList(each.kind(), each.severity(), each.subject(), each.text(), each.remedy())))
+                .sorted(Comparator.comparing(Finding::severity)).limit(MAX_LISTED).toList());
     }
 
     public boolean isWell() {
