@@ -73,7 +73,7 @@ class DoctorCommandTest {
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--notify", "siren=run:true")) {
             peer.record(List.of("{\"sensor\":\"freezer\",\"temperature\":-20}"));
             Await.until("it knows both", () -> peer.get("/alarms").contains("siren") && peer.get("/alarms").contains("freezer"));
-            assertFindings(doctor("PEER_NOTIFY=siren=run:true,new=run:false"), "and TCP on a fixed --port",
+            assertFindings(doctor("PEER_NOTIFY=siren=run:true,new=run:false"), "(a random one: set --port)",
                     "no rule watches a-freezer", "only a has channel siren", "all hosts are dead", "channel new is in the options");
         }
     }
