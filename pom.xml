@@ -47,7 +47,9 @@
       **/LabWeekTest.java, **/TlsLinksTest.java, **/CrowdedAlarmTest.java, **/OldImportsTest.java, **/HalfHostTest.java,
       **/RealSeriesTest.java, **/SilenceLimitTest.java, **/OneJudgeTest.java, **/PastDecisionsTest.java,
       **/UploadAlarmTest.java, **/ImportIntoPeerTest.java, **/DamagedRowsTest.java, **/FastPathsTest.java, **/KeptColumnsTest.java,
-      **/LinksTest.java, **/ScenarioPartialTest.java</longTests>
+      **/LinksTest.java, **/ScenarioPartialTest.java, **/ScenarioCatchUpTest.java, **/ScenarioDamageTest.java,
+      **/ScenarioLogbookDamageTest.java, **/PastAlarmsTest.java, **/PastStaysTest.java, **/RepairTest.java, **/WorkbookCellsTest.java,
+      **/LookingCommandsTest.java, **/DeliverySeedsTest.java</longTests>
     <longTests.skip>true</longTests.skip>
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <git.commit.time>unknown</git.commit.time>
