@@ -643,7 +643,7 @@
         <configuration>
           <!-- Process tests mostly wait. Each has a broadcast port and directories of its own. -->
           <forkCount>${test.forks}</forkCount>
-          <!-- The same on every machine. The slowest, UpgradeIT, comes first, so that it does not run alone at the end. -->
+          <!-- The same on every machine. The slow ones come first, so that none runs alone at the end. -->
           <runOrder>reversealphabetical</runOrder>
           <includesFile>${quick.processTests}</includesFile>
           <!-- The jar, which is the default, has no bridges. -->
