@@ -234,8 +234,10 @@ final class SilenceCheck {
         track.isAwaited = true;
         Sample newest = track.newest;
         Alarm.Mark last = open.value().evidence().newest();
-        // A merge gives the last reading a new number. Only a live one of the same time, from a clock that stands still, is another.
-        boolean isAnother = newest != null && (newest.time() != last.time() || newest.isLive()) && open.compare(newest, last) > 0;
+        // A merge gives the last reading a new number, and the other side may take it for live. One of the same time is another only
+        // if this host has seen the clock stand still.
+        boolean isAnother = newest != null && (newest.time() != last.time() || newest.isLive() && track.repeatsTime)
+                && open.compare(newest, last) > 0;
         if (isAnother && result.isDue(newest.countsFrom()) && !result.findings.containsKey(result.topic(open.value()))) {
             double value = track.column.isEmpty() ? Double.NaN : newest.value();
             result.recovered(open, newest.heard(), new Alarm.Evidence(value, Double.NaN, open.value().evidence().from(), newest.mark()),

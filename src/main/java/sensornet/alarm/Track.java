@@ -31,6 +31,8 @@ final class Track {
     Sample newest;
     /** Until then: the first reading that is known to lack one, or null. */
     Sample lacking;
+    /** Whether the newest value has the time of the one before it. */
+    boolean repeatsTime;
     /** When the sensor last handed in a value, in steady time. The value may be much older. */
     long delivered = Now.LONG_AGO;
     /** Its next reading may end a silence, or outdate an acknowledgement. */
@@ -70,6 +72,7 @@ final class Track {
         } else if (newest == null || !newest.lags() || sample.arrived() - newest.arrived() > Sample.SETTLE_MS) {
             uploadEnds = sample.arrived() + UPLOAD_MS; // only once: a clock that is a little behind lags for ever
         }
+        repeatsTime = newest != null && sample.time() == newest.time();
         newest = sample;
         trend.take(sample);
         worsenings.forEach((alarm, course) -> course.take(sample));

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -36,5 +37,11 @@ class LabWeekTest {
         Set<String> kinds = new HashSet<>();
         assertEquals(List.of(), judge.faults.stream().filter(fault -> kinds.add(fault.substring(0, 7))).toList(), "the first of each kind");
         assertTrue(judge.heard.size() > 50, "the week was eventful");
+    }
+
+    /** In this week, a merge brings a dead sensor's last reading to a host that takes it for live. */
+    @Test
+    void aLastReadingThatComesLateGivesNoAllClear() throws RuleException {
+        everyThawAndEverySilenceIsToldAndNothingElse(282);
     }
 }
