@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Says from what really happened which messages must come and which must not: the promises A5 to A8 of docs/guarantees.md, for the one
@@ -82,7 +83,9 @@ final class WeekJudge {
             start = rows.get(i - 1).isBad() ? start : row.time();
             // Time that an earlier alarm and its all-clear have told does not count again.
             long window = !row.isBad() ? 0 : ends.stream().filter(end -> end < row.time()).reduce(row.time() - 3 * FOR, Math::max);
-            boolean breaksRule = row.isBad() && (row.time() - start >= FOR || badTime(rows, window, row.time()) >= 2.4 * FOR);
+            // What follows the silence limit is unknown, and is told as a silence.
+            boolean breaksRule = row.isBad()
+                    && (row.time() - start >= FOR || badTime(rows, window, row.time(), course::limit) >= 2.4 * FOR);
             if (breaksRule && !isSnoozed(course, row.time()) && !isSnoozed(course, row.arrived())) {
                 check("A5: an excursion is not told", course, row.time(), rings.stream().anyMatch(one ->
                         one.time() <= by(row.arrived() + FLAPPING) && one.since() <= row.arrived() && end(one) >= row.time()));
@@ -125,10 +128,18 @@ final class WeekJudge {
 
     /** A reading stands until the next. */
     private static long badTime(List<Measured> rows, long from, long to) {
+        return badTime(rows, from, to, arrived -> to);
+    }
+
+    /** @param limit for how long at most a reading stands, by the time of its arrival */
+    private static long badTime(List<Measured> rows, long from, long to, LongUnaryOperator limit) {
         long sum = 0;
         for (int i = 0; i < rows.size() && rows.get(i).time() < to; i++) {
-            long next = i + 1 < rows.size() ? rows.get(i + 1).time() : to;
-            sum += rows.get(i).isBad() ? Math.max(0, Math.min(to, next) - Math.max(from, rows.get(i).time())) : 0;
+            Measured row = rows.get(i);
+            if (row.isBad()) {
+                long next = Math.min(i + 1 < rows.size() ? rows.get(i + 1).time() : to, row.time() + limit.applyAsLong(row.arrived()));
+                sum += Math.max(0, Math.min(to, next) - Math.max(from, row.time()));
+            }
         }
         return sum;
     }
