@@ -274,6 +274,13 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         if (channels().isEmpty()) {
             throw new ChangeRefused(409, "no host of the group has a channel: start the peers with --notify URL");
         }
+        // All channels stand in for one that nobody has, so a slip would ring every phone.
+        for (String name : to.isEmpty() ? List.<String>of() : List.of(to.split(",\\s*"))) {
+            if (!channelNames().contains(name)) {
+                throw new ChangeRefused(400, "no host has a channel named " + Notice.line(name, 80) + ": choose among "
+                        + String.join(", ", channelNames()));
+            }
+        }
         Notice notice = new Notice(UUID.randomUUID().toString(), Notice.State.TEST, 0, "", "", "", null, System.currentTimeMillis(),
                 "This is a test by " + author + ". Alarms will reach you this way."
                         + " Try it once with the phone as it is at night: locked, and in Do Not Disturb.", to);
