@@ -5,17 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assertions;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -31,14 +26,7 @@ class SetupChangeTest {
     Path dir;
 
     private String setup(String host, String input, String... options) throws UsageException, IOException {
-        List<String> args = new ArrayList<>(List.of("--no-start", "--config-dir", dir.resolve(host).toString()));
-        args.addAll(List.of(options));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
-        SetupCommand command = new SetupCommand(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), dir.resolve("sys"),
-                (name, words, stdout, stderr) -> Assertions.fail("--no-start has run " + name));
-        assertEquals(0, Subcommands.execute(command, args, print, print));
-        return out.toString(StandardCharsets.UTF_8);
+        return SetupCommandTest.run(dir, host, input, Stream.concat(Stream.of("--no-start"), Stream.of(options)).toArray(String[]::new));
     }
 
     private HostOptions options(String host) throws IOException {

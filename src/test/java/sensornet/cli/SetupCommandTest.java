@@ -46,10 +46,10 @@ class SetupCommandTest {
     Path dir;
 
     private String setup(String host, String input, String... options) throws UsageException, IOException {
-        return run(host, input, Stream.concat(Stream.of("--no-start"), Stream.of(options)).toArray(String[]::new));
+        return run(dir, host, input, Stream.concat(Stream.of("--no-start"), Stream.of(options)).toArray(String[]::new));
     }
 
-    private String run(String host, String input, String... options) throws UsageException, IOException {
+    static String run(Path dir, String host, String input, String... options) throws UsageException, IOException {
         List<String> args = new ArrayList<>(List.of("--config-dir", dir.resolve(host).toString()));
         args.addAll(List.of(options));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -280,7 +280,7 @@ class SetupCommandTest {
     void theOverviewShowsNoSecret() throws Exception {
         setup("a", "", "--yes", "--sensor", "exec:curl -u me:hush1 http://127.0.0.1:1", "--notify", "ntfy://me:hush2@127.0.0.1:1/hush3",
                 "--ping", "http://127.0.0.1:1/hush4");
-        String out = run("a", "", "--print-config");
+        String out = run(dir, "a", "", "--print-config");
         assertTrue(out.contains("exec:curl") && !out.contains("hush"), out);
     }
 
@@ -320,7 +320,7 @@ class SetupCommandTest {
 
     @Test
     void withoutAServiceItShowsTheTopicAndSucceeds() throws Exception {
-        String out = run("a", "", "--yes", "--notify", NTFY);
+        String out = run(dir, "a", "", "--yes", "--notify", NTFY);
         assertTrue(out.contains("to the topic\n  lab\n") && out.contains(JoinLine.PREFIX), out);
     }
 
@@ -332,7 +332,7 @@ class SetupCommandTest {
         String line = setup("a", "", "--sensor", "exec:true");
         assertEquals(shared, read("a/peer.env"));
         assertTrue(read("a/a.env").startsWith("PEER_SENSOR=stdin,exec:true\n"));
-        assertTrue(run("a", "", "--print-config").matches("(?s).*exec:true +\\S+a\\.env\n.*"));
+        assertTrue(run(dir, "a", "", "--print-config").matches("(?s).*exec:true +\\S+a\\.env\n.*"));
         setup("b", line, "--yes", "--join");
         assertTrue(read("b/peer.env").contains("https_proxy=http://127.0.0.1:2\n"));
         setup("a", "", "--peer-id", "c");
@@ -343,7 +343,7 @@ class SetupCommandTest {
     void aNewProbeTakesTheNameOfTheOldOneInOneRun() throws Exception {
         runningLab();
         attach(1, "w1_slave_temp", "28-00000000000b", -19_000);
-        assertTrue(run("a", "", "--print-config").matches("(?s).*\nFreezer 1 +a +a +hwmon:28-00000000000a\n"));
+        assertTrue(run(dir, "a", "", "--print-config").matches("(?s).*\nFreezer 1 +a +a +hwmon:28-00000000000a\n"));
         String out = setup("a", "10\n1\n\n");
         assertTrue(out.contains("peer name a-2 'Freezer 1'") && !out.contains("Warning") && !out.contains("remove"), out);
         assertEquals(List.of("a-2=hwmon:28-00000000000b"), options("a").all(Opt.SENSOR));
