@@ -6,12 +6,10 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import sensornet.catalog.Derived;
 import sensornet.catalog.LiveCatalog;
-import sensornet.csvfile.SensorFile;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.calibration.CalibrationChange;
 import sensornet.internal.quantity.TemperatureScale;
@@ -100,9 +98,8 @@ final class CalibrationRoutes {
     }
 
     /** A name with several ids means the probe that was heard last, also if it is the id of an earlier one. */
-    private String id(String sensor) throws ChangeRefused {
-        Map<String, Long> heard = new HashMap<>();
-        sensors.sensors().forEach(last -> heard.put(last.id(), SensorFile.millis(last.timestamp())));
+    private String id(String sensor) throws IOException {
+        Map<String, Long> heard = RecordedSensors.lastHeard(sensors, history);
         Calibration.all(logbook).forEach(each -> heard.putIfAbsent(each.id(), Long.MIN_VALUE)); // its rows may have expired
         if (heard.containsKey(sensor) && !catalog.name(sensor).equals(sensor)) {
             return sensor;

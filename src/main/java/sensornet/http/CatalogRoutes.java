@@ -8,7 +8,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import sensornet.alarm.AlarmRecords;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.CatalogDesk;
@@ -81,12 +80,12 @@ public final class CatalogRoutes {
         }
     }
 
-    private String change(ChangeRequest request, Request what) throws ChangeRefused {
+    private String change(ChangeRequest request, Request what) throws IOException {
         LogbookChanges.awaitCatchUp(logbook);
         CatalogDesk.Decision decision;
         try {
-            decision = what.put(new CatalogDesk(catalog.get(), sensors.sensors().stream().map(SensorTable.Last::id)
-                    .collect(Collectors.toSet()), AlarmRecords.rules(logbook), zone(request)));
+            decision = what.put(new CatalogDesk(catalog.get(), RecordedSensors.lastHeard(sensors, history).keySet(),
+                    AlarmRecords.rules(logbook), zone(request)));
         } catch (IllegalArgumentException e) {
             throw new ChangeRefused(400, e.getMessage());
         }
