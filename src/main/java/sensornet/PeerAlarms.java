@@ -39,6 +39,7 @@ import sensornet.internal.health.Finding;
 import sensornet.internal.host.ExitMarks;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
+import sensornet.internal.text.UserText;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
@@ -275,7 +276,11 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
             throw new ChangeRefused(409, "no host of the group has a channel: start the peers with --notify URL");
         }
         // All channels stand in for one that nobody has, so a slip would ring every phone.
-        for (String name : to.isEmpty() ? List.<String>of() : List.of(to.split(",\\s*"))) {
+        List<String> names = UserText.list(to);
+        if (names.isEmpty() && !to.isEmpty()) {
+            throw new ChangeRefused(400, "to names no channel: leave it out, or choose among " + String.join(", ", channelNames()));
+        }
+        for (String name : names) {
             if (!channelNames().contains(name)) {
                 throw new ChangeRefused(400, "no host has a channel named " + Notice.line(name, 80) + ": choose among "
                         + String.join(", ", channelNames()));

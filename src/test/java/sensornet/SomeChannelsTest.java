@@ -34,7 +34,9 @@ class SomeChannelsTest {
             HttpResponse<String> refusal = ring(peer, "anna,bne");
             assertEquals(400, refusal.statusCode());
             assertTrue(refusal.body().contains("no host has a channel named bne"), refusal.body());
-            assertEquals(200, ring(peer, "ben").statusCode());
+            assertEquals(400, ring(peer, " , ").statusCode());
+            assertEquals(400, ring(peer, ",").statusCode());
+            assertEquals(200, ring(peer, " ben ,").statusCode());
             assertTrue(Files.exists(dir.resolve("ben")));
             assertFalse(Files.exists(dir.resolve("anna")));
         }

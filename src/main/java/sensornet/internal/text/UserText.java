@@ -1,6 +1,8 @@
 package sensornet.internal.text;
 
 import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.List;
 
 /** One spelling for names, notes and comments that look the same. */
 public final class UserText {
@@ -16,5 +18,10 @@ public final class UserText {
     public static String line(String text) {
         return composed(text).replaceAll("[\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]", "").replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ")
                 .strip();
+    }
+
+    /** What stands between commas, without blanks around it, and without empty parts. */
+    public static List<String> list(String text) {
+        return Arrays.stream(text.split(",")).map(String::strip).filter(part -> !part.isEmpty()).toList();
     }
 }

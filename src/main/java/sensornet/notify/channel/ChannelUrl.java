@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.alarm.Notice;
+import sensornet.internal.text.UserText;
 
 /**
  * The parts of {@code scheme://user:password@host:port/a/b?key=value}, decoded. More lenient than {@link URI}, as Apprise is: the
@@ -103,7 +104,7 @@ final class ChannelUrl {
     }
 
     static List<String> list(String text) {
-        return Arrays.stream(text.split(",")).map(String::strip).filter(part -> !part.isEmpty()).toList();
+        return UserText.list(text);
     }
 
     /** The value of the first of these that is given, or empty. */

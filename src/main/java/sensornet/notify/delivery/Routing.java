@@ -1,11 +1,11 @@
 package sensornet.notify.delivery;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import sensornet.alarm.Notice;
+import sensornet.internal.text.UserText;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult.Verdict;
 
@@ -39,7 +39,7 @@ final class Routing {
 
     /** @param to names with commas between them, or empty for all */
     Route route(String to) {
-        List<String> names = Arrays.stream(to.split(",")).map(String::strip).filter(name -> !name.isEmpty()).toList();
+        List<String> names = UserText.list(to);
         List<ChannelState> named = channels.stream().filter(c -> names.isEmpty() || c.names().stream().anyMatch(names::contains)).toList();
         List<String> lost = names.stream().filter(n -> named.stream().noneMatch(c -> c.isRunning() && c.names().contains(n))).toList();
         if (lost.isEmpty()) {
