@@ -19,7 +19,8 @@ enum OldRelease {
     V0_1_0("47c3624"),
     V0_2_0("d4aa0f2"),
     V0_3_0("734ff02a"),
-    V0_4_0("09dd3bfd");
+    V0_4_0("09dd3bfd"),
+    V0_5_0("7e3d44fa");
 
     private static final String LIBRARIES = "libraries.jar";
 

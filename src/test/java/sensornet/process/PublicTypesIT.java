@@ -75,7 +75,7 @@ class PublicTypesIT {
 
     @Test
     void noNewPublicTypeAppearsOutsideInternal() throws IOException {
-        Set<String> added = names(compared(OldRelease.V0_4_0), JApiClass::getNewClass);
+        Set<String> added = names(compared(OldRelease.V0_5_0), JApiClass::getNewClass);
         for (OldRelease release : OldRelease.values()) {
             added.removeAll(names(compared(release), JApiClass::getOldClass));
         }
@@ -86,7 +86,7 @@ class PublicTypesIT {
     void eachNewPublicMemberOfAReleasedTypeIsListedWithAReason() throws IOException {
         List<String> listed = Files.readAllLines(NEW_MEMBERS).stream().filter(line -> line.matches("[^#\\s]\\S*\\s+\\S.*"))
                 .map(line -> line.split("\\s")[0]).sorted().toList();
-        List<String> added = compared(OldRelease.V0_4_0).stream()
+        List<String> added = compared(OldRelease.V0_5_0).stream()
                 .filter(type -> type.getOldClass().filter(PublicTypesIT::isApi).isPresent())
                 .flatMap(PublicTypesIT::newMembers).sorted().toList();
         assertEquals(listed, added, "put the member on a class under sensornet.internal, or give the reason in " + NEW_MEMBERS);
