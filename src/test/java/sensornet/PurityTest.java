@@ -34,7 +34,7 @@ class PurityTest {
             "java\\.net\\.|java\\.nio\\.(file|channels)|java\\.util\\.concurrent|java\\.time\\.(?!Duration\\b)|java\\.util\\.Timer"
                     + "|java\\.io\\.(?!ByteArrayOutputStream)|\\bThread\\b(?!s)|System\\.(nanoTime|currentTimeMillis|in|out|exit)"
                     + "|new Random\\(|Math\\.random|UUID\\.randomUUID|ThreadLocalRandom|SecureRandom|\\.wait\\(|\\.sleep\\("
-                    + "|sensornet\\.base\\.(?!BoundedMap\\b)");
+                    + "|sensornet\\.base\\.(?!BoundedMap\\b|Internal\\b)");
     /** Such as {@code |-- net   discovery, links   uses group (its ports), model}. */
     private static final Pattern ENTRY = Pattern.compile("[\\s|'-]*([a-z.]+)\\s{2,}.*\\suses (.+)");
     private static final Pattern USE = Pattern.compile("\\bsensornet\\.((?:[a-z]+\\.)*)([A-Z]\\w*)");

@@ -17,11 +17,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -38,10 +38,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import sensornet.FreePorts;
+import sensornet.base.Internal;
 
 /** Compares the public types with those of each release. It calls japicmp itself, since the releases are in no Maven repository. */
 class PublicTypesIT {
-    private static final Path NEW_MEMBERS = Path.of("config/new-public-members.txt");
+    private static final OldRelease LAST = OldRelease.values()[OldRelease.values().length - 1];
+    private static final Pattern OWN_TYPE = Pattern.compile("sensornet/[\\w/$]+");
     private static final Map<OldRelease, List<JApiClass>> COMPARED = new EnumMap<>(OldRelease.class);
 
     @TempDir
@@ -74,37 +76,64 @@ class PublicTypesIT {
     }
 
     @Test
-    void noNewPublicTypeAppearsOutsideInternal() throws IOException {
-        Set<String> added = names(compared(OldRelease.V0_5_0), JApiClass::getNewClass);
+    void whatIsNewAndPublicIsMarked() throws IOException {
+        Set<String> added = api(JApiClass::getNewClass, LAST).keySet();
         for (OldRelease release : OldRelease.values()) {
-            added.removeAll(names(compared(release), JApiClass::getOldClass));
+            added.removeAll(api(JApiClass::getOldClass, release).keySet());
         }
-        assertEquals(Set.of(), added, "make them package-private, or move them to sensornet.internal");
+        assertEquals(Set.of(), added, "make them package-private, or mark them @Internal");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void nothingThatAReleaseOfferedIsMarked(OldRelease release) throws IOException {
+        Set<String> marked = new TreeSet<>();
+        compared(release).stream().flatMap(type -> type.getNewClass().stream()).forEach(type -> {
+            if (isInternal(type)) {
+                marked.add(type.getName());
+            }
+            members(type).filter(member -> member.hasAnnotation(Internal.class)).forEach(member -> marked.add(name(member)));
+        });
+        marked.retainAll(api(JApiClass::getOldClass, release).keySet());
+        assertEquals(Set.of(), marked, "programs may use them, so take the mark off");
+    }
+
+    /** A program could not use such a member without the internal type. Those that a release had must stay, and so must their types. */
     @Test
-    void eachNewPublicMemberOfAReleasedTypeIsListedWithAReason() throws IOException {
-        List<String> listed = Files.readAllLines(NEW_MEMBERS).stream().filter(line -> line.matches("[^#\\s]\\S*\\s+\\S.*"))
-                .map(line -> line.split("\\s")[0]).sorted().toList();
-        List<String> added = compared(OldRelease.V0_5_0).stream()
-                .filter(type -> type.getOldClass().filter(PublicTypesIT::isApi).isPresent())
-                .flatMap(PublicTypesIT::newMembers).sorted().toList();
-        assertEquals(listed, added, "put the member on a class under sensornet.internal, or give the reason in " + NEW_MEMBERS);
+    void noFurtherMemberOfTheApiNamesAnInternalType() throws IOException {
+        Map<String, Set<String>> released = api(JApiClass::getOldClass, LAST);
+        Set<String> internal = compared(LAST).stream().flatMap(type -> type.getNewClass().stream()).filter(PublicTypesIT::isInternal)
+                .map(CtClass::getName).collect(Collectors.toSet());
+        Set<String> found = new TreeSet<>();
+        api(JApiClass::getNewClass, LAST).forEach((name, types) -> types.stream().filter(internal::contains)
+                .filter(type -> !released.getOrDefault(name, Set.of()).contains(type))
+                .forEach(type -> found.add(name + " names " + type)));
+        assertEquals(Set.of(), found);
     }
 
-    /** Also those that were there, and have become visible. */
-    private static Stream<String> newMembers(JApiClass type) {
-        Map<String, String> now = type.getNewClass().map(PublicTypesIT::members).orElseGet(HashMap::new);
-        now.keySet().removeAll(members(type.getOldClass().orElseThrow()).keySet());
-        return now.values().stream();
+    /** The types and members that one side of a comparison offers, each with the types that its declaration names. */
+    private static Map<String, Set<String>> api(Function<JApiClass, Optional<CtClass>> side, OldRelease release) throws IOException {
+        Map<String, Set<String>> api = new TreeMap<>();
+        compared(release).stream().flatMap(type -> side.apply(type).stream()).filter(PublicTypesIT::isApi).forEach(type -> {
+            api.put(type.getName(), typesIn(type.getGenericSignature()));
+            members(type).filter(member -> !member.hasAnnotation(Internal.class))
+                    .forEach(member -> api.put(name(member), typesIn(member.getSignature() + member.getGenericSignature())));
+        });
+        return api;
     }
 
-    /** The names of the public and protected members, by their signatures. */
-    private static Map<String, String> members(CtClass type) {
+    private static Stream<CtMember> members(CtClass type) {
         return Stream.<CtMember>concat(Stream.of(type.getDeclaredBehaviors()), Stream.of(type.getDeclaredFields()))
-                .filter(member -> Modifier.isPublic(member.getModifiers()) || Modifier.isProtected(member.getModifiers()))
-                .collect(Collectors.toMap(member -> member.getName() + member.getSignature(),
-                        member -> (type.getSimpleName() + '#' + member.getName()).replace('$', '.')));
+                .filter(member -> Modifier.isPublic(member.getModifiers()) || Modifier.isProtected(member.getModifiers()));
+    }
+
+    private static String name(CtMember member) {
+        return member.getDeclaringClass().getName() + '#' + member.getName() + member.getSignature();
+    }
+
+    private static Set<String> typesIn(String signature) {
+        return OWN_TYPE.matcher(String.valueOf(signature)).results().map(type -> type.group().replace('/', '.'))
+                .collect(Collectors.toSet());
     }
 
     @Test
@@ -134,9 +163,17 @@ class PublicTypesIT {
     }
 
     private static boolean isApi(CtClass type) {
+        return withOuterTypes(type).allMatch(each -> Modifier.isPublic(each.getModifiers())) && !isInternal(type);
+    }
+
+    private static boolean isInternal(CtClass type) {
+        return type.getName().startsWith("sensornet.internal.")
+                || withOuterTypes(type).anyMatch(each -> each.hasAnnotation(Internal.class));
+    }
+
+    private static Stream<CtClass> withOuterTypes(CtClass type) {
         try {
-            return Modifier.isPublic(type.getModifiers()) && !type.getName().startsWith("sensornet.internal.")
-                    && (type.getDeclaringClass() == null || isApi(type.getDeclaringClass()));
+            return type == null ? Stream.empty() : Stream.concat(Stream.of(type), withOuterTypes(type.getDeclaringClass()));
         } catch (NotFoundException e) {
             throw new AssertionError(e);
         }
