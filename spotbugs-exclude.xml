@@ -7,7 +7,10 @@
 
   <!-- One number names one start of the peer; there is no second one. -->
   <Match>
-    <Or><Class name="sensornet.Peer"/><Class name="sensornet.PeerLogbook"/></Or><Method name="start"/>
+    <Or>
+      <And><Class name="sensornet.Peer"/><Method name="openRecord"/></And>
+      <And><Class name="sensornet.PeerLogbook"/><Method name="start"/></And>
+    </Or>
     <Bug pattern="DMI_RANDOM_USED_ONLY_ONCE"/>
   </Match>
   <!-- It is kept in a field, and every reading uses it. -->

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.PeerStop.Stage;
 import sensornet.alarm.OwnHost;
 import sensornet.base.Counters;
 import sensornet.base.PauseAwareClock;
@@ -69,6 +70,7 @@ public final class Peer {
     private final Counters counters = new Counters();
     private final CompletableFuture<Exit> exit = new CompletableFuture<>();
     private final CompletableFuture<Boolean> firstView = new CompletableFuture<>();
+    private final PeerStop stop = new PeerStop();
     private final PageServer page;
     private final ServiceWatchdog watchdog = new ServiceWatchdog();
     private final TemperatureOffsets offsets = new TemperatureOffsets();
@@ -85,13 +87,10 @@ public final class Peer {
     private Listeners listeners;
     private PeerServices services;
     private TimedDisk disk;
-    private CheckedDisk checked;
     private Rates rates;
     private DiskSpace space;
     /** Null without {@code --mdns}. */
     private volatile GroupName groupName;
-    /** Null without a keystore. */
-    private ExpiryWatch expiry;
     private boolean closed;
     /** From now on, there is a group to leave. */
     private volatile boolean hasStarted;
@@ -162,30 +161,57 @@ public final class Peer {
         return ExitMarks.of(config.peerIdGiven() ? config.peerId() : "", config.dataDir(), config.logDir());
     }
 
-    /** Steps that can fail (data directory, port) come first, then those that change files. */
+    /** Steps that can fail (data directory, port) come first, then those that change files. Each step says how to stop what it starts. */
     private void start() throws IOException {
         LOG.info("Peer ID: {}", config.peerId());
         whereabouts = new Whereabouts(config, counters, new AddressOwner());
+        announceTls();
+        claimDirectoryAndPorts();
+        DiskFindings card = new DiskFindings(config.peerId(), disk::isSlow, System::nanoTime);
+        Store store = openRecord(card);
+        startServices(store, card);
+        joinGroup();
+        hasStarted = true;
+        measure();
+        watchdog.ready(this::stalledPart);
+    }
+
+    private void announceTls() {
         if (config.tls() != null && !config.isNamedByCertificate()) {
             LOG.info("TLS: only peers with {} are accepted", config.tls().keys().stream().map(String::valueOf).collect(Collectors.joining(" or ")));
         } else if (config.tls() != null) {
             LOG.info("TLS: only certificates from this group's CA are accepted; this peer's certificate expires at {}",
                     config.tls().until());
-            expiry = new ExpiryWatch(config.tls(), LOG::warn);
+            stop.add(Stage.SERVICES, new ExpiryWatch(config.tls(), LOG::warn)::close);
         }
+    }
+
+    private void claimDirectoryAndPorts() throws IOException {
         directory = DataDirectory.lock(config.peerDir());
+        stop.add(Stage.FILES, this::unlock);
         whereabouts.bind();
+        stop.add(Stage.RECORDING, () -> whereabouts.network().close()); // not the present one: a move replaces it
         page.bind(whereabouts.address());
+        stop.add(Stage.REQUESTS, page::close);
         listeners = Listeners.bind(calibratedSensors(), whereabouts.address().address());
+        stop.add(Stage.REQUESTS, listeners::close);
         disk = new TimedDisk(directory.disk());
-        checked = new CheckedDisk(disk, config.peerDir(), System::nanoTime);
+    }
+
+    /** Reads the journal and the logbook, and makes the protocol of what they hold. It gets no event yet. */
+    private Store openRecord(DiskFindings card) throws IOException {
+        CheckedDisk checked = new CheckedDisk(disk, config.peerDir(), System::nanoTime);
+        stop.add(Stage.FILES, checked::close);
         Store store = new Store(checked, config.keepData(), config.fsync(), System::nanoTime, System::currentTimeMillis,
                 config.archive() == null ? null : new Archive(config.archive(), config.peerDir(), config.peerId()));
-        DiskFindings card = new DiskFindings(config.peerId(), disk::isSlow, System::nanoTime);
         store.onDamage(card::onDamage);
         LoneMark lone = new LoneMark(config.peerDir());
         Recovered recovered = open(store, lone);
+        checked.start();
+        DamageReports.listen(config.peerDir().resolve(Journal.NAME), store::checkSoon);
+        stop.add(Stage.FILES, () -> DamageReports.stopListening(config.peerDir().resolve(Journal.NAME)));
         logbookFile = new PeerLogbook(config.peerDir(), card::onDamage);
+        stop.add(Stage.FILES, logbookFile::close);
         Member self = whereabouts.network().self();
         LOG.info("Listening on {}, group {}, {} readings from before in {}", self.address(),
                 config.group(), recovered.log().last(), config.peerDir());
@@ -193,17 +219,25 @@ public final class Peer {
                 config.peerDir().toAbsolutePath());
         Settings settings = HostSpeed.settingsFor(config);
         clock = new PauseAwareClock(); // not earlier: the work before it would count as a pause
-        protocol = new PeerProtocol(settings, self, recovered, new RealEffects(),
-                clock, new Random());
+        protocol = new PeerProtocol(settings, self, recovered, new RealEffects(), clock, new Random());
         protocol.group().addListener(() -> firstView.complete(true));
         lone.follow(protocol.group());
         timer = new TimerThread(this::tick, protocol::restMs);
+        stop.add(Stage.RECORDING, timer::close);
         storeThread = new StoreThread(store, protocol);
+        stop.add(Stage.FILES, storeThread::close);
+        return store;
+    }
+
+    /** All that listens to the protocol, before its first event: alarms, findings, the status and the page. */
+    private void startServices(Store store, DiskFindings card) {
         space = new DiskSpace(config.peerDir(), this::heldForForecast, config.keepFor());
+        stop.add(Stage.SERVICES, space::close);
         Logbook logbook = logbookFile.start(protocol);
         offsets.follow(logbook);
         services = new PeerServices(config, protocol, storeThread, logbook,
                 new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning()), page::linkAddress);
+        stop.add(Stage.SERVICES, services::close);
         choices.follow(logbook, services.caughtUp(protocol.group()));
         choices.follow(new OwnProbes(logbook, config.sensors().stream().filter(SensorSpec::isIdByPlace).map(SensorSpec::id)
                 .collect(Collectors.toSet()), System::currentTimeMillis));
@@ -216,18 +250,20 @@ public final class Peer {
         if (page.isOn()) {
             page.start(http -> services.serve(http, status, disk, this::held, version));
         }
+    }
+
+    /** Starts the threads that bring events to the protocol. */
+    private void joinGroup() throws IOException {
         storeThread.start();
         whereabouts.start(protocol, this::diskMoves);
         whereabouts.network().answerWith(page.address());
         if (config.mdns()) {
             groupName = GroupName.start(protocol.group(), () -> whereabouts.address().address(), groupMarks(), config.peerDir(),
                     page::answerAs);
+            stop.add(Stage.REQUESTS, groupName::close);
         }
         timer.start();
         protocol.start();
-        hasStarted = true;
-        measure();
-        watchdog.ready(this::stalledPart);
     }
 
     private Recovered open(Store store, LoneMark lone) throws IOException {
@@ -239,9 +275,15 @@ public final class Peer {
         if (config.keepData() && isNew && recovered.log().last() == 0) {
             lone.set();
         }
-        checked.start();
-        DamageReports.listen(config.peerDir().resolve(Journal.NAME), store::checkSoon);
         return recovered;
+    }
+
+    private void unlock() {
+        try {
+            directory.close();
+        } catch (IOException e) {
+            LOG.debug("unlocking {}", directory.path(), e);
+        }
     }
 
     /** What tells this group from another of the same name; one for each key. Certificates show a fingerprint to anybody, too. */
@@ -274,9 +316,11 @@ public final class Peer {
         }
         sensors = Sensors.start(calibratedSensors(), config.sensorInterval(), services.limit().before(protocol::put),
                 directory.path().resolve(DataDirectory.SENSOR_IDS), config.peerId(), config.peerDir(), services.sharing());
+        stop.add(Stage.RECORDING, sensors::close);
         services.sharing().start();
         services.listen(listeners, counters);
         whereabouts.watch();
+        stop.add(Stage.REQUESTS, whereabouts::stay);
     }
 
     /** Call it before the first event, so that the story is complete. */
@@ -359,58 +403,14 @@ public final class Peer {
         return why.code();
     }
 
-    /** Idempotent; the second caller waits for the first. Links are flushed before the files are closed. */
+    /** Idempotent; the second caller waits for the first. */
     private synchronized void close() {
         if (closed) {
             return;
         }
         closed = true;
-        if (whereabouts != null) {
-            whereabouts.stay();
-        }
-        if (groupName != null) {
-            groupName.close();
-        }
-        page.close();
-        if (listeners != null) {
-            listeners.close();
-        }
-        if (services != null) {
-            services.close();
-        }
-        if (expiry != null) {
-            expiry.close();
-        }
-        if (space != null) {
-            space.close();
-        }
-        if (sensors != null) {
-            sensors.close();
-        }
-        if (timer != null) {
-            timer.close();
-        }
-        if (whereabouts != null && whereabouts.network() != null) {
-            whereabouts.network().close();
-        }
-        if (storeThread != null) {
-            storeThread.close();
-        }
-        if (checked != null) {
-            checked.close();
-            DamageReports.stopListening(config.peerDir().resolve(Journal.NAME));
-        }
-        if (logbookFile != null) {
-            logbookFile.close();
-        }
+        stop.run();
         counters.snapshot().forEach((name, n) -> LOG.debug("counter {} = {}", name, n));
-        if (directory != null) {
-            try {
-                directory.close();
-            } catch (IOException e) {
-                LOG.debug("unlocking {}", directory.path(), e);
-            }
-        }
         Exit why = exit.getNow(null);
         if (why != null && why.code() == 0) {
             exitMarks().forget();
