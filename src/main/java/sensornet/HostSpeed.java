@@ -4,6 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.group.Settings;
 import sensornet.internal.host.TlsRehearsal;
+import sensornet.tls.Tls;
 
 /** Gives a slow host more time to join a group with TLS. How slow it is shows in its {@link TlsRehearsal}. */
 final class HostSpeed {
@@ -15,14 +16,13 @@ final class HostSpeed {
     private HostSpeed() {
     }
 
-    /** Those of the configuration, with a join timeout that is as many times longer as this host is slower. */
-    static Settings settingsFor(PeerConfig config) {
-        Settings given = config.settings();
-        if (config.tls() == null) {
+    /** The given settings, with a join timeout that is as many times longer as this host is slower. Without TLS, {@code tls} is null. */
+    static Settings adjust(Settings given, Tls tls) {
+        if (tls == null) {
             return given;
         }
         long began = System.nanoTime();
-        boolean isDone = TlsRehearsal.run(config.tls());
+        boolean isDone = TlsRehearsal.run(tls);
         long tookMs = (System.nanoTime() - began) / 1_000_000;
         long joinTimeoutMs = given.joinTimeoutMs() * Math.min(MOST_FACTOR, tookMs / USUAL_MS);
         if (!isDone || joinTimeoutMs <= given.joinTimeoutMs()) {

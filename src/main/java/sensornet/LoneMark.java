@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.group.GroupView;
 import sensornet.store.KeepMark;
 
 /**
@@ -45,17 +44,15 @@ final class LoneMark {
         isSet = true;
     }
 
-    /** Deletes the mark at the first view with another member. That is once, and before a row is shared, so it may hold the monitor. */
-    void follow(GroupView group) {
-        group.addListener(() -> {
-            if (isSet && group.view().members().size() > 1) {
-                try {
-                    Files.deleteIfExists(file);
-                    isSet = false;
-                } catch (IOException e) {
-                    LOG.warn("Cannot delete {} ({}): delete it, or a damaged journal may get readings twice", file, e.toString());
-                }
+    /** Deletes the mark. That happens once, and before a row is shared, so the caller may hold the protocol's monitor. */
+    void onSharedView() {
+        if (isSet) {
+            try {
+                Files.deleteIfExists(file);
+                isSet = false;
+            } catch (IOException e) {
+                LOG.warn("Cannot delete {} ({}): delete it, or a damaged journal may get readings twice", file, e.toString());
             }
-        });
+        }
     }
 }

@@ -2,6 +2,7 @@ package sensornet;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -17,12 +18,24 @@ import sensornet.net.BindAddress;
 import sensornet.net.NetException;
 import sensornet.net.NoAddressYet;
 import sensornet.tls.GroupKey;
+import sensornet.tls.Tls;
 
 /** Keeps a peer's HTTP port at the right address, and its change token in the data directory. Idle with {@code --http-port off}. */
 final class PageServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PageServer.class);
 
-    private final PeerConfig config;
+    /**
+     * @param port 0 for any free one, -1 for no page
+     * @param bind as {@code --http-bind}, or null
+     * @param tls null without TLS
+     * @param token allows viewing the page without a client certificate; may be null
+     * @param mdns whether this peer answers for the name of the group
+     * @param directory of the peer's data
+     */
+    record Options(int port, String bind, Tls tls, HttpToken token, String group, boolean mdns, int broadcastPort, Path directory) {
+    }
+
+    private final Options options;
     private final Counters counters;
     /** Null while there is no page. */
     private volatile HttpFront http;
@@ -32,15 +45,15 @@ final class PageServer implements AutoCloseable {
     /** For which this peer answers by mDNS; null if for none. */
     private volatile String groupName;
 
-    PageServer(PeerConfig config, Counters counters) {
-        this.config = config;
+    PageServer(Options options, Counters counters) {
+        this.options = options;
         this.counters = counters;
-        groupName = config.mdns() ? GroupName.of(config.group()) : null;
+        groupName = options.mdns() ? GroupName.of(options.group()) : null;
     }
 
     /** Takes the port, before the start changes any file. */
     void bind(BindAddress address) throws IOException {
-        if (config.httpPort() >= 0) {
+        if (options.port() >= 0) {
             http = front(host(address));
         }
     }
@@ -86,30 +99,30 @@ final class PageServer implements AutoCloseable {
 
     /** The parts of {@code --http-bind}. The first is the one that others are told. */
     private List<String> places() {
-        return Stream.of(config.httpBind().split(",", -1)).map(String::strip).toList();
+        return Stream.of(options.bind().split(",", -1)).map(String::strip).toList();
     }
 
     private List<String> extraPlaces() {
-        if (config.httpBind() != null) {
+        if (options.bind() != null) {
             return places();
         }
         // A key moves the page to the network. Grafana or a tunnel on this host still look for it where it is without one.
-        return key() != null && config.httpPort() > 0 && !http.host().isLoopbackAddress() ? List.of("127.0.0.1") : List.of();
+        return key() != null && options.port() > 0 && !http.host().isLoopbackAddress() ? List.of("127.0.0.1") : List.of();
     }
 
     private HttpFront front(InetAddress at) throws IOException {
-        HttpFront front = new HttpFront(at, config.httpPort(), config.tls(), config.httpToken(), counters);
-        if (config.tls() == null && !at.isLoopbackAddress()) {
+        HttpFront front = new HttpFront(at, options.port(), options.tls(), options.token(), counters);
+        if (options.tls() == null && !at.isLoopbackAddress()) {
             LOG.warn("The page is open to everyone who reaches {}{}: they can read all readings, and change nothing", at.getHostAddress(),
-                    config.httpToken() == null ? "" : " and has the token");
+                    options.token() == null ? "" : " and has the token");
         }
         return front;
     }
 
     /** Where the page listens while the peer has that address. */
     private InetAddress host(BindAddress bind) throws IOException {
-        if (config.httpBind() == null) {
-            return HttpFront.usually(bind.address(), config.tls() != null);
+        if (options.bind() == null) {
+            return HttpFront.usually(bind.address(), options.tls() != null);
         }
         try {
             return BindAddress.find(places().get(0)).address();
@@ -117,12 +130,12 @@ final class PageServer implements AutoCloseable {
             if (e instanceof NoAddressYet || bind == BindAddress.NOWHERE || extra != null) {
                 return InetAddress.getLoopbackAddress(); // ExtraPages says so, and waits for the address
             }
-            throw new IOException("--http-bind " + config.httpBind() + ": " + e.getMessage(), e);
+            throw new IOException("--http-bind " + options.bind() + ": " + e.getMessage(), e);
         }
     }
 
     private void serve() {
-        String token = key() == null ? ChangeAccess.tokenOf(config.peerDir()) : key().changeToken();
+        String token = key() == null ? ChangeAccess.tokenOf(options.directory()) : key().changeToken();
         writeAccess(token);
         started(http, token);
         LOG.info("Page, /status and /metrics at {}/", HttpText.url(http.browserAddress()));
@@ -142,18 +155,18 @@ final class PageServer implements AutoCloseable {
 
     /** Null if the group has none. */
     private GroupKey key() {
-        return config.tls() == null || config.isNamedByCertificate() ? null : config.tls().keys().get(0);
+        return options.tls() == null || options.tls().keys().isEmpty() ? null : options.tls().keys().get(0);
     }
 
     /** A full disk must not keep the peer from starting: expiry may be about to free it. */
     private void writeAccess(String token) {
         GroupKey key = key();
         try {
-            new ChangeAccess(token, http.browserAddress(), config.group(), config.broadcastPort(), key == null ? "" : key.viewToken())
-                    .write(config.peerDir());
+            new ChangeAccess(token, http.browserAddress(), options.group(), options.broadcastPort(), key == null ? "" : key.viewToken())
+                    .write(options.directory());
         } catch (IOException e) {
             LOG.warn("Cannot write {} ({}): commands that change something need another peer until this one is restarted",
-                    config.peerDir().resolve(ChangeAccess.FILE), e.toString());
+                    options.directory().resolve(ChangeAccess.FILE), e.toString());
         }
     }
 

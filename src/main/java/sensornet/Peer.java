@@ -98,7 +98,8 @@ public final class Peer {
     private Peer(PeerConfig config, String version) {
         this.config = config;
         this.version = version;
-        page = new PageServer(config, counters);
+        page = new PageServer(new PageServer.Options(config.httpPort(), config.httpBind(), config.tls(), config.httpToken(), config.group(),
+                config.mdns(), config.broadcastPort(), config.peerDir()), counters);
     }
 
     /**
@@ -217,11 +218,15 @@ public final class Peer {
                 config.group(), recovered.log().last(), config.peerDir());
         LOG.info("Rows go to {}, one CSV file for each sensor; --show-election logs how the leader is chosen",
                 config.peerDir().toAbsolutePath());
-        Settings settings = HostSpeed.settingsFor(config);
+        Settings settings = HostSpeed.adjust(config.settings(), config.tls());
         clock = new PauseAwareClock(); // not earlier: the work before it would count as a pause
         protocol = new PeerProtocol(settings, self, recovered, new RealEffects(), clock, new Random());
         protocol.group().addListener(() -> firstView.complete(true));
-        lone.follow(protocol.group());
+        protocol.group().addListener(() -> {
+            if (protocol.group().view().members().size() > 1) {
+                lone.onSharedView();
+            }
+        });
         timer = new TimerThread(this::tick, protocol::restMs);
         stop.add(Stage.RECORDING, timer::close);
         storeThread = new StoreThread(store, protocol);
@@ -301,7 +306,7 @@ public final class Peer {
     /** Waits for the first view: before it there is no leader to lose, and the start needs the processor. */
     private void rehearse() {
         CompletableFuture.anyOf(firstView, exit).join();
-        if (!exit.isDone() && !Rehearsal.run()) {
+        if (!exit.isDone() && !Rehearsal.run(Timeline::new)) {
             LOG.debug("no election was rehearsed: the first one takes longer");
         }
     }

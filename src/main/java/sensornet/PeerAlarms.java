@@ -37,6 +37,7 @@ import sensornet.internal.duty.Part;
 import sensornet.internal.duty.SelfCheck;
 import sensornet.internal.health.Finding;
 import sensornet.internal.host.ExitMarks;
+import sensornet.internal.message.WatchedSite;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
 import sensornet.internal.text.UserText;
@@ -66,7 +67,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     private SelfCheckThread checking;
 
     /** @param link the address of this peer's page, or empty if other machines cannot reach it */
-    PeerAlarms(Logbook logbook, Lookback lookback, OwnHost own, NotifySettings channels, Supplier<String> link, PeerSite site) {
+    PeerAlarms(Logbook logbook, Lookback lookback, OwnHost own, NotifySettings channels, Supplier<String> link, WatchedSite site) {
         this.logbook = logbook;
         this.lookback = lookback;
         watcher = new AlarmWatcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());

@@ -12,12 +12,15 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 import sensornet.group.Effects;
+import sensornet.group.GroupView;
 import sensornet.group.PeerEvents.ProbeResult;
 import sensornet.group.Priority;
 import sensornet.group.Settings;
+import sensornet.group.ViewListener;
 import sensornet.journal.JournalSnapshot;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreEvents.CutResult;
@@ -31,7 +34,6 @@ import sensornet.model.Member;
 import sensornet.model.View;
 import sensornet.model.ViewId;
 import sensornet.protocol.PeerProtocol;
-import sensornet.status.Timeline;
 import sensornet.wire.Codec;
 import sensornet.wire.Message;
 
@@ -50,20 +52,26 @@ final class Rehearsal {
 
     private final Map<Identity, PeerProtocol> alive = new LinkedHashMap<>();
     private final Queue<Runnable> events = new ArrayDeque<>();
+    private final Function<GroupView, ViewListener> listener;
     private long now;
 
-    private Rehearsal() {
+    private Rehearsal(Function<GroupView, ViewListener> listener) {
+        this.listener = listener;
     }
 
-    /** Plays on the calling thread, and returns whether the two survivors came to a view with the next leader. */
-    static boolean run() {
+    /**
+     * Plays on the calling thread, and returns whether the two survivors came to a view with the next leader.
+     *
+     * @param listener makes one like the real peer's, so that its classes are loaded too
+     */
+    static boolean run(Function<GroupView, ViewListener> listener) {
         if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext logging)) {
             return false; // people would read of peers that do not exist
         }
         TurboFilter silence = new Silence();
         logging.addTurboFilter(silence);
         try {
-            return new Rehearsal().play();
+            return new Rehearsal(listener).play();
         } catch (RuntimeException e) {
             return false; // it only saves time, so its failure must not end the real peer
         } finally {
@@ -89,7 +97,7 @@ final class Rehearsal {
         Member self = new Member(Identity.drawn(id, 1), "127.0.0.1", 1 + alive.size());
         Recovered empty = new Recovered(EMPTY, ViewId.NONE, History.NONE, 0, false, false);
         PeerProtocol peer = new PeerProtocol(SETTINGS, self, empty, new Stage(self), () -> now, new Random(1));
-        peer.group().addListener(new Timeline(peer.group()));
+        peer.group().addListener(listener.apply(peer.group()));
         alive.put(self.identity(), peer);
         peer.start();
         return self.identity();

@@ -9,12 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import sensornet.base.LogLines;
+import sensornet.status.Timeline;
 
 class RehearsalTest {
     /** A change of the protocol may ask the made-up disk for something that it does not answer. Nothing else would show that. */
     @Test
     void theMadeUpPeersBecomeAGroupAndReplaceTheirLeader() {
-        assertTrue(Rehearsal.run());
+        assertTrue(Rehearsal.run(Timeline::new));
     }
 
     @Test
@@ -27,7 +28,7 @@ class RehearsalTest {
     void nobodyReadsOfTheMadeUpPeers() throws ClassNotFoundException {
         Class<?> tellsOfViews = Class.forName("sensornet.group.ViewLog");
         try (LogLines log = new LogLines(tellsOfViews)) {
-            Rehearsal.run();
+            Rehearsal.run(Timeline::new);
             LoggerFactory.getLogger(tellsOfViews).info("afterwards");
             assertEquals(List.of("afterwards"), log.all());
         }
