@@ -10,7 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.command.ManCommand;
+import sensornet.cli.command.CommandList;
 import sensornet.internal.text.CommandWord;
 import sensornet.sensor.device.Sysfs;
 
@@ -25,7 +25,7 @@ public final class Subcommands {
     }
 
     private static List<Subcommand> all() {
-        List<Subcommand> all = new ArrayList<>(ManCommand.commands(
+        List<Subcommand> all = new ArrayList<>(CommandList.of(
                 new SetupCommand(System.in, Sysfs.ROOT, (name, args, out, err) -> execute(named(name), args, out, err)),
                 new DoctorCommand(System.getenv(), Sysfs.ROOT)));
         ServiceLoader.load(Subcommand.class).forEach(all::add);

@@ -1,15 +1,17 @@
 package sensornet.cli.command;
 
 import java.util.List;
+import sensornet.base.Internal;
 import sensornet.cli.Subcommand;
 
 /** Every command of {@code peer.jar}, in the order of the help. A new command is one line here. */
-final class CommandList {
+@Internal
+public final class CommandList {
     private CommandList() {
     }
 
     /** The first two read the options of a peer, so package {@code cli} makes them. */
-    static List<Subcommand> of(Subcommand setup, Subcommand doctor) {
+    public static List<Subcommand> of(Subcommand setup, Subcommand doctor) {
         return List.of(
                 setup,
                 doctor,

@@ -15,7 +15,8 @@ import sensornet.internal.text.CommandWord;
 
 /** {@code man}: the manual page in roff, made from the same options and texts as {@code --help}. */
 public final class ManCommand implements Subcommand {
-    /** No API. Hands out {@link CommandList}, whose classes are not all public. */
+    /** @deprecated as in release 0.5.0, where it was no API either */
+    @Deprecated
     public static List<Subcommand> commands(Subcommand setup, Subcommand doctor) {
         return CommandList.of(setup, doctor);
     }
