@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import sensornet.alarm.Rule;
 import sensornet.base.Counters;
+import sensornet.base.text.DurationText;
 import sensornet.catalog.Catalog;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
@@ -16,7 +17,6 @@ import sensornet.internal.message.WatchedSite;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.settings.GroupSettings;
-import sensornet.internal.time.DurationText;
 import sensornet.logbook.Logbook;
 import sensornet.query.SensorTable;
 

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import sensornet.base.text.UserText;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.internal.text.UserText;
 import sensornet.logbook.Edit;
 
 /** Checks what people ask for, and turns it into edits of the logbook. Guard it as its {@link AlarmWatcher} is guarded. */

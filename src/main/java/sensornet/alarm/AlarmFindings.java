@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import sensornet.base.text.DurationText;
 import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.SilenceLimit;
-import sensornet.internal.time.DurationText;
 
 /** The open alarms, and where the rules protect less than they seem to. Every member reaches the same. */
 record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {

@@ -7,7 +7,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.EnumSet;
 import java.util.Set;
-import sensornet.internal.time.Weekdays;
+import sensornet.base.text.Weekdays;
 
 /**
  * The hours in which a rule applies. They may span midnight, and then belong to the day on which they begin. With {@code from} equal to

@@ -2,7 +2,7 @@ package sensornet.alarm;
 
 import java.util.Collection;
 import java.util.Optional;
-import sensornet.internal.text.NearestWord;
+import sensornet.base.text.NearestWord;
 
 /** Finds the name that somebody meant. */
 public final class Nearest {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import sensornet.internal.message.MessageText;
+import sensornet.base.text.MessageText;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.base.text.Weekdays;
+import sensornet.base.text.ZoneNames;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.StateWords;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.quantity.UnitOfMeasure;
-import sensornet.internal.time.Weekdays;
-import sensornet.internal.time.ZoneNames;
 
 /**
  * Reads a rule.

@@ -1,7 +1,7 @@
 package sensornet.alarm;
 
-import sensornet.internal.text.SensorPattern;
-import sensornet.internal.text.UserText;
+import sensornet.base.text.SensorPattern;
+import sensornet.base.text.UserText;
 
 /**
  * Chooses sensors or hosts: an id, a name, or a pattern in which {@code *} stands for any text.

@@ -6,9 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import sensornet.base.text.DurationText;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.SilenceLimit;
-import sensornet.internal.time.DurationText;
 
 /**
  * Finds sensors that have stopped: by a rule {@code silent}, or because any other rule names them. The sensors of a host that is gone are

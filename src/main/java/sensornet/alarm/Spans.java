@@ -1,7 +1,7 @@
 package sensornet.alarm;
 
 import java.time.Duration;
-import sensornet.internal.time.DurationText;
+import sensornet.base.text.DurationText;
 
 /** Lengths of time in rules and messages, in milliseconds. */
 public final class Spans {

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import sensornet.alarm.Rule;
 import sensornet.alarm.Selector;
+import sensornet.base.text.NearestWord;
+import sensornet.base.text.SensorPattern;
+import sensornet.base.text.UserText;
 import sensornet.internal.settings.GroupSettings;
-import sensornet.internal.text.NearestWord;
-import sensornet.internal.text.SensorPattern;
-import sensornet.internal.text.UserText;
 import sensornet.logbook.Edit;
 
 /**

@@ -2,7 +2,7 @@ package sensornet.catalog;
 
 import java.util.Map;
 import java.util.Optional;
-import sensornet.internal.text.SensorPattern;
+import sensornet.base.text.SensorPattern;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import sensornet.internal.text.SensorPattern;
+import sensornet.base.text.SensorPattern;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 

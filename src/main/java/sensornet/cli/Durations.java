@@ -1,7 +1,7 @@
 package sensornet.cli;
 
 import java.time.Duration;
-import sensornet.internal.time.DurationText;
+import sensornet.base.text.DurationText;
 
 /** Lengths of time as people write them: {@code 500ms}, {@code 1.5s}, {@code 1m30s}, {@code 1d}; a bare number is seconds. */
 public final class Durations {

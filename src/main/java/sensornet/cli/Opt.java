@@ -2,7 +2,7 @@ package sensornet.cli;
 
 import java.util.Locale;
 import sensornet.PeerConfig;
-import sensornet.internal.text.Passwords;
+import sensornet.base.text.Passwords;
 import sensornet.notify.NotifySettings;
 
 /** Every option: its name, its default and its help text. */

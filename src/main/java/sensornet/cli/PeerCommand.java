@@ -20,7 +20,6 @@ import sensornet.cli.log.Logging;
 import sensornet.internal.file.FileChanges;
 import sensornet.internal.host.Programs;
 import sensornet.internal.host.Sandbox;
-import sensornet.internal.text.CommandWord;
 import sensornet.store.KeepMark;
 import sensornet.store.MadeUpId;
 import sensornet.store.NewDirectories;

@@ -1,7 +1,7 @@
 package sensornet.cli;
 
 import java.time.Instant;
-import sensornet.internal.time.MomentText;
+import sensornet.base.text.MomentText;
 
 /** A duration in place of a time means so long ago. The command works it out, so that peers of any release get a time. */
 public final class RelativeTime {

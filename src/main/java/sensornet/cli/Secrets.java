@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import sensornet.internal.text.Passwords;
+import sensornet.base.text.Passwords;
 
 /**
  * Keeps passwords out of usage errors. A space or a comma can cut a password into pieces, and a piece that a message quotes looks

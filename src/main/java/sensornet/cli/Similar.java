@@ -1,7 +1,7 @@
 package sensornet.cli;
 
 import java.util.Collection;
-import sensornet.internal.text.NearestWord;
+import sensornet.base.text.NearestWord;
 
 /** Guesses which word a user meant. */
 final class Similar {

@@ -11,7 +11,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.command.CommandList;
-import sensornet.internal.text.CommandWord;
 import sensornet.sensor.device.Sysfs;
 
 /** Parses and runs the {@link Subcommand}s, which {@code command/CommandList} lists. */

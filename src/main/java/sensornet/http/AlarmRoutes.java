@@ -8,8 +8,8 @@ import java.util.concurrent.Semaphore;
 import sensornet.alarm.Rule;
 import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
+import sensornet.base.text.MomentText;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.internal.time.MomentText;
 import sensornet.json.JsonWriter;
 
 /** {@code /alarms} and the paths below it, and {@code /retire}. */

@@ -3,7 +3,7 @@ package sensornet.query;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import sensornet.internal.time.MomentText;
+import sensornet.base.text.MomentText;
 
 /** Parses times from users: ISO-8601, in UTC if it has no zone. A day means its beginning, and a duration so long ago. */
 public final class Moments {

@@ -8,9 +8,9 @@ import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
+import sensornet.base.text.DurationText;
 import sensornet.export.table.Intervals;
 import sensornet.internal.series.Figures;
-import sensornet.internal.time.DurationText;
 import sensornet.report.HtmlTable.Column;
 
 /** The days of one quantity, with the statistics that fit its kind. */

@@ -7,8 +7,8 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import sensornet.base.text.UserText;
 import sensornet.export.table.CellText;
-import sensornet.internal.text.UserText;
 
 /** How a report writes numbers, times and users' text. */
 final class ReportText {

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import sensornet.alarm.AlarmRecords.PastAlarm;
+import sensornet.base.text.DurationText;
 import sensornet.catalog.Note;
 import sensornet.export.table.NamedSensor;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.past.Tenure;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.series.Figures;
-import sensornet.internal.time.DurationText;
 import sensornet.report.Excursions.Excursion;
 import sensornet.report.HtmlTable.Column;
 

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import sensornet.internal.text.Passwords;
+import sensornet.base.text.Passwords;
 import sensornet.sensor.program.SerialPort;
 import sensornet.sensor.source.OptionKey;
 import sensornet.sensor.source.SensorIds;

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import sensornet.internal.time.TimeFuzz;
+import sensornet.base.text.TimeFuzz;
 
 /** Gives the same texts to the seven parsers of release 0.3.0 and to the present ones. What was accepted must keep its meaning. */
 class OldSpellingsIT {

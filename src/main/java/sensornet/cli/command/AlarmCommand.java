@@ -19,6 +19,7 @@ import picocli.CommandLine.ParseResult;
 import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
 import sensornet.alarm.Spans;
+import sensornet.base.text.MomentText;
 import sensornet.cli.ChangeOptions;
 import sensornet.cli.PathText;
 import sensornet.cli.PeerCommand;
@@ -26,7 +27,6 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.internal.rules.RuleSuggestion;
-import sensornet.internal.time.MomentText;
 import sensornet.json.JsonWriter;
 
 /** {@code alarm}: the group's rules, and its alarms. */

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import sensornet.alarm.Spans;
+import sensornet.base.text.DurationText;
 import sensornet.cli.Table;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
-import sensornet.internal.time.DurationText;
 
 /** Shows the answers about alarms as text, with times in this host's zone. Each method throws a RuntimeException for a strange answer. */
 final class AlarmTables {

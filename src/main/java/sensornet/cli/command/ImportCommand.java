@@ -15,6 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.base.text.MomentText;
 import sensornet.cli.ChangeOptions;
 import sensornet.cli.ChangeTarget;
 import sensornet.cli.Durations;
@@ -24,7 +25,6 @@ import sensornet.imports.cell.DateOrder;
 import sensornet.imports.plan.ImportOptions;
 import sensornet.imports.send.ImportDesk;
 import sensornet.imports.send.Transfer;
-import sensornet.internal.time.MomentText;
 import sensornet.internal.undo.UndoableImports;
 import sensornet.json.JsonWriter;
 

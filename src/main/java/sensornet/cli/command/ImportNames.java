@@ -3,11 +3,11 @@ package sensornet.cli.command;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import sensornet.base.text.NearestWord;
+import sensornet.base.text.UserText;
 import sensornet.cli.UsageException;
 import sensornet.imports.plan.ImportOptions;
 import sensornet.imports.send.ImportDesk;
-import sensornet.internal.text.NearestWord;
-import sensornet.internal.text.UserText;
 import sensornet.json.JsonReader;
 import sensornet.sensor.source.SensorIds;
 

@@ -8,10 +8,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.cli.CommandWord;
 import sensornet.cli.PeerCommand;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Subcommands;
-import sensornet.internal.text.CommandWord;
 
 /** {@code man}: the manual page in roff, made from the same options and texts as {@code --help}. */
 public final class ManCommand implements Subcommand {

@@ -8,8 +8,8 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.Locale;
+import sensornet.base.text.UserText;
 import sensornet.internal.series.Totals;
-import sensornet.internal.text.UserText;
 
 /** Numbers, times and users' text for the cells of a table. */
 public final class CellText {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import sensornet.base.text.DurationText;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.internal.time.DurationText;
 
 /**
  * What {@code peer export} was asked for. Times are milliseconds since 1970.

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import sensornet.base.text.ZoneNames;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.internal.time.ZoneNames;
 import sensornet.query.Moments;
 
 /**

@@ -2,7 +2,7 @@ package sensornet.imports.cell;
 
 import java.time.ZoneId;
 import java.util.List;
-import sensornet.internal.time.ZoneNames;
+import sensornet.base.text.ZoneNames;
 
 /** Names of time zones in titles, remarks, cells and options. */
 public final class ZoneText {

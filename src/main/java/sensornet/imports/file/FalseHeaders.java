@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.Title;
 import sensornet.imports.cell.UnitText;
 import sensornet.internal.quantity.TitleMeaning;
-import sensornet.internal.time.ZoneNames;
 
 /** Lines just above a table that have words and its width, and are no header: settings, and rows that lack their time. */
 final class FalseHeaders {

@@ -10,12 +10,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.DateOrder;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Stamp;
 import sensornet.imports.cell.TimeText;
 import sensornet.imports.cell.ZoneText;
-import sensornet.internal.time.ZoneNames;
 import sensornet.sensor.source.SensorIds;
 
 /** What the user has said about the files, by an option or as the answer to a question. Immutable. */

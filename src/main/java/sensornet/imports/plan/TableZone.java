@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.base.text.ZoneNames;
 import sensornet.imports.plan.ZoneRemark.Weight;
-import sensornet.internal.time.ZoneNames;
 import sensornet.sensor.source.Texts;
 
 /** Chooses the zone of times that name none: by their title, else by the lines above the table, else by the option. */

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.Title;
-import sensornet.internal.time.ZoneNames;
 
 /**
  * A zone in a line above the table. Any line that has one counts, in any language: its other words decide only how much.

@@ -6,9 +6,9 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.base.text.UserText;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.internal.text.UserText;
 
 /** What a user has typed. A part that is null stays as it is, and an empty one is removed. */
 public record CalibrationChange(String offset, String due, String certificate) {

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import sensornet.base.text.DurationText;
 import sensornet.internal.health.Finding;
-import sensornet.internal.time.DurationText;
 
 /** Names the clocks that disagree with most others. Members do not tell each other the time, so whoever asks them compares it. */
 public final class ClockFindings {

@@ -2,6 +2,7 @@ package sensornet.internal.message;
 
 import java.util.Map;
 import java.util.Optional;
+import sensornet.base.text.MessageText;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 

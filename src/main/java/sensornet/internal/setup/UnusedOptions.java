@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import sensornet.PeerConfig;
+import sensornet.base.text.NearestWord;
 import sensornet.internal.api.AlarmStatus;
-import sensornet.internal.text.NearestWord;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.sensor.source.SensorOption;
 

@@ -12,10 +12,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sensornet.internal.text.NearestWord;
-import sensornet.internal.text.UserText;
-import sensornet.internal.time.Weekdays;
-import sensornet.internal.time.ZoneNames;
+import sensornet.base.text.NearestWord;
+import sensornet.base.text.UserText;
+import sensornet.base.text.Weekdays;
+import sensornet.base.text.ZoneNames;
 
 /**
  * When a summary is sent, and to whom. Times are milliseconds since 1970. A time of day that daylight saving skips comes an hour later,

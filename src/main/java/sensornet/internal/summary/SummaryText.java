@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
 import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Rule;
+import sensornet.base.text.DurationText;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.Memo;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.series.Figures;
 import sensornet.internal.summary.SummaryFacts.Watched;
-import sensornet.internal.time.DurationText;
 
 /** A summary for people. A phone shows only its beginning, and some services cut its end, so trouble comes first. Pure. */
 public record SummaryText(String title, String text) {

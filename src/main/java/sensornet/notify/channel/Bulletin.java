@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
+import sensornet.base.text.MessageText;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Memo;
-import sensornet.internal.message.MessageText;
 import sensornet.internal.message.SensorLabel;
 
 /** One message for people, made of a memo, of one notice or of a burst. It has one line for each alarm, the most pressing first. */

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.alarm.Notice;
-import sensornet.internal.text.UserText;
+import sensornet.base.text.UserText;
 
 /**
  * The parts of {@code scheme://user:password@host:port/a/b?key=value}, decoded. More lenient than {@link URI}, as Apprise is: the

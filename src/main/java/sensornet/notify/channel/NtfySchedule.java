@@ -5,9 +5,9 @@ import static sensornet.notify.channel.ChannelUrl.require;
 import java.net.URI;
 import java.time.Duration;
 import sensornet.alarm.Notice;
+import sensornet.base.text.DurationText;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
-import sensornet.internal.time.DurationText;
 import sensornet.notify.delivery.SendResult;
 import sensornet.notify.delivery.SendResult.Verdict;
 

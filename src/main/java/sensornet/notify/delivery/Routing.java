@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import sensornet.alarm.Notice;
-import sensornet.internal.text.UserText;
+import sensornet.base.text.UserText;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult.Verdict;
 

@@ -3,7 +3,7 @@ package sensornet.notify.delivery;
 import java.util.Map;
 import java.util.Optional;
 import sensornet.alarm.Notice;
-import sensornet.internal.time.DurationText;
+import sensornet.base.text.DurationText;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.SendResult.Verdict;

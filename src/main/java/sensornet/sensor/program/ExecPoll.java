@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.internal.text.Passwords;
+import sensornet.base.text.Passwords;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.GuardedPoll;
 import sensornet.sensor.guard.Ranges;

@@ -9,7 +9,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import sensornet.internal.time.ZoneNames;
+import sensornet.base.text.ZoneNames;
 import sensornet.payload.QuantityNames;
 
 /** What {@code --sensor-option} can set. */

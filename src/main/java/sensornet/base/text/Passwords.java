@@ -1,4 +1,4 @@
-package sensornet.internal.text;
+package sensornet.base.text;
 
 import java.util.BitSet;
 import java.util.Comparator;
@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 
 /** Finds the passwords in a sensor's command, by the options, names and headers that usual programs take them with. */
+@Internal
 public final class Passwords {
     private static final String HIDDEN = "****";
     private static final String NAME = "(?i:pass(?:w(?:oo?r)?[dt]|phrase|key|code)?|kennwort|pwd?|psk|token|secret|key|appid|auth"

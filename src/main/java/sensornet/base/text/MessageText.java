@@ -1,4 +1,4 @@
-package sensornet.internal.message;
+package sensornet.base.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.base.Internal;
 
 /** Makes text fit a message. */
+@Internal
 public final class MessageText {
     /** Room for the line that counts what was left out. */
     private static final int RESERVE = 60;

@@ -1,4 +1,4 @@
-package sensornet.internal.time;
+package sensornet.base.text;
 
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -11,8 +11,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.base.Internal;
 
 /** Points in time as people write them: ISO 8601, a day (its beginning), or a duration with a unit (so long ago). */
+@Internal
 public final class MomentText {
     private static final Instant FIRST = Instant.parse("0000-01-01T00:00:00Z");
     private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999999Z");

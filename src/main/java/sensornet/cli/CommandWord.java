@@ -1,6 +1,9 @@
-package sensornet.internal.text;
+package sensornet.cli;
+
+import sensornet.base.Internal;
 
 /** The examples in help texts begin with {@code java -jar peer.jar}. Whoever has the package types {@code peer} instead. */
+@Internal
 public final class CommandWord {
     private CommandWord() {
     }

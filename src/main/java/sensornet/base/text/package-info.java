@@ -1,2 +1,2 @@
 /** What users type: sensor patterns, names, comments and commands, and the word that a typing error meant. No API. */
-package sensornet.internal.text;
+package sensornet.base.text;

@@ -1,4 +1,4 @@
-package sensornet.internal.time;
+package sensornet.base.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,4 +1,4 @@
-package sensornet.internal.time;
+package sensornet.base.text;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,14 @@
-package sensornet.internal.text;
+package sensornet.base.text;
 
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import sensornet.base.Internal;
 
 /** Finds the name that somebody meant. */
+@Internal
 public final class NearestWord {
     private static final int FEW_ERRORS = 2;
 

@@ -1,4 +1,4 @@
-package sensornet.internal.time;
+package sensornet.base.text;
 
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.base.Internal;
 
 /** Names of time zones in titles, remarks, cells and options. */
+@Internal
 public final class ZoneNames {
     /** An abbreviation is one offset all year. Some have several meanings. */
     private static final String ABBREVIATIONS = "UTC=+0 GMT=+0 Z=+0 WET=+0 WEST=+1 BST=+1 CET=+1 MEZ=+1 CEST=+2 MESZ=+2 EET=+2 EEST=+3"

@@ -1,4 +1,4 @@
-package sensornet.internal.text;
+package sensornet.base.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;

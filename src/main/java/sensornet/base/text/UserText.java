@@ -1,10 +1,12 @@
-package sensornet.internal.text;
+package sensornet.base.text;
 
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.List;
+import sensornet.base.Internal;
 
 /** One spelling for names, notes and comments that look the same. */
+@Internal
 public final class UserText {
     private UserText() {
     }

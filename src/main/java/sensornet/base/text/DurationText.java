@@ -1,4 +1,4 @@
-package sensornet.internal.time;
+package sensornet.base.text;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import sensornet.base.Internal;
 
 /**
  * Lengths of time as people write them: {@code 500ms}, {@code 1.5s}, {@code 15min}, {@code 1h30m}, {@code 2 days}. A refusal is an
  * IllegalArgumentException whose message continues a sentence that begins with the value.
  */
+@Internal
 public final class DurationText {
     /** Keeps every sum of deadlines far away from overflow. */
     public static final Duration YEAR = Duration.ofDays(366);
