@@ -70,7 +70,7 @@
   </Match>
   <!-- Only its own package can get at it, and locks it nowhere else. -->
   <Match>
-    <Class name="sensornet.internal.file.WrittenFiles"/>
+    <Class name="sensornet.csvfile.WrittenFiles"/>
     <Bug pattern="USO_UNSAFE_METHOD_SYNCHRONIZATION"/>
   </Match>
   <!-- Package-private, and its subclasses are final. -->

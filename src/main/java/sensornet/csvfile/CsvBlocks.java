@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import sensornet.internal.file.CheckedFile;
 import sensornet.payload.Scan;
 
 /**

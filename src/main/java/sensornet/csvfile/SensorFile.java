@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import sensornet.internal.file.CheckedFile;
 import sensornet.payload.Times;
 
 /**

@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.Note;
-import sensornet.internal.file.DamagedFile;
+import sensornet.csvfile.DamagedFile;
 import sensornet.internal.past.Stint;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.ValueKind;

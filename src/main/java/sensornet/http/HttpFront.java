@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
 import sensornet.client.HttpText;
-import sensornet.internal.file.DamagedFile;
+import sensornet.csvfile.DamagedFile;
 import sensornet.json.JsonWriter;
 import sensornet.tls.Tls;
 

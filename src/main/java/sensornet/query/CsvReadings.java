@@ -18,12 +18,12 @@ import sensornet.csvfile.CsvName;
 import sensornet.csvfile.CsvRow;
 import sensornet.csvfile.SensorFile;
 import sensornet.csvfile.StoredRow;
+import sensornet.csvfile.WrittenFiles;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
 import sensornet.feed.PastReadings;
 import sensornet.feed.SensorClock;
 import sensornet.internal.file.LiveFiles;
-import sensornet.internal.file.WrittenFiles;
 import sensornet.internal.series.RowMask;
 import sensornet.payload.Ids;
 

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import sensornet.internal.file.CheckedFile;
+import sensornet.csvfile.CheckedFile;
 
 /** Reads from any number of files, and keeps only a few of them open. Not thread-safe. */
 public final class OpenFiles implements Closeable {

@@ -3,7 +3,7 @@ package sensornet.internal.summary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import sensornet.base.Threads;
-import sensornet.internal.file.DamagedFile;
+import sensornet.csvfile.DamagedFile;
 
 /** Reads the record again while one of its files is being rebuilt. Nobody asks a second time for a scheduled summary or its report. */
 final class AfterRepair {

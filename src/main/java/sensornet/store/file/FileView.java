@@ -3,7 +3,7 @@ package sensornet.store.file;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import sensornet.internal.file.CheckedFile;
+import sensornet.csvfile.CheckedFile;
 
 /**
  * A file that somebody else may be writing, up to the size that it had when this view was made.

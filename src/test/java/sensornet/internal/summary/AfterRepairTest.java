@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import sensornet.internal.file.DamagedFile;
-import sensornet.internal.file.PageSums;
-import sensornet.internal.file.WrittenFiles;
+import sensornet.csvfile.DamagedFile;
+import sensornet.csvfile.PageSums;
+import sensornet.csvfile.WrittenFiles;
 
 class AfterRepairTest {
     private int tries;

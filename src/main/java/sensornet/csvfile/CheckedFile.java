@@ -1,15 +1,18 @@
-package sensornet.internal.file;
+package sensornet.csvfile;
 
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import sensornet.base.Internal;
+import sensornet.internal.file.LiveFiles;
 
 /**
  * A file that is open for reading. If a peer in this process writes it, each byte is checked against its {@link WrittenFiles}. Any other
  * file is read as it is. Not thread-safe.
  */
+@Internal
 public final class CheckedFile implements Closeable, PageSums.Source {
     private final FileChannel channel;
     /** Null if nothing is known of the file. */

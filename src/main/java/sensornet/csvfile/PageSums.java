@@ -1,15 +1,17 @@
-package sensornet.internal.file;
+package sensornet.csvfile;
 
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.function.IntSupplier;
 import java.util.zip.CRC32C;
+import sensornet.base.Internal;
 
 /**
  * The checksums of what one file has to hold, one for each page. That of a page is a sum over the CRCs of its pieces, so two pages can
  * become one without being read, when memory is short. One thread adds and cuts, and any thread reads. The monitor is never held during
  * disk work.
  */
+@Internal
 public final class PageSums {
     /** Also the shortest page. */
     static final int PIECE = 8 * 1024;

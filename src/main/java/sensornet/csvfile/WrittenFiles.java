@@ -1,4 +1,4 @@
-package sensornet.internal.file;
+package sensornet.csvfile;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import sensornet.base.Internal;
+import sensornet.internal.file.LiveFiles;
 
 /**
  * What the CSV files of a running peer have to hold, and which of them were found to differ. The checksums come from the bytes on their
@@ -17,6 +19,7 @@ import java.util.function.LongSupplier;
  * <p>Readers find this by the file's directory, which only one peer can have. So {@link CheckedFile#open} needs no more than a path, and no
  * reader can forget the check. Any thread.
  */
+@Internal
 public final class WrittenFiles {
     /** One for each peer that runs in this process. */
     private static final Map<Path, WrittenFiles> BY_DIRECTORY = new ConcurrentHashMap<>();

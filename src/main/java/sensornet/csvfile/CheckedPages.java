@@ -1,4 +1,4 @@
-package sensornet.internal.file;
+package sensornet.csvfile;
 
 import java.io.IOException;
 import java.util.function.Supplier;

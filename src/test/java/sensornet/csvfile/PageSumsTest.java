@@ -1,4 +1,4 @@
-package sensornet.internal.file;
+package sensornet.csvfile;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
