@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
-import sensornet.internal.file.FileChanges;
+import sensornet.base.file.FileChanges;
 
 /**
  * The file {@code change-token} in a peer's directory. Whoever can read it may change things in the group. It also says where the

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import sensornet.base.Internal;
-import sensornet.internal.file.LiveFiles;
+import sensornet.base.file.LiveFiles;
 
 /**
  * A file that is open for reading. If a peer in this process writes it, each byte is checked against its {@link WrittenFiles}. Any other

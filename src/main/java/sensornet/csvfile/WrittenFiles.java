@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import sensornet.base.Internal;
-import sensornet.internal.file.LiveFiles;
+import sensornet.base.file.LiveFiles;
 
 /**
  * What the CSV files of a running peer have to hold, and which of them were found to differ. The checksums come from the bytes on their

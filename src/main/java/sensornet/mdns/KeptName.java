@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
-import sensornet.internal.file.FileChanges;
+import sensornet.base.file.FileChanges;
 
 /**
  * The name that a conflict has left to this host. It is kept in a file, so that two groups do not swap names after a power cut.

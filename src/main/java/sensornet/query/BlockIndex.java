@@ -7,8 +7,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
+import sensornet.base.file.FileChanges;
 import sensornet.csvfile.CsvBlocks;
-import sensornet.internal.file.FileChanges;
 
 /**
  * The index of one CSV file: a record of fixed length for each block of rows, with the times between which they were

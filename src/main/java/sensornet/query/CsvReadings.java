@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.base.file.LiveFiles;
 import sensornet.csvfile.CsvHeader;
 import sensornet.csvfile.CsvName;
 import sensornet.csvfile.CsvRow;
@@ -23,7 +24,6 @@ import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
 import sensornet.feed.PastReadings;
 import sensornet.feed.SensorClock;
-import sensornet.internal.file.LiveFiles;
 import sensornet.internal.series.RowMask;
 import sensornet.payload.Ids;
 

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
-import sensornet.internal.file.FileChanges;
+import sensornet.base.file.FileChanges;
 
 /** A peer's directory. It is locked against a second process before anything else in it is touched. */
 public final class DataDirectory implements AutoCloseable {

@@ -2,7 +2,7 @@ package sensornet.store;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import sensornet.internal.file.LiveFiles;
+import sensornet.base.file.LiveFiles;
 import sensornet.store.file.FileView;
 import sensornet.store.file.LineScanner;
 import sensornet.store.log.Journal;

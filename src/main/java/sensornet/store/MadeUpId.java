@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import sensornet.internal.file.FileChanges;
+import sensornet.base.file.FileChanges;
 import sensornet.store.file.SideFile;
 import sensornet.store.log.Journal;
 import sensornet.store.log.KeptFiles;

@@ -2,7 +2,7 @@ package sensornet.store;
 
 import java.io.IOException;
 import java.util.Arrays;
-import sensornet.internal.file.ReadErrors;
+import sensornet.base.file.ReadErrors;
 import sensornet.store.file.ReadOnlyFile;
 
 /** What can still be read of a file of lines. A sector that the disk refuses reads as empty lines, so the lines around it stay whole. */

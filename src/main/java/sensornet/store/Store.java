@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.internal.file.FileHeld;
+import sensornet.base.file.FileHeld;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreEvents;
 import sensornet.journal.StoreOp;

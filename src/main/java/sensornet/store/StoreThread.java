@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.internal.file.FileHeld;
+import sensornet.base.file.FileHeld;
 import sensornet.journal.StoreEvents;
 import sensornet.journal.StoreOp;
 import sensornet.model.Run;

@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
+import sensornet.base.file.LiveFiles;
 import sensornet.csvfile.CsvHeader;
 import sensornet.csvfile.CsvLine;
 import sensornet.csvfile.CsvName;
-import sensornet.internal.file.LiveFiles;
 import sensornet.payload.Ids;
 
 /**

@@ -6,8 +6,8 @@ import java.security.MessageDigest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import sensornet.base.file.LiveFiles;
 import sensornet.csvfile.CsvLine;
-import sensornet.internal.file.LiveFiles;
 
 /**
  * Feeds a digest with what {@link Verify} hashes, for a running peer. That peer cannot use {@code Verify} on its own directory: closing

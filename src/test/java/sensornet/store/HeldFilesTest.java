@@ -24,9 +24,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.internal.file.FileChanges;
-import sensornet.internal.file.FileHeld;
-import sensornet.internal.file.LiveFiles;
+import sensornet.base.file.FileChanges;
+import sensornet.base.file.FileHeld;
+import sensornet.base.file.LiveFiles;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import sensornet.internal.file.WindowsFiles;
+import sensornet.base.file.WindowsFiles;
 
 /**
  * A disk in memory that knows what was forced: content by {@link DiskFile#force}, names by {@link #forceDirectory}. It

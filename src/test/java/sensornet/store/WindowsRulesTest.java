@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sensornet.internal.file.FileHeld;
-import sensornet.internal.file.LiveFiles;
+import sensornet.base.file.FileHeld;
+import sensornet.base.file.LiveFiles;
 import sensornet.journal.StoreOp;
 
 /** Windows' rules for open files, on any system. {@link HeldFilesTest} has the real ones. */

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.UUID;
-import sensornet.internal.file.FileChanges;
+import sensornet.base.file.FileChanges;
 
 /** A file that gets its name only when it is complete. Until then, a file that has the name stays as it is. */
 final class OutputFile implements Closeable {

@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import sensornet.base.file.FileChanges;
 import sensornet.client.ReadingProgress;
-import sensornet.internal.file.FileChanges;
 
 /**
  * Keeps the progress of a reader in a file, which is replaced as a whole. It is locked until {@link #close} or the end of

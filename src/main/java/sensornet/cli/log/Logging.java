@@ -13,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 import sensornet.PeerFailure;
-import sensornet.internal.file.FileChanges;
+import sensornet.base.file.FileChanges;
 import sensornet.store.NewDirectories;
 
 /**

@@ -26,9 +26,9 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.SheetVisibility;
+import sensornet.base.file.FileChanges;
 import sensornet.imports.cell.NumericTime;
 import sensornet.imports.cell.UnitText;
-import sensornet.internal.file.FileChanges;
 
 /** Reads the visible sheets of a workbook as text: dates in ISO 8601, and numbers with the unit that their format shows. */
 final class XlsxFile {

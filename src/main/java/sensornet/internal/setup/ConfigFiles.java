@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import sensornet.internal.file.FileChanges;
+import sensornet.base.file.FileChanges;
 
 /** Writes files with secrets so that the service can read them and other users cannot. */
 public final class ConfigFiles {

@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.base.file.LiveFiles;
 import sensornet.csvfile.SensorFile;
-import sensornet.internal.file.LiveFiles;
 import sensornet.payload.QuantityNames;
 
 /**

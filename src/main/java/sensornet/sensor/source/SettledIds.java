@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.internal.file.FileChanges;
+import sensornet.base.file.FileChanges;
 
 /**
  * Remembers which device has which sensor id, in a small text file in the peer's data directory. So a device keeps its

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.internal.file.FileHeld;
+import sensornet.base.file.FileHeld;
 import sensornet.store.Disk;
 import sensornet.store.KeepMark;
 import sensornet.store.log.Journal;

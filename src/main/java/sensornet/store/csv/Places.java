@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import sensornet.internal.file.FileChanges;
-import sensornet.internal.file.LiveFiles;
+import sensornet.base.file.FileChanges;
+import sensornet.base.file.LiveFiles;
 import sensornet.store.DataDirectory;
 
 /**

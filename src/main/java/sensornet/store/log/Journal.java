@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.internal.file.ReadErrors;
+import sensornet.base.file.ReadErrors;
 import sensornet.journal.JournalSnapshot;
 import sensornet.journal.StoreEvents.ReadResult;
 import sensornet.journal.StoreOp;

@@ -1,7 +1,7 @@
 package sensornet.store.log;
 
 import java.io.IOException;
-import sensornet.internal.file.ReadErrors;
+import sensornet.base.file.ReadErrors;
 import sensornet.model.Base;
 import sensornet.model.ViewMark;
 import sensornet.store.Disk;

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
-import sensornet.internal.file.ReadErrors;
+import sensornet.base.file.ReadErrors;
 import sensornet.model.Base;
 import sensornet.payload.Scan;
 import sensornet.store.Disk;

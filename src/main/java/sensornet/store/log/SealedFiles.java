@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sensornet.internal.file.FileHeld;
+import sensornet.base.file.FileHeld;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.SideFile;

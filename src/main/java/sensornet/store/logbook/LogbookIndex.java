@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import sensornet.base.BoundedMap;
-import sensornet.internal.file.DamageReports;
-import sensornet.internal.file.LiveFiles;
+import sensornet.base.file.LiveFiles;
 import sensornet.internal.past.Past;
 import sensornet.logbook.LogbookEvent;
 import sensornet.store.DiskFile;
+import sensornet.store.file.DamageReports;
 import sensornet.store.file.FileView;
 
 /**

@@ -5,11 +5,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
-import sensornet.internal.file.DamageReports;
-import sensornet.internal.file.LiveFiles;
+import sensornet.base.file.LiveFiles;
 import sensornet.internal.past.Past;
 import sensornet.logbook.LogbookEvent;
 import sensornet.store.DiskFile;
+import sensornet.store.file.DamageReports;
 import sensornet.store.file.FileView;
 
 /**

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.Needs;
-import sensornet.internal.file.FileChanges;
+import sensornet.base.file.FileChanges;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.History;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.LogLines;
-import sensornet.internal.file.FileChanges;
+import sensornet.base.file.FileChanges;
 import sensornet.journal.StoreOp;
 import sensornet.model.Base;
 import sensornet.model.Entries;

@@ -1,4 +1,4 @@
-package sensornet.internal.file;
+package sensornet.base.file;
 
 import java.io.File;
 import java.io.IOException;
@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 import sensornet.base.Threads;
 
 /** The one way to replace, delete or write a file that others may have open. Only Windows needs more than a call: {@link WindowsFiles}. */
+@Internal
 public enum FileChanges {
     /** Waits out a virus scanner. */
     PATIENT(5_000),

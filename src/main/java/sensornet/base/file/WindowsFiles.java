@@ -1,8 +1,9 @@
-package sensornet.internal.file;
+package sensornet.base.file;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import sensornet.base.Internal;
 
 /**
  * Replaces and deletes files under Windows' three rules for a file that is open:
@@ -16,6 +17,7 @@ import java.nio.file.FileSystemException;
  * <p>A file that has stepped aside counts for as long as nothing has its name. So a crash at any step leaves the old file or the new
  * one, and {@link #recover} only has to put names in order.
  */
+@Internal
 public final class WindowsFiles {
     /** The ending of a file that has stepped aside. */
     static final String ASIDE = ".being-replaced";

@@ -1,8 +1,10 @@
-package sensornet.internal.file;
+package sensornet.base.file;
 
 import java.io.IOException;
+import sensornet.base.Internal;
 
 /** Tells a disk that cannot read a place of an open file from the other reasons for which reading fails. */
+@Internal
 public final class ReadErrors {
     private ReadErrors() {
     }

@@ -1,4 +1,4 @@
-package sensornet.internal.file;
+package sensornet.base.file;
 
 import java.io.File;
 import java.io.IOException;
@@ -8,11 +8,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 
 /**
  * Finds the files of a peer for those who read them while it runs, in its process or another. A file is not always under its name: it
  * may be {@link #BESIDE} it, or have {@linkplain WindowsFiles stepped aside} for a moment.
  */
+@Internal
 public final class LiveFiles {
     /** The ending of a file whose own name is taken by something that cannot be moved. */
     public static final String BESIDE = ".beside";

@@ -1,13 +1,15 @@
-package sensornet.internal.file;
+package sensornet.store.file;
 
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import sensornet.base.Internal;
 
 /**
  * The way from a reader that meets a bad line of the journal or the logbook to the thread that writes the file, and can repair it.
  * Readers know only a path, and a path has one writer. Any thread.
  */
+@Internal
 public final class DamageReports {
     private static final Map<Path, Runnable> WRITERS = new ConcurrentHashMap<>();
 

@@ -1,8 +1,10 @@
-package sensornet.internal.file;
+package sensornet.base.file;
 
 import java.nio.file.FileSystemException;
+import sensornet.base.Internal;
 
 /** Another program has a file open and does not share it. What was asked for has not happened. */
+@Internal
 public final class FileHeld extends FileSystemException {
     private static final long serialVersionUID = 1L;
 
