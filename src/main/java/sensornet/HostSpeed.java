@@ -3,8 +3,8 @@ package sensornet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.group.Settings;
-import sensornet.internal.host.TlsRehearsal;
 import sensornet.tls.Tls;
+import sensornet.tls.TlsRehearsal;
 
 /** Gives a slow host more time to join a group with TLS. How slow it is shows in its {@link TlsRehearsal}. */
 final class HostSpeed {

@@ -13,12 +13,12 @@ import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import sensornet.base.host.Terminal;
 import sensornet.cli.log.LogCleanUp;
 import sensornet.cli.log.LogFile;
 import sensornet.cli.log.LogLine;
 import sensornet.cli.log.Logging;
 import sensornet.group.ElectionLog;
-import sensornet.internal.host.Terminal;
 
 /**
  * A peer's logging: the same lines on the console and in its log file, stack traces only in the file. Logback finds this class as a

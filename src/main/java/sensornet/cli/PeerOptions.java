@@ -12,10 +12,10 @@ import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
 import sensornet.client.PeerFinder;
 import sensornet.client.PeerFinder.Found;
-import sensornet.internal.host.TlsRehearsal;
 import sensornet.sensor.source.SensorIds;
 import sensornet.tls.GroupKey;
 import sensornet.tls.Tls;
+import sensornet.tls.TlsRehearsal;
 
 /** How subcommands find running peers: the one in {@code --peer}, or all peers of the group that answer. */
 public final class PeerOptions {

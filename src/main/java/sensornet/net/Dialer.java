@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
 import sensornet.base.Fuse;
 import sensornet.base.RateLimitedLog;
-import sensornet.internal.host.SystemFailure;
+import sensornet.base.host.SystemFailure;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.wire.Codec;

@@ -17,7 +17,6 @@ import sensornet.base.Counters;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.group.PeerEvents;
-import sensornet.internal.host.LoopbackMulticast;
 import sensornet.model.Member;
 import sensornet.wire.Codec;
 import sensornet.wire.Message;

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
+import sensornet.base.host.SystemFailure;
 import sensornet.group.PeerEvents;
-import sensornet.internal.host.SystemFailure;
 import sensornet.model.Member;
 
 /**

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FreePorts;
 import sensornet.Peer;
+import sensornet.base.host.SystemFailure;
 import sensornet.cli.PeerCommand;
-import sensornet.internal.host.SystemFailure;
 
 /** Peers on one computer that is not the usual Linux, or that a program starts. */
 class AnyComputerIT {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import sensornet.internal.host.TlsRehearsal;
 
 class TlsRehearsalTest {
     @Test

@@ -19,6 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.base.Threads;
+import sensornet.base.host.Terminal;
 import sensornet.cli.PathText;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.RelativeTime;
@@ -26,7 +27,6 @@ import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
 import sensornet.export.table.RequestOptions;
-import sensornet.internal.host.Terminal;
 import sensornet.sensor.source.Texts;
 
 /** What {@code export} and {@code report} share: their options become a query, and a peer's answer goes to a file or to stdout. */

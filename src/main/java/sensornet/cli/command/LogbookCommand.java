@@ -14,12 +14,12 @@ import java.util.StringJoiner;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.base.host.Terminal;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
 import sensornet.http.LogbookHandler;
-import sensornet.internal.host.Terminal;
 
 /** {@code logbook}: prints every change and alarm event that a peer holds. */
 public final class LogbookCommand implements Subcommand {

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.base.host.Terminal;
 import sensornet.cli.Durations;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
@@ -22,7 +23,6 @@ import sensornet.internal.api.PeerClient;
 import sensornet.internal.api.PeerStatus;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
-import sensornet.internal.host.Terminal;
 import sensornet.internal.quantity.TemperatureScale;
 
 /** {@code status}: the leader, the alarms, the peers and their progress, and the last values of the sensors. */

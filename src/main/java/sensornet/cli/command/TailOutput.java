@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import sensornet.base.host.SystemFailure;
 import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
 import sensornet.export.RowFilter;
@@ -14,7 +15,6 @@ import sensornet.export.RowFormat;
 import sensornet.export.RowOutput;
 import sensornet.export.RowOutput.Provenance;
 import sensornet.feed.CommittedReading;
-import sensornet.internal.host.SystemFailure;
 
 /**
  * Prints readings, and then saves how far it has come. So no reading is lost, but one may be printed twice if the process

@@ -9,8 +9,8 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.Optional;
+import sensornet.base.host.ToolOutput;
 import sensornet.internal.health.Finding;
-import sensornet.internal.host.ToolOutput;
 
 /** What is wrong with the computer itself. A running peer reports it, and {@code doctor} looks also where none runs. */
 public final class MachineFindings {

@@ -2,7 +2,7 @@ package sensornet.internal.setup;
 
 import io.nayuki.qrcodegen.QrCode;
 import java.io.PrintStream;
-import sensornet.internal.host.Terminal;
+import sensornet.base.host.Terminal;
 
 /** A QR code in a terminal. */
 public final class QrPicture {

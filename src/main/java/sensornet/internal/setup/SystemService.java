@@ -3,7 +3,7 @@ package sensornet.internal.setup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import sensornet.internal.host.ToolOutput;
+import sensornet.base.host.ToolOutput;
 
 /** The systemd unit of one peer. */
 public record SystemService(String peerId) {

@@ -13,9 +13,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import sensornet.base.host.Programs;
+import sensornet.base.host.Sandbox;
 import sensornet.base.text.Passwords;
-import sensornet.internal.host.Programs;
-import sensornet.internal.host.Sandbox;
 import sensornet.sensor.source.Texts;
 
 /** One run of a user's command, in the system's shell and with an empty standard input. */

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.internal.host.Sandbox;
+import sensornet.base.host.Sandbox;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.Ranges;
 import sensornet.sensor.guard.Spells;

@@ -1,4 +1,4 @@
-package sensornet.internal.host;
+package sensornet.base.host;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,11 +13,13 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import sensornet.base.Internal;
 
 /**
  * Failures that Java tells from others only by the system's text, which is in the user's language. To learn that text, each is caused
  * once on purpose, within this computer. Any thread.
  */
+@Internal
 public enum SystemFailure {
     /** Nobody listens on that port. The same exception also stands for "timed out", which proves nothing. */
     REFUSED("Connection refused"),

@@ -1,4 +1,4 @@
-package sensornet.internal.host;
+package sensornet.base.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,16 +1,18 @@
-package sensornet.internal.host;
+package sensornet.base.host;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import sensornet.base.Internal;
 
 /**
  * What a program of the system has answered.
  *
  * @param text standard output and error together, or why there is none
  */
+@Internal
 public record ToolOutput(boolean succeeded, String text) {
     private static final Duration QUESTION = Duration.ofSeconds(30);
     private static final int MAX_BYTES = 16 * 1024;

@@ -1,4 +1,4 @@
-package sensornet.internal.host;
+package sensornet.base.host;
 
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
@@ -8,8 +8,10 @@ import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import sensornet.base.Internal;
 
 /** What the terminal on standard output can show. A console of Windows has a code page, such as 850, and takes UTF-8 for garbage. */
+@Internal
 public final class Terminal {
     private Terminal() {
     }

@@ -1,9 +1,11 @@
-package sensornet.internal.host;
+package sensornet.base.host;
 
 import java.util.List;
 import java.util.Set;
+import sensornet.base.Internal;
 
 /** How a peer starts the programs of its user. */
+@Internal
 public final class Programs {
     private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
     /** The passwords of the channels, and the means to speak to systemd in the peer's name. */

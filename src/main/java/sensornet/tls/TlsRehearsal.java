@@ -1,14 +1,15 @@
-package sensornet.internal.host;
+package sensornet.tls;
 
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
-import sensornet.tls.Tls;
+import sensornet.base.Internal;
 
 /**
  * The first handshake of a JVM loads hundreds of classes, and on a slow host takes longer than the other end waits. A handshake with
  * itself does that work while no deadline runs.
  */
+@Internal
 public final class TlsRehearsal {
     /** Each end sends one record in a turn, and fewer than ten in all. */
     private static final int TURNS = 16;

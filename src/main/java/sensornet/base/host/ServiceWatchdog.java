@@ -1,4 +1,4 @@
-package sensornet;
+package sensornet.base.host;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -14,11 +14,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.Internal;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 
 /** Tells systemd that the peer has started, and then that it still works. When these messages stop, systemd restarts the peer. */
-final class ServiceWatchdog implements AutoCloseable {
+@Internal
+public final class ServiceWatchdog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceWatchdog.class);
     private static final RateLimitedLog LIMITED = new RateLimitedLog(LOG, 1, Duration.ofMinutes(10));
     private static final String ALIVE = "WATCHDOG=1";
@@ -42,7 +44,7 @@ final class ServiceWatchdog implements AutoCloseable {
     private int startChecks;
 
     /** Make it on the thread that starts the peer. */
-    ServiceWatchdog() {
+    public ServiceWatchdog() {
         this(ServiceWatchdog::notifySystemd);
     }
 
@@ -65,7 +67,7 @@ final class ServiceWatchdog implements AutoCloseable {
     }
 
     /** Does nothing unless systemd listens. */
-    void start(Map<String, String> environment) {
+    public void start(Map<String, String> environment) {
         if (environment.containsKey("NOTIFY_SOCKET")) {
             String micros = environment.getOrDefault("WATCHDOG_USEC", "");
             long pauseMs = micros.matches("[1-9]\\d{0,17}") ? Long.parseLong(micros) / 1_000 / CHECKS : MOST_PAUSE_MS;
@@ -74,7 +76,7 @@ final class ServiceWatchdog implements AutoCloseable {
     }
 
     /** @param stalledPart names a part that has made no progress since the last call; to block has the same effect */
-    void ready(Supplier<Optional<String>> stalledPart) {
+    public void ready(Supplier<Optional<String>> stalledPart) {
         stalled = stalledPart;
         news.release();
     }

@@ -1,4 +1,4 @@
-package sensornet.internal.host;
+package sensornet.net;
 
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -10,8 +10,10 @@ import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
+import sensornet.base.Internal;
 
 /** Reaches all peers of this computer where its loopback interface carries no broadcast, as on macOS. Nothing leaves the computer. */
+@Internal
 public final class LoopbackMulticast {
     /** Of the range for local use. */
     private static final String GROUP = "239.255.83.78";

@@ -1,2 +1,2 @@
 /** What a peer has to know of the system that runs it. No API. */
-package sensornet.internal.host;
+package sensornet.base.host;

@@ -1,8 +1,10 @@
-package sensornet.internal.host;
+package sensornet.base.host;
 
 import java.util.regex.Pattern;
+import sensornet.base.Internal;
 
 /** The limits of the systemd unit. What fails because of them works in the owner's terminal, so a message has to name them. */
+@Internal
 public final class Sandbox {
     /** Set by the unit. */
     private static final String VARIABLE = "SENSORNET_SANDBOX";

@@ -1,4 +1,4 @@
-package sensornet.internal.host;
+package sensornet.base.host;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.Internal;
 
 /**
  * Remembers from one process to the next which channels know why this host exits. A service manager starts it again and again, and the
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>The logbook cannot do this, since the disk may be the reason. A mark is an empty file, which needs no block of a full disk, in the
  * first directory that takes it. If none does, the message is sent. Any thread.
  */
+@Internal
 public final class ExitMarks {
     /** A host that has worked so long was repaired, so its next exit is news. */
     public static final Duration REPAIRED = Duration.ofMinutes(30);
