@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import sensornet.FreePorts;
 import sensornet.cli.PeerCommand;
 import sensornet.client.HttpText;
-import sensornet.internal.api.PeerClient;
+import sensornet.client.PeerClient;
 import sensornet.internal.health.FindingList;
 import sensornet.notify.NtfyServer;
 

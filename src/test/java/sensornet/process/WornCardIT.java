@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.Needs;
 import sensornet.client.HttpText;
-import sensornet.internal.api.PeerClient;
+import sensornet.client.PeerClient;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 import sensornet.store.log.SealedFiles;

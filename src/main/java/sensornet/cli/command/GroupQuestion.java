@@ -10,9 +10,9 @@ import sensornet.cli.ChangeTarget;
 import sensornet.cli.PeerCommand;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.UsageException;
+import sensornet.client.Answer;
 import sensornet.client.HttpText;
-import sensornet.internal.api.Answer;
-import sensornet.internal.api.PeerClient;
+import sensornet.client.PeerClient;
 
 /** A command that asks the group one thing, and prints the answer. */
 final class GroupQuestion {

@@ -9,7 +9,7 @@ import picocli.CommandLine.ParseResult;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
-import sensornet.internal.api.PeerClient;
+import sensornet.client.PeerClient;
 import sensornet.internal.undo.ImportListing;
 import sensornet.internal.undo.UndoableImports;
 

@@ -12,7 +12,7 @@ import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
-import sensornet.internal.api.PeerClient;
+import sensornet.client.PeerClient;
 import sensornet.internal.setup.QrPicture;
 
 /** {@code link}: the address of the page with its token, as text and as a QR code. */

@@ -21,11 +21,11 @@ import sensornet.cli.RelativeTime;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
+import sensornet.client.PeerClient;
 import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
 import sensornet.export.RowFilter;
 import sensornet.export.RowFormat;
-import sensornet.internal.api.PeerClient;
 
 /**
  * {@code tail}: prints the delivered readings in their order, each once, from any peer of the group. If that peer goes away, it

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import sensornet.client.HttpText;
+import sensornet.client.PeerClient;
 import sensornet.client.PeerFinder.Found;
-import sensornet.internal.api.PeerClient;
-import sensornet.internal.api.PeerStatus;
+import sensornet.client.PeerStatus;
 
 /**
  * Tells that a search for peers need not wait any longer: those that have answered are exactly the view of one of them, which misses

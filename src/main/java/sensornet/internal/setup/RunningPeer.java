@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
-import sensornet.internal.api.PeerClient;
+import sensornet.client.PeerClient;
 import sensornet.store.DataDirectory;
 import sensornet.tls.Tls;
 

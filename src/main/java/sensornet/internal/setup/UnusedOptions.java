@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import sensornet.PeerConfig;
 import sensornet.base.text.NearestWord;
-import sensornet.internal.api.AlarmStatus;
+import sensornet.client.AlarmStatus;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.sensor.source.SensorOption;
 

@@ -1,8 +1,9 @@
-package sensornet.internal.api;
+package sensornet.client;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import sensornet.base.Internal;
 import sensornet.sensor.SilentSensor;
 
 /**
@@ -10,6 +11,7 @@ import sensornet.sensor.SilentSensor;
  *
  * @param valueless its sensors that have never given a value
  */
+@Internal
 public record PeerStatus(Self peer, View view, Log log, Load load, List<String> missing, List<SilentSensor> valueless,
         List<String> warnings, List<String> hints, Election lastElection, List<SensorStatus> sensors, long sensorCount) {
 

@@ -1,4 +1,4 @@
-package sensornet.internal.api;
+package sensornet.client;
 
 import java.io.IOException;
 import java.util.List;
@@ -6,10 +6,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import sensornet.client.HttpText;
+import sensornet.base.Internal;
 import sensornet.json.JsonReader;
 
 /** A JSON object from a peer. A member that an older release does not send counts as empty, and so does one of another type. */
+@Internal
 public record Answer(Map<?, ?> members) {
 
     /**

@@ -1,10 +1,11 @@
-package sensornet.internal.api;
+package sensornet.client;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 
 /**
  * One sensor of {@code /status} or {@code /sensors}. A number that it does not have is null.
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  * @param further its other quantities that have a value
  * @param origin its id, host, probe and place in words, as far as they are known; may be empty
  */
+@Internal
 public record SensorStatus(List<String> ids, String name, boolean hidden, long sequence, Number ageSeconds, String quietSince,
         Number temperature, Number humidity, Number pressure, Map<String, Number> further, String origin) {
 

@@ -1,4 +1,4 @@
-package sensornet.internal.api;
+package sensornet.client;
 
 import java.io.IOException;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import sensornet.client.HttpText;
+import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 
@@ -15,6 +15,7 @@ import sensornet.internal.health.FindingList;
  *
  * @param limitMs for each peer
  */
+@Internal
 public record PeerClient(HttpText http, List<String> pages, int limitMs) {
     private static final int MAX_BYTES = 32 << 20;
     private static final int MAX_STATUS_BYTES = 1 << 20;

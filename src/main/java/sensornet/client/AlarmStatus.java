@@ -1,7 +1,8 @@
-package sensornet.internal.api;
+package sensornet.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 
 /**
@@ -11,6 +12,7 @@ import sensornet.internal.health.Finding;
  * @param findings its alarms and troubles, for a peer that has no list of findings
  * @param isUrgent whether an alarm waits for somebody, or something keeps one from being told for good
  */
+@Internal
 public record AlarmStatus(List<LimitRule> limits, List<Channel> channels, List<Finding> findings, boolean isUrgent) {
     /** Of a release without alarms. */
     public static final AlarmStatus NONE = new AlarmStatus(List.of(), List.of(), List.of(), false);
