@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import sensornet.alarm.Notice;
-import sensornet.internal.check.DailyCheck;
 import sensornet.logbook.Edit;
 import sensornet.logbook.EventId;
 import sensornet.logbook.EventText;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.LogbookState;
+import sensornet.report.DailyCheck;
 import sensornet.store.RealDisk;
 import sensornet.store.logbook.LogbookFile;
 

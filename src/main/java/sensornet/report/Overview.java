@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.catalog.Note;
 import sensornet.export.table.NamedSensor;
-import sensornet.internal.check.DailyCheck;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Figures;
 import sensornet.internal.timeline.SensorTimeline;

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import sensornet.export.table.NamedSensor;
-import sensornet.internal.check.DailyCheck;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.settings.GroupSettings;
 import sensornet.internal.undo.PastImport;

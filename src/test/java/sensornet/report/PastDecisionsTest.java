@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.export.table.Intervals;
 import sensornet.internal.calibration.Calibration;
-import sensornet.internal.check.DailyCheck;
 import sensornet.internal.past.Tenure;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;

@@ -14,12 +14,12 @@ import sensornet.alarm.Notice;
 import sensornet.base.text.NearestWord;
 import sensornet.base.text.UserText;
 import sensornet.catalog.CatalogDesk.Decision;
-import sensornet.internal.check.DailyCheck;
 import sensornet.internal.message.Memo;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.notify.ChannelHealth;
+import sensornet.report.DailyCheck;
 
 /**
  * Schedules, sent periods and checks, as the logbook keeps them. Pure. A request that is refused throws IllegalArgumentException with one

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import sensornet.internal.check.DailyCheck;
 import sensornet.json.JsonWriter;
+import sensornet.report.DailyCheck;
 
 /** The answer of {@code GET /summary}, for the peer and for the command. */
 public record SummaryList(List<Listed> schedules, Optional<DailyCheck> checked) {

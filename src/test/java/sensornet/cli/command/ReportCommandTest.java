@@ -25,9 +25,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.cli.UsageException;
-import sensornet.internal.check.DailyCheck;
 import sensornet.internal.settings.GroupSettings;
 import sensornet.logbook.Edit;
+import sensornet.report.DailyCheck;
 import sensornet.verify.Verify;
 
 /** The route and the command together. */

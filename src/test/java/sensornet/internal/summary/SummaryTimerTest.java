@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.alarm.Now;
-import sensornet.internal.check.DailyCheck;
 import sensornet.internal.message.Memo;
 import sensornet.logbook.Edit;
 import sensornet.logbook.MemoryLogbooks;
+import sensornet.report.DailyCheck;
 
 /** Members with their logbooks and their own clocks, on virtual time. */
 class SummaryTimerTest {

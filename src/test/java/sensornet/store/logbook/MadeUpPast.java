@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import sensornet.internal.check.DailyCheck;
 import sensornet.internal.past.IndexedLogbook;
 import sensornet.logbook.Edit;
 import sensornet.logbook.EventId;
@@ -22,6 +21,7 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.LogbookState;
 import sensornet.logbook.Roster;
+import sensornet.report.DailyCheck;
 
 /**
  * A logbook file with a seeded, untidy past: wrong clocks, events that a merge brings late, alarms that both sides have written, damage

@@ -1,4 +1,4 @@
-package sensornet.internal.check;
+package sensornet.report;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import sensornet.base.Internal;
 import sensornet.internal.past.Past;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
@@ -16,6 +17,7 @@ import sensornet.logbook.LogbookEvent;
  *
  * @param at milliseconds since 1970
  */
+@Internal
 public record DailyCheck(long at, String by) {
     public static final String KIND = "check";
     private static final String KEY = "newest";
