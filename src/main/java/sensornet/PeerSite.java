@@ -10,13 +10,13 @@ import sensornet.alarm.Rule;
 import sensornet.base.Counters;
 import sensornet.base.text.DurationText;
 import sensornet.catalog.Catalog;
+import sensornet.internal.choice.GroupSettings;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 import sensornet.internal.message.SensorLabel;
 import sensornet.internal.message.WatchedSite;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.internal.settings.GroupSettings;
 import sensornet.logbook.Logbook;
 import sensornet.query.SensorTable;
 

@@ -15,7 +15,7 @@ import sensornet.alarm.Selector;
 import sensornet.base.text.NearestWord;
 import sensornet.base.text.SensorPattern;
 import sensornet.base.text.UserText;
-import sensornet.internal.settings.GroupSettings;
+import sensornet.internal.choice.GroupSettings;
 import sensornet.logbook.Edit;
 
 /**

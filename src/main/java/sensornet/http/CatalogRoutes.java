@@ -15,7 +15,7 @@ import sensornet.catalog.Hiding;
 import sensornet.catalog.LiveCatalog;
 import sensornet.catalog.Note;
 import sensornet.catalog.Successions;
-import sensornet.internal.settings.GroupSettings;
+import sensornet.internal.choice.GroupSettings;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 import sensornet.query.Moments;

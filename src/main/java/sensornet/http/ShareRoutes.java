@@ -5,7 +5,7 @@ import io.nayuki.qrcodegen.QrCode;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import sensornet.internal.settings.GroupSettings;
+import sensornet.internal.choice.GroupSettings;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 

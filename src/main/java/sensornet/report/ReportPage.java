@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import sensornet.export.table.NamedSensor;
+import sensornet.internal.choice.GroupSettings;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.internal.settings.GroupSettings;
 import sensornet.internal.undo.PastImport;
 
 /** A report as one HTML file that needs no other, and no script: the verdict, an overview, a section for each sensor, and the hash. */

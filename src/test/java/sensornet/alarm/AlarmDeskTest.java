@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.http.AlarmService;
+import sensornet.internal.choice.GroupSettings;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
-import sensornet.internal.settings.GroupSettings;
 
 /** Refusals, and trials of a rule. */
 class AlarmDeskTest {

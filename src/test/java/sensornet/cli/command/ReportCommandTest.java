@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.cli.UsageException;
-import sensornet.internal.settings.GroupSettings;
+import sensornet.internal.choice.GroupSettings;
 import sensornet.logbook.Edit;
 import sensornet.report.DailyCheck;
 import sensornet.verify.Verify;

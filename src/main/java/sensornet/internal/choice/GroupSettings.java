@@ -1,4 +1,4 @@
-package sensornet.internal.settings;
+package sensornet.internal.choice;
 
 import java.util.Map;
 import sensornet.logbook.Edit;
