@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import sensornet.internal.duty.Lapses;
-import sensornet.internal.duty.Overdue;
-import sensornet.internal.duty.Part;
+import sensornet.internal.health.Lapses;
+import sensornet.internal.health.Overdue;
+import sensornet.internal.health.Part;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Roster;
 

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.SensorClock;
-import sensornet.internal.duty.Part;
+import sensornet.internal.health.Part;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;

@@ -10,7 +10,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import sensornet.internal.duty.Lapses;
+import sensornet.internal.health.Lapses;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;

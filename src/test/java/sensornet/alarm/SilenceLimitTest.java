@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.feed.CommittedReading;
-import sensornet.internal.duty.Part;
 import sensornet.internal.health.Finding;
+import sensornet.internal.health.Part;
 
 /** Each watched sensor has one silence limit, and the owner can see it. */
 class SilenceLimitTest extends FreezerScenario {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import sensornet.alarm.Notice;
-import sensornet.internal.duty.Lapses;
+import sensornet.internal.health.Lapses;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.logbook.Edit;

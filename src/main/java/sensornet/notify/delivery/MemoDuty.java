@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
-import sensornet.internal.duty.Overdue;
+import sensornet.internal.health.Overdue;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.DoneMark;
 import sensornet.internal.message.Errand;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
-import sensornet.internal.duty.Overdue;
+import sensornet.internal.health.Overdue;
 import sensornet.notify.delivery.ChannelState.Due;
 
 /** Whether the group can deliver to anybody. If not, {@code --ping} and {@code dark=} stop, so that a service outside tells. */

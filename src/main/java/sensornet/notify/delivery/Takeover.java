@@ -1,8 +1,8 @@
 package sensornet.notify.delivery;
 
 import java.util.List;
-import sensornet.internal.duty.Lapses;
-import sensornet.internal.duty.Overdue;
+import sensornet.internal.health.Lapses;
+import sensornet.internal.health.Overdue;
 
 /** This host while another has the {@link Turn} at one job. It says when to take the turn without being given it. */
 final class Takeover {

@@ -1,4 +1,4 @@
-package sensornet.internal.duty;
+package sensornet.internal.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,7 +9,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sensornet.internal.health.Finding;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 

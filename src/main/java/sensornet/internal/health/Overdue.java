@@ -1,4 +1,4 @@
-package sensornet.internal.duty;
+package sensornet.internal.health;
 
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package sensornet.internal.duty;
+package sensornet.internal.health;
 
 /** What has to work in a host, beside the protocol, for an alarm to be told. The names are in the logbook. */
 public enum Part {

@@ -1,24 +1,22 @@
-package sensornet;
+package sensornet.internal.health;
 
 import java.util.Locale;
 import java.util.Optional;
 import sensornet.base.Threads;
-import sensornet.internal.duty.Part;
-import sensornet.internal.duty.SelfCheck;
 
 /** Runs the {@link SelfCheck} on the thread {@code self-check}, which waits for none of the parts that it checks. */
-final class SelfCheckThread implements AutoCloseable {
+public final class SelfCheckThread implements AutoCloseable {
     private static final long LATE_NANOS = 3 * SelfCheck.LOOK_MS * 1_000_000;
 
     private final SelfCheck check;
     private volatile long lookedAt = System.nanoTime();
     private volatile boolean isClosed;
 
-    SelfCheckThread(SelfCheck check) {
+    public SelfCheckThread(SelfCheck check) {
         this.check = check;
     }
 
-    void start() {
+    public void start() {
         Threads.start("self-check", () -> {
             while (Threads.sleep(SelfCheck.LOOK_MS) && !isClosed) {
                 check.look();
@@ -28,7 +26,7 @@ final class SelfCheckThread implements AutoCloseable {
     }
 
     /** For the watchdog: a part that a restart of this peer may mend. */
-    Optional<String> stalledPart() {
+    public Optional<String> stalledPart() {
         if (System.nanoTime() - lookedAt > LATE_NANOS) {
             return Optional.of("The self-check");
         }

@@ -1,4 +1,4 @@
-package sensornet.internal.duty;
+package sensornet.internal.health;
 
 import java.util.ArrayList;
 import java.util.Collection;
