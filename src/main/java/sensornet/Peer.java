@@ -23,6 +23,7 @@ import sensornet.base.file.FileHeld;
 import sensornet.base.host.ExitMarks;
 import sensornet.base.host.Programs;
 import sensornet.base.host.ServiceWatchdog;
+import sensornet.findings.DiskFindings;
 import sensornet.group.Effects;
 import sensornet.group.Settings;
 import sensornet.internal.calibration.TemperatureOffsets;

@@ -7,6 +7,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import sensornet.findings.LogbookFindings;
 import sensornet.group.GroupView;
 import sensornet.internal.health.Finding;
 import sensornet.internal.past.IndexedLogbook;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sensornet.base.host.Sandbox;
+import sensornet.findings.DiskFindings;
 import sensornet.group.GroupView;
 import sensornet.internal.health.Finding;
 import sensornet.mdns.GroupName;

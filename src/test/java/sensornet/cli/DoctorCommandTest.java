@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
 import sensornet.Needs;
-import sensornet.internal.findings.MachineFindings;
+import sensornet.findings.MachineFindings;
 import sensornet.internal.setup.HostFindings;
 import sensornet.process.Await;
 import sensornet.tls.GroupKey;

@@ -8,7 +8,7 @@ import sensornet.cli.Table;
 import sensornet.client.HttpText;
 import sensornet.client.PeerStatus;
 import sensornet.client.SensorStatus;
-import sensornet.internal.findings.ClockFindings;
+import sensornet.findings.ClockFindings;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 

@@ -8,8 +8,8 @@ import sensornet.client.Answer;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
 import sensornet.client.PeerStatus;
-import sensornet.internal.findings.ClockFindings;
-import sensornet.internal.findings.MemberFindings;
+import sensornet.findings.ClockFindings;
+import sensornet.findings.MemberFindings;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 

@@ -8,7 +8,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 import sensornet.base.host.ToolOutput;
-import sensornet.internal.findings.MachineFindings;
+import sensornet.findings.MachineFindings;
 import sensornet.net.BindAddress;
 import sensornet.status.DiskSpace;
 

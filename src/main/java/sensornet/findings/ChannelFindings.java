@@ -1,12 +1,14 @@
-package sensornet.internal.findings;
+package sensornet.findings;
 
 import java.util.ArrayList;
 import java.util.List;
+import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.delivery.ChannelSpec;
 
 /** What keeps the group's messages from reaching somebody. */
+@Internal
 public final class ChannelFindings {
     private ChannelFindings() {
     }

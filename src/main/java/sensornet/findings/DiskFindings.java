@@ -1,4 +1,4 @@
-package sensornet;
+package sensornet.findings;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 
 /** What a host says of its own card or disk. Any thread. */
-final class DiskFindings {
+@Internal
+public final class DiskFindings {
     /** Long enough for a daily summary to name it. A repaired disk is no lasting trouble. */
     static final Duration TOLD_FOR = Duration.ofHours(25);
 
@@ -20,18 +22,18 @@ final class DiskFindings {
     /** When each was last told. There are only a few texts, and a mild one must not hide a loss. Guarded by this. */
     private final Map<String, Long> damages = new LinkedHashMap<>();
 
-    DiskFindings(String host, BooleanSupplier isSlow, LongSupplier nanos) {
+    public DiskFindings(String host, BooleanSupplier isSlow, LongSupplier nanos) {
         this.host = host;
         this.isSlow = isSlow;
         this.nanos = nanos;
     }
 
     /** @param what goes on after the host's name, as in "repaired a damaged part of its journal" */
-    synchronized void onDamage(String what) {
+    public synchronized void onDamage(String what) {
         damages.put(what, nanos.getAsLong());
     }
 
-    synchronized List<Finding> list() {
+    public synchronized List<Finding> list() {
         List<Finding> found = new ArrayList<>();
         damages.values().removeIf(at -> nanos.getAsLong() - at >= TOLD_FOR.toNanos());
         if (!damages.isEmpty()) {

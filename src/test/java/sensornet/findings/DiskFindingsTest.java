@@ -1,4 +1,4 @@
-package sensornet;
+package sensornet.findings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

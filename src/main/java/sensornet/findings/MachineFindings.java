@@ -1,4 +1,4 @@
-package sensornet.internal.findings;
+package sensornet.findings;
 
 import java.io.File;
 import java.io.IOException;
@@ -9,10 +9,12 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.Optional;
+import sensornet.base.Internal;
 import sensornet.base.host.ToolOutput;
 import sensornet.internal.health.Finding;
 
 /** What is wrong with the computer itself. A running peer reports it, and {@code doctor} looks also where none runs. */
+@Internal
 public final class MachineFindings {
     /** Bits of a Raspberry Pi's firmware: too little voltage now, and at some time since the boot. */
     private static final long UNDERVOLTAGE = 0x1 | 0x10000;

@@ -1,14 +1,16 @@
-package sensornet.internal.findings;
+package sensornet.findings;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import sensornet.base.Internal;
 import sensornet.base.text.DurationText;
 import sensornet.internal.health.Finding;
 
 /** Names the clocks that disagree with most others. Members do not tell each other the time, so whoever asks them compares it. */
+@Internal
 public final class ClockFindings {
     /** More than a slow peer takes to answer. */
     public static final int TOLERATED_SECONDS = 60;

@@ -1,4 +1,4 @@
-package sensornet.internal.findings;
+package sensornet.findings;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import sensornet.base.Internal;
 import sensornet.catalog.Catalog;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.health.Finding;
@@ -19,6 +20,7 @@ import sensornet.logbook.Logbook;
 import sensornet.query.SensorTable;
 
 /** Sensors that need a person soon: weak batteries, and calibrations that are due. */
+@Internal
 public final class SensorFindings {
     private static final double WEAK_PERCENT = 20;
     private static final int REMIND_DAYS = 30;

@@ -1,8 +1,9 @@
-package sensornet.internal.findings;
+package sensornet.findings;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import sensornet.base.Internal;
 import sensornet.catalog.Catalog;
 import sensornet.client.AlarmStatus;
 import sensornet.client.PeerStatus;
@@ -14,6 +15,7 @@ import sensornet.sensor.SilentSensor;
 import sensornet.status.Snapshot;
 
 /** What is wrong with the group's view, and what a member knows about itself. */
+@Internal
 public final class MemberFindings {
     public static final String ALONE = "one_host";
 

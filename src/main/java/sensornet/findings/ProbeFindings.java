@@ -1,4 +1,4 @@
-package sensornet.internal.findings;
+package sensornet.findings;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import sensornet.base.Internal;
 import sensornet.catalog.Catalog;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.choice.ProbeClaim;
@@ -17,6 +18,7 @@ import sensornet.logbook.Logbook;
 import sensornet.query.SensorTable;
 
 /** What only a person can settle after probes were replaced or mixed up. */
+@Internal
 public final class ProbeFindings {
     /** Long enough for a daily summary. */
     private static final Duration MISTAKE_SHOWN = Duration.ofHours(25);

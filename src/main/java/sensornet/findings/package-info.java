@@ -1,2 +1,2 @@
 /** Turns the state of channels, members and sensors into findings. It gives no verdict. */
-package sensornet.internal.findings;
+package sensornet.findings;

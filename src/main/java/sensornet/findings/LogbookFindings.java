@@ -1,19 +1,21 @@
-package sensornet;
+package sensornet.findings;
 
 import java.util.ArrayList;
 import java.util.List;
+import sensornet.base.Internal;
 import sensornet.internal.capacity.LogbookShare;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.LogbookState;
 
 /** Says in time that the logbook runs out of room. Hosts with the same events find the same, in the same words. */
-final class LogbookFindings {
+@Internal
+public final class LogbookFindings {
     private static final int NEARLY_FULL_PERCENT = 80;
 
     private LogbookFindings() {
     }
 
-    static List<Finding> of(LogbookState state) {
+    public static List<Finding> of(LogbookState state) {
         List<Finding> found = new ArrayList<>();
         for (LogbookShare share : LogbookShare.values()) {
             if (state.bytes(share) * 100 > share.limit() * NEARLY_FULL_PERCENT) {

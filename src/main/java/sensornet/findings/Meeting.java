@@ -1,10 +1,12 @@
-package sensornet.internal.findings;
+package sensornet.findings;
 
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import sensornet.base.Internal;
 
 /** Why a host stays alone, by what its network has counted lately. Any thread. */
+@Internal
 public final class Meeting {
     /** How a remedy begins if no other host is known. No advice for a host that has just joined. */
     public static final String ADD_ONE = "add one with peer setup --join";
