@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.base.Internal;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
 import sensornet.http.OwnNames;
@@ -22,7 +23,8 @@ import sensornet.tls.GroupKey;
  */
 public final class ChangeOptions {
     /** Where the service of the Debian package keeps its data. */
-    static final Path OF_SERVICE = Path.of("/var/lib/sensornet");
+    @Internal
+    public static final Path OF_SERVICE = Path.of("/var/lib/sensornet");
     private static final int ASK_MS = 10_000;
     private static final int MAX_ANSWER = 1_024;
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import sensornet.PeerConfig;
+import sensornet.base.Internal;
 import sensornet.cli.RawOptions.Value;
 import sensornet.group.Priority;
 import sensornet.group.Settings;
@@ -19,7 +20,8 @@ import sensornet.sensor.source.SensorIds;
 import sensornet.tls.TlsException;
 
 /** Turns the text of the options into a {@link PeerConfig}, or into one line that says which value is wrong and why. */
-final class ConfigReader {
+@Internal
+public final class ConfigReader {
     private static final Pattern IPV4 = Pattern.compile(
             "(?:(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(?:\\.(?!$)|$)){4}");
 
@@ -44,17 +46,17 @@ final class ConfigReader {
      * @throws UsageException with one line
      * @throws TlsException one of those files cannot be used; one line
      */
-    static PeerConfig read(RawOptions raw, String madeUpId) throws UsageException, TlsException {
+    public static PeerConfig read(RawOptions raw, String madeUpId) throws UsageException, TlsException {
         return new ConfigReader(raw, madeUpId).read();
     }
 
     /** The same with a random id. */
-    static PeerConfig read(RawOptions raw) throws UsageException, TlsException {
+    public static PeerConfig read(RawOptions raw) throws UsageException, TlsException {
         return read(raw, UUID.randomUUID().toString());
     }
 
     /** Every value and its source, as text; {@code config} was read from {@code raw}. */
-    static String table(RawOptions raw, PeerConfig config) {
+    public static String table(RawOptions raw, PeerConfig config) {
         Table table = new Table("option", "value", "from");
         for (Opt opt : Opt.values()) {
             boolean noSensor = opt == Opt.SENSOR && !raw.isGiven(opt) && config.mockSensors().isEmpty();

@@ -2,11 +2,13 @@ package sensornet.cli;
 
 import java.util.Locale;
 import sensornet.PeerConfig;
+import sensornet.base.Internal;
 import sensornet.base.text.Passwords;
 import sensornet.notify.NotifySettings;
 
 /** Every option: its name, its default and its help text. */
-enum Opt {
+@Internal
+public enum Opt {
     PEER_ID("--peer-id", "ID", null, "1-64 of A-Z a-z 0-9 . _ -, starting with a letter or digit; also the id"
             + " of its first sensor. Default: a random UUID, or one that an earlier start left in"
             + " --data-dir; with TLS the name in the certificate."),
@@ -78,11 +80,11 @@ enum Opt {
             + " without a client certificate. Clients send the token in this file, as Bearer or as the password in a browser.");
 
     /** As on the command line. */
-    final String flag;
+    public final String flag;
     /** Of the value in the help; null for a switch. */
     final String label;
     /** Null if there is none or it is made at the start. */
-    final String byDefault;
+    public final String byDefault;
     final String help;
 
     Opt(String flag, String label, String byDefault, String help) {
@@ -93,7 +95,7 @@ enum Opt {
     }
 
     /** Its name in the environment. */
-    String variable() {
+    public String variable() {
         return "PEER_" + flag.substring(2).toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
@@ -101,12 +103,12 @@ enum Opt {
         return label == null;
     }
 
-    boolean isRepeatable() {
+    public boolean isRepeatable() {
         return this == SEED || this == SENSOR || this == SENSOR_OPTION || this == NOTIFY;
     }
 
     /** A value as it may stand in a message or a table: without secrets. */
-    String show(String value) {
+    public String show(String value) {
         return this == NOTIFY || this == PING ? NotifySettings.redact(value) : this == SENSOR ? Passwords.hide(value) : value;
     }
 }

@@ -13,6 +13,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.base.Internal;
 import sensornet.cli.ArgumentFile.Word;
 import sensornet.notify.NotifySettings;
 
@@ -29,7 +30,8 @@ public final class RawOptions {
      * @param shown as the user wrote it, such as {@code --port 7}, {@code PEER_PORT=7} or {@code --port 7 (@lan.args:3)}
      * @param from where it came from, in words
      */
-    record Value(String text, String shown, String from) {
+    @Internal
+    public record Value(String text, String shown, String from) {
     }
 
     private static final String COMMAND_LINE = "command line";
@@ -50,7 +52,8 @@ public final class RawOptions {
     }
 
     /** @throws UsageException with one line */
-    static RawOptions read(List<String> args, Map<String, String> environment) throws UsageException {
+    @Internal
+    public static RawOptions read(List<String> args, Map<String, String> environment) throws UsageException {
         return read(args, environment, word -> false);
     }
 
@@ -73,13 +76,15 @@ public final class RawOptions {
     }
 
     /** The value, its default, or null. */
-    Value value(Opt opt) {
+    @Internal
+    public Value value(Opt opt) {
         List<Value> all = values(opt);
         return all.isEmpty() ? null : all.get(all.size() - 1);
     }
 
     /** All values of a repeatable option in their order; otherwise the default, if there is one. */
-    List<Value> values(Opt opt) {
+    @Internal
+    public List<Value> values(Opt opt) {
         List<Value> given = values.get(opt);
         if (given != null) {
             return given;
@@ -87,12 +92,14 @@ public final class RawOptions {
         return opt.byDefault == null ? List.of() : List.of(new Value(opt.byDefault, opt.flag + " " + opt.byDefault, "default"));
     }
 
-    boolean isGiven(Opt opt) {
+    @Internal
+    public boolean isGiven(Opt opt) {
         return values.containsKey(opt);
     }
 
     /** As if it had not been given. */
-    void forget(Opt opt) {
+    @Internal
+    public void forget(Opt opt) {
         values.remove(opt);
     }
 
@@ -110,7 +117,8 @@ public final class RawOptions {
     }
 
     /** {@code PEER_...} variables that do not belong to an option: probably misspelt. */
-    List<String> unknownVariables() {
+    @Internal
+    public List<String> unknownVariables() {
         return unknownVariables;
     }
 
@@ -132,7 +140,8 @@ public final class RawOptions {
     }
 
     /** The values in the text of an environment variable. */
-    static List<String> ofVariable(Opt opt, String text) {
+    @Internal
+    public static List<String> ofVariable(Opt opt, String text) {
         if (text.isBlank()) {
             return List.of();
         }
@@ -233,7 +242,8 @@ public final class RawOptions {
         return spec;
     }
 
-    static OptionSpec.Builder option(Opt opt) {
+    @Internal
+    public static OptionSpec.Builder option(Opt opt) {
         OptionSpec.Builder option = OptionSpec.builder(opt.flag).type(List.class).auxiliaryTypes(String.class)
                 .description(opt.help + (opt.byDefault == null || opt.isSwitch() ? "" : " Default: " + opt.byDefault + "."));
         // A switch can have a value, so that --fsync=false can override the environment.

@@ -6,13 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 import sensornet.base.text.Passwords;
 
 /**
  * Keeps passwords out of usage errors. A space or a comma can cut a password into pieces, and a piece that a message quotes looks
  * like any word. So the secrets are looked for in all that the user gave, where they are still whole.
  */
-final class Secrets {
+@Internal
+public final class Secrets {
     /** The first group of each is secret. */
     private static final List<Pattern> PLACES = Stream.of(
             "://[^:/@\\s]{0,200}+(?:@[^:/@\\s]{1,200}+)?:(?!\\d{1,5}/)(.{1,200}?)(?<! )@", // the password in a URL
@@ -24,7 +26,7 @@ final class Secrets {
     }
 
     /** The message without any piece of a secret that the arguments, their files or the options in the environment hold. */
-    static String hide(String message, List<String> args, Map<String, String> environment) {
+    public static String hide(String message, List<String> args, Map<String, String> environment) {
         Stream<String> variables = environment.entrySet().stream().filter(e -> e.getKey().startsWith("PEER_")).map(Map.Entry::getValue);
         return Passwords.remove(Stream.concat(Stream.of(String.join(" ", words(args)).split(" (?=--)")), variables)
                 .flatMap(text -> Stream.concat(Passwords.in(text),

@@ -11,6 +11,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.command.CommandList;
+import sensornet.cli.setup.DoctorCommand;
+import sensornet.cli.setup.SetupCommand;
 import sensornet.sensor.device.Sysfs;
 
 /** Parses and runs the {@link Subcommand}s, which {@code command/CommandList} lists. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.Needs;
-import sensornet.internal.setup.JoinLine;
+import sensornet.cli.setup.JoinLine;
 import sensornet.tls.GroupKey;
 
 /** Setup around a start of the service, on one host. As in {@code WalkIT}, the test starts the peer in place of systemd. */

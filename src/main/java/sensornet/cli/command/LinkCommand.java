@@ -11,9 +11,9 @@ import sensornet.cli.ChangeTarget;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
+import sensornet.cli.setup.QrPicture;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
-import sensornet.internal.setup.QrPicture;
 
 /** {@code link}: the address of the page with its token, as text and as a QR code. */
 public final class LinkCommand implements Subcommand {

@@ -11,7 +11,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import sensornet.internal.setup.QrPicture;
+import sensornet.cli.setup.QrPicture;
 
 class TerminalTest {
     private static final String PROPERTY = "sun.stdout.encoding";

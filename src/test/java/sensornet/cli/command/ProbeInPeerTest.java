@@ -18,7 +18,7 @@ import sensornet.Needs;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Subcommands;
 import sensornet.cli.UsageException;
-import sensornet.internal.setup.KnownProbes;
+import sensornet.cli.setup.KnownProbes;
 import sensornet.process.Await;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.device.FakeSysfs;

@@ -1,0 +1,222 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.ParseResult;
+import sensornet.PeerConfig;
+import sensornet.base.text.NearestWord;
+import sensornet.cli.ConfigReader;
+import sensornet.cli.Opt;
+import sensornet.cli.PathText;
+import sensornet.cli.RawOptions;
+import sensornet.cli.Secrets;
+import sensornet.cli.UsageException;
+import sensornet.client.HttpText;
+import sensornet.client.PeerClient;
+import sensornet.client.PeerFinder;
+import sensornet.client.PeerStatus;
+import sensornet.findings.ChannelFindings;
+import sensornet.findings.ClockFindings;
+import sensornet.findings.MachineFindings;
+import sensornet.findings.MemberFindings;
+import sensornet.internal.health.Finding;
+import sensornet.internal.health.FindingList;
+import sensornet.sensor.guard.BuildTime;
+import sensornet.sensor.source.SensorIds;
+import sensornet.store.DataDirectory;
+import sensornet.tls.SecretFiles;
+import sensornet.tls.TlsException;
+
+/** One run of doctor: the options, then the host, then the group. A fault in one does not hide those in the next. */
+final class Checkup {
+    private static final long FIND_MS = 2_000;
+
+    private final ParseResult line;
+    private final Path sysfs;
+    private final Path directory;
+    /** Of the options and the service, which no running peer can see. */
+    private final Set<String> found = new LinkedHashSet<>();
+    private FindingList group = new FindingList(List.of());
+
+    Checkup(ParseResult line, Path sysfs) throws UsageException {
+        this.line = line;
+        this.sysfs = sysfs;
+        directory = HostOptions.directory(line);
+    }
+
+    FindingList findings(Map<String, String> environment) throws UsageException {
+        Map<String, String> variables = new HashMap<>(environment);
+        Path file = directory.resolve("peer.env");
+        if (!Files.exists(file) && !directory.equals(SystemService.CONFIG) && arguments().isEmpty()) {
+            found.add("there is no " + file + ": run peer setup, or give another --config-dir");
+        }
+        String id = HostOptions.hostName();
+        try {
+            read(file, variables);
+            Path peerDir = peerDir(RawOptions.read(arguments(), variables));
+            id = String.valueOf(peerDir.getFileName());
+            read(directory.resolve(id + ".env"), variables);
+            dropUnknown(variables);
+            RawOptions raw = RawOptions.read(arguments(), variables);
+            SystemService service = new SystemService(id);
+            boolean isService = Files.exists(file) && directory.equals(SystemService.CONFIG) && service.reads(file);
+            if (isService) {
+                service(service, raw, file);
+            }
+            List<Finding> unheard = ChannelFindings.ofLack("this host", true, !raw.values(Opt.NOTIFY).isEmpty(), raw.isGiven(Opt.PING)
+                    || raw.values(Opt.NOTIFY).stream().anyMatch(url -> url.text().matches("(?is).*[?&]dark=.*")));
+            PeerConfig config = usableOptions(raw, id, variables);
+            HostFindings.network(config.bind(), sysfs).ifPresent(found::add);
+            if (!group(config, peerDir, raw.isGiven(Opt.DATA_DIR) || isService)) {
+                found.add("no peer runs with its data in " + peerDir + ", so this host measures nothing: " + (isService
+                        ? "sudo systemctl restart " + service.unit() + "; journalctl -u " + service.unit() + " says why it stopped"
+                        : "start it, or give its --data-dir"));
+                found.addAll(UnusedOptions.optionsForNoSensor(config, recorded(peerDir)));
+                HostFindings.disk(peerDir).ifPresent(found::add);
+                group = new FindingList(unheard);
+            }
+        } catch (IOException e) {
+            found.add(e.getMessage());
+        }
+        return new FindingList(found.stream().map(text -> Finding.trouble("setup", "", text, "")).toList()).plus(group.all())
+                .plus(MachineFindings.clock(id, Instant.now(), BuildTime.get()).stream().toList())
+                .plus(MachineFindings.power(id, sysfs).stream().toList());
+    }
+
+    private List<String> arguments() {
+        return Arrays.stream(Opt.values()).flatMap(opt -> HostOptions.given(line, opt).stream().map(value -> opt.flag + "=" + value))
+                .toList();
+    }
+
+    private void read(Path path, Map<String, String> variables) throws IOException {
+        EnvFile file = EnvFile.read(path);
+        file.slips().forEach(slip -> found.add(path + ": " + slip));
+        variables.putAll(file.values());
+        // Other variables of the file are for Java or for programs, unless they are one slip away from ours.
+        for (String name : file.values().keySet()) {
+            String upper = name.toUpperCase(Locale.ROOT);
+            if (!name.startsWith("PEER_") && upper.contains("_")) {
+                meant(upper).ifPresent(option -> found.add(name + " is no option, and is ignored: did you mean " + option + "?"));
+            }
+        }
+    }
+
+    private static Optional<String> meant(String name) {
+        return NearestWord.completing(name, Arrays.stream(Opt.values()).map(Opt::variable).toList());
+    }
+
+    private void dropUnknown(Map<String, String> variables) throws UsageException {
+        for (String name : RawOptions.read(List.of(), variables).unknownVariables()) {
+            found.add(name + " is no option, and is ignored: "
+                    + meant(name).map(option -> "did you mean " + option + "?").orElse("remove it, or see peer --help"));
+            variables.remove(name);
+        }
+    }
+
+    private Path peerDir(RawOptions raw) throws UsageException {
+        Path given = PathText.of(raw.value(Opt.DATA_DIR).shown(), raw.value(Opt.DATA_DIR).text());
+        Path data = line.hasMatchedOption(Opt.DATA_DIR.flag) ? given : HostOptions.dataDir(directory, given);
+        return data.resolve(raw.isGiven(Opt.PEER_ID) ? SensorIds.safe(raw.value(Opt.PEER_ID).text())
+                : HostOptions.recordIn(data).orElseGet(HostOptions::hostName));
+    }
+
+    /** A peer stops at its first wrong option. Here each is reported and left out, until the rest can be read. */
+    private PeerConfig usableOptions(RawOptions raw, String id, Map<String, String> variables) throws IOException {
+        List<Opt> wrong = new ArrayList<>();
+        while (true) {
+            try {
+                PeerConfig config = ConfigReader.read(raw, id);
+                config.warnings().stream().filter(warning -> wrong.stream().noneMatch(opt -> warning.contains("without " + opt.flag)))
+                        .forEach(found::add);
+                return config;
+            } catch (UsageException | TlsException e) {
+                String finding = "the peer does not start: " + Secrets.hide(e.getMessage(), arguments(), variables);
+                Opt named = Pattern.compile("--[a-z-]+|PEER_[A-Z_]+").matcher(e.getMessage()).results().map(MatchResult::group)
+                        .flatMap(word -> Arrays.stream(Opt.values()).filter(opt -> word.equals(opt.flag) || word.equals(opt.variable())))
+                        .filter(raw::isGiven).findFirst().orElseThrow(() -> new IOException(finding, e));
+                found.add(finding);
+                wrong.add(named);
+                raw.forget(named);
+                if (named == Opt.SENSOR) {
+                    raw.forget(Opt.SENSOR_OPTION);
+                }
+            }
+        }
+    }
+
+    private void service(SystemService service, RawOptions raw, Path file) {
+        Stream.of(Opt.KEY_FILE, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE, Opt.HTTP_TOKEN_FILE).filter(raw::isGiven)
+                .forEach(opt -> HostFindings.readableByService(Path.of(raw.value(opt).text())).ifPresent(found::add));
+        if (raw.isGiven(Opt.NOTIFY) && SecretFiles.isOpenToOthers(file)) {
+            found.add("every user of this machine can read the channels in " + file + ": sudo chmod o-rwx " + file);
+        }
+        if (!service.startsAtBoot()) {
+            found.add("the peer does not start after a power cut: sudo systemctl enable " + service.unit());
+        }
+        HostFindings.timeSource(sysfs).ifPresent(found::add);
+    }
+
+    /** Returns whether a peer runs here. */
+    private boolean group(PeerConfig config, Path peerDir, boolean isDirectoryKnown) throws IOException {
+        Optional<PeerClient> peer = RunningPeer.in(peerDir, config.isNamedByCertificate() ? config.tls() : null);
+        if (peer.isEmpty() && DataDirectory.isInUse(peerDir)) {
+            throw new IOException("the peer in " + peerDir + " cannot be asked: it is still starting, or has --http-port off; try again, or"
+                    + " on another host");
+        }
+        if (peer.isEmpty() && !isDirectoryKnown) {
+            peer = byBroadcast(config);
+        }
+        if (peer.isPresent()) {
+            ask(peer.get(), config);
+        }
+        return peer.isPresent();
+    }
+
+    private void ask(PeerClient peer, PeerConfig config) throws IOException {
+        PeerStatus status = peer.status();
+        String id = status.peer().id();
+        Map<String, String> names = new HashMap<>();
+        peer.sensors().forEach(sensor -> sensor.ids().forEach(each -> names.put(each, sensor.name())));
+        try {
+            group = new FindingList(MemberFindings.withReasons(status, each -> names.getOrDefault(each, each)))
+                    .plus(peer.get(FindingList.PATH, PeerClient::findings).all());
+        } catch (PeerClient.TooOld e) {
+            group = new FindingList(MemberFindings.ofOlderPeer(status, peer.alarms()));
+        }
+        found.addAll(UnusedOptions.optionsForNoSensor(config, names.keySet()));
+        UnusedOptions.channelsNotInUse(config, id, peer.alarms()).forEach(
+                channel -> found.add("channel " + channel + " is in the options, but " + id + " runs without it: restart the peer"));
+        Instant now = Instant.now();
+        List<ClockFindings.HostTime> clocks = new ArrayList<>(List.of(new ClockFindings.HostTime(id, now)));
+        peer.clocks().forEach((host, ahead) -> clocks.add(new ClockFindings.HostTime(host, now.plusSeconds(ahead))));
+        group = group.plus(ClockFindings.of(clocks, now));
+    }
+
+    /** For a peer that was started by hand in another directory. */
+    private static Optional<PeerClient> byBroadcast(PeerConfig config) throws IOException {
+        return PeerFinder.find(config.group(), config.broadcastPort(), FIND_MS, member -> Hardware.isOwnAddress(member.host()),
+                all -> all.stream().anyMatch(peer -> peer.member().id().equals(config.peerId()))).stream()
+                .filter(peer -> peer.http() != null).min(Comparator.comparing(peer -> !peer.member().id().equals(config.peerId())))
+                .map(peer -> new PeerClient(new HttpText(config.tls()), peer.http(), RunningPeer.ASK_MS));
+    }
+
+    private static List<String> recorded(Path peerDir) {
+        return Stream.ofNullable(peerDir.toFile().list()).flatMap(Arrays::stream).filter(name -> name.endsWith(".csv"))
+                .map(name -> name.replaceFirst("\\.csv$", "")).toList();
+    }
+}

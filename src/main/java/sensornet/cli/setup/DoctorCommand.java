@@ -1,0 +1,53 @@
+package sensornet.cli.setup;
+
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.base.Internal;
+import sensornet.cli.Subcommand;
+import sensornet.cli.Table;
+import sensornet.cli.UsageException;
+import sensornet.internal.health.Finding;
+
+/** {@code doctor}: would the owner be told tonight? It changes nothing, and sends no message. */
+@Internal
+public final class DoctorCommand implements Subcommand {
+    private static final int FOUND = 3;
+
+    private final Map<String, String> environment;
+    private final Path sysfs;
+
+    public DoctorCommand(Map<String, String> environment, Path sysfs) {
+        this.environment = environment;
+        this.sysfs = sysfs;
+    }
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("doctor");
+        HostOptions.addTo(spec);
+        spec.usageMessage().header("Says what would keep an alarm from reaching you, and the remedy.", "",
+                "  java -jar peer.jar doctor", "      checks this host's service and its group (with the package: sudo peer doctor)",
+                "  java -jar peer.jar doctor @lab1.args", "      the same for a peer that is started with these options", "")
+                .footer("", "It also takes every option of a peer. It changes nothing, and sends no message.",
+                        "Exit codes: 0 nothing found, 2 bad usage, 3 at least one finding, also if it is only advice.");
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException {
+        List<Finding> found = new Checkup(line, sysfs).findings(environment).all();
+        found.forEach(finding -> out.println(Table.printable(switch (finding.severity()) {
+            case ALARM -> "ALARM: " + finding.line();
+            case TROUBLE -> finding.line();
+            case ADVICE -> "advice: " + finding.line();
+        })));
+        if (found.isEmpty()) {
+            out.println("Nothing found. To hear the phone ring: peer alarm test");
+        }
+        return found.isEmpty() ? OK : FOUND;
+    }
+}

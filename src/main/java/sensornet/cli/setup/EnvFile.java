@@ -1,0 +1,182 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A file of {@code NAME=VALUE} lines, read as systemd reads an {@code EnvironmentFile}. Immutable. A change keeps every other byte, in
+ * whatever encoding the owner wrote comments.
+ */
+final class EnvFile {
+    static final EnvFile EMPTY = new EnvFile("");
+    private static final int MAX_BYTES = 256 * 1024;
+    private static final String BLANKS = " \t";
+    private static final String LINE_ENDS = "\r\n";
+
+    /** It covers the bytes from {@code start} to before {@code end}, without its line end. */
+    private record Assignment(String name, String value, int line, int start, int end) {
+    }
+
+    /** One char for each byte. */
+    private final String text;
+    private final List<Assignment> assignments = new ArrayList<>();
+    private final List<String> slips = new ArrayList<>();
+    /** The line of a quote that swallows the rest of the file, or 0. */
+    private int openQuote;
+
+    private EnvFile(String text) {
+        this.text = text;
+        Map<String, Integer> seen = new HashMap<>();
+        int line = 1;
+        int at = 0;
+        while (at < text.length()) {
+            int end = Math.min(text.length(), statement(at, line) + 1);
+            line += (int) text.substring(at, end).chars().filter(c -> c == '\n').count();
+            at = end;
+        }
+        for (Assignment each : assignments) {
+            Integer before = seen.put(each.name(), each.line());
+            if (before != null) {
+                slips.add(each.name() + " is given twice, in lines " + before + " and " + each.line()
+                        + ", and only the last counts: keep one line, with commas between several values");
+            }
+        }
+    }
+
+    static EnvFile of(byte[] bytes) {
+        return new EnvFile(new String(bytes, StandardCharsets.ISO_8859_1));
+    }
+
+    /** A file that does not exist is empty. */
+    static EnvFile read(Path file) throws IOException {
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes(MAX_BYTES + 1);
+        } catch (NoSuchFileException e) {
+            return EMPTY;
+        } catch (IOException e) {
+            throw ConfigFiles.failure("read", file, e);
+        }
+        if (bytes.length > MAX_BYTES) {
+            throw new IOException(file + " is larger than " + MAX_BYTES / 1024 + " KiB, so it is no file of options: move it away");
+        }
+        EnvFile read = of(bytes);
+        if (read.text.indexOf(0) >= 0) {
+            throw new IOException(file + " is no plain text, and the service cannot read it: save it as UTF-8");
+        }
+        if (read.openQuote > 0) {
+            throw new IOException(file + ": the quote in line " + read.openQuote + " swallows all that follows: close it");
+        }
+        return read;
+    }
+
+    /** Returns where it ends. A slip does not quote its line, which may hold a password. */
+    private int statement(int start, int line) {
+        int end = start;
+        while (end < text.length() && !isAt(end, LINE_ENDS)) {
+            end++;
+        }
+        String first = text.substring(start, end);
+        int equals = first.indexOf('=');
+        if (first.isBlank() || "#;".indexOf(first.strip().charAt(0)) >= 0) {
+            return end;
+        }
+        StringBuilder value = new StringBuilder();
+        end = equals < 0 ? end : value(start + equals + 1, value, line);
+        String name = first.substring(0, Math.max(0, equals)).strip();
+        if (name.matches("[A-Za-z_]\\w*")) {
+            String decoded = new String(value.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+            assignments.add(new Assignment(name, decoded, line, start, end));
+        } else {
+            slips.add("line " + line + " is ignored by the service: " + (name.startsWith("export ") ? "remove the word export"
+                    : first.startsWith("\u00ef\u00bb\u00bf") ? "save the file without a byte order mark" : "write NAME=VALUE"));
+        }
+        return end;
+    }
+
+    /** Unlike in a shell, quotes count only before the first bare character, and # begins no comment. */
+    private int value(int start, StringBuilder value, int line) {
+        int at = start;
+        while (isAt(at, BLANKS + "'\"")) {
+            at = isAt(at, BLANKS) ? at + 1 : quoted(at, value, line);
+        }
+        int length = value.length();
+        for (; at < text.length() && !isAt(at, LINE_ENDS); at++) {
+            boolean escaped = isAt(at, "\\");
+            at += escaped ? 1 : 0;
+            if (at < text.length() && !isAt(at, LINE_ENDS)) {
+                value.append(text.charAt(at));
+            }
+            length = escaped || !isAt(at, BLANKS) ? value.length() : length;
+        }
+        value.setLength(length);
+        return Math.min(at, text.length());
+    }
+
+    private int quoted(int start, StringBuilder value, int line) {
+        char quote = text.charAt(start);
+        for (int at = start + 1; at < text.length(); at++) {
+            if (text.charAt(at) == quote) {
+                return at + 1;
+            }
+            boolean escaped = quote == '"' && isAt(at, "\\") && isAt(at + 1, "\"\\`$\n");
+            at += escaped ? 1 : 0;
+            if (!escaped || !isAt(at, "\n")) {
+                value.append(text.charAt(at));
+            }
+        }
+        openQuote = line;
+        return text.length();
+    }
+
+    private boolean isAt(int at, String characters) {
+        return at < text.length() && characters.indexOf(text.charAt(at)) >= 0;
+    }
+
+    /** The last value of each name. */
+    Map<String, String> values() {
+        Map<String, String> values = new LinkedHashMap<>();
+        assignments.forEach(each -> values.put(each.name(), each.value()));
+        return values;
+    }
+
+    /** Lines that do not do what they seem to, each with its remedy. */
+    List<String> slips() {
+        return List.copyOf(slips);
+    }
+
+    /** Replaces the line that counts, or adds one at the end. */
+    EnvFile with(String name, String value) {
+        Assignment last = assignments.stream().filter(each -> each.name().equals(name)).reduce((a, b) -> b).orElse(null);
+        if (value.equals(last == null ? "" : last.value())) {
+            return this;
+        }
+        String line = new String((name + "=" + quote(value)).getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+        if (last != null) {
+            return new EnvFile(text.substring(0, last.start()) + line + text.substring(last.end()));
+        }
+        String ended = text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
+        return new EnvFile(ended + (ended.endsWith("\\\n") ? "\n" : "") + line + "\n"); // a backslash would continue into the new line
+    }
+
+    /** A spelling that systemd and a shell both read as this text. */
+    static String quote(String value) {
+        if (value.matches("[\\w./:@,=+%-]*")) {
+            return value;
+        }
+        return value.contains("'") ? '"' + value.replaceAll("[\"\\\\`$]", "\\\\$0") + '"' : "'" + value + "'";
+    }
+
+    byte[] bytes() {
+        return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+}

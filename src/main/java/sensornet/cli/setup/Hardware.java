@@ -1,0 +1,122 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import sensornet.internal.choice.ProbeIds;
+import sensornet.net.BindAddress;
+import sensornet.net.NetException;
+import sensornet.sensor.SensorSpec;
+import sensornet.sensor.device.HostSensors;
+
+/** The interfaces and sensors that setup offers. */
+final class Hardware {
+    private static final Duration READ_LIMIT = Duration.ofSeconds(10);
+    /** Most hwmon chips measure the computer itself. These measure the room. */
+    private static final Pattern ROOM_CHIPS = Pattern.compile("w1_slave_temp|\\b(sht|aht|hih|htu|hs300|chipcap|lm75|tmp10)");
+    private static final Pattern VIRTUAL = Pattern.compile("docker|br-|virbr|veth|tun|tap|wg|tailscale|zt");
+
+    /** An interface that has an address. */
+    record Nic(String name, String address) {
+    }
+
+    /** A sensor of this host. */
+    record AttachedSensor(HostSensors.Found found) {
+        /** For {@code --sensor}. A 1-Wire probe goes by its serial number, or a second probe could later take its name and limits. */
+        String source() {
+            String address = found.name().replaceFirst(".* at ", "");
+            return ProbeIds.isSerial(address) ? found.kind() + ":" + address : found.option();
+        }
+
+        boolean isLikelyWanted() {
+            return !found.temperature().isEmpty() && (found.kind().equals("iio") || ROOM_CHIPS.matcher(found.name()).find());
+        }
+
+        boolean isReadBy(SensorSpec spec) {
+            String selector = spec.argument().replaceFirst("@\\d+$", "");
+            return spec.source().equals(found.kind()) && (selector.isEmpty() || List.of(found.name().split("[ ()]+")).contains(selector)
+                    || selector.equals("/dev/" + found.name())
+                    || found.option().replaceFirst("@\\d+$", "").equals(spec.source() + ":" + selector));
+        }
+
+        /** Null if it has no temperature. */
+        Double celsius() {
+            return found.temperature().matches("-?\\d+(\\.\\d+)?") ? Double.valueOf(found.temperature()) : null;
+        }
+
+        String label() {
+            List<String> values = new ArrayList<>(List.of(found.temperature() + " °C", found.humidity() + " %", found.pressure() + " hPa"));
+            found.further().forEach((name, value) -> values.add(name + " " + value));
+            values.add(found.trouble());
+            values.removeIf(value -> value.isEmpty() || value.startsWith(" "));
+            return found.name() + " (" + (values.isEmpty() ? source() : String.join(", ", values)) + ")";
+        }
+    }
+
+    private Hardware() {
+    }
+
+    /** The likeliest first: a cable, then Wi-Fi, then those of containers and VPNs, and loopback last. */
+    static List<Nic> interfaces() throws IOException {
+        List<Nic> usable = new ArrayList<>();
+        for (NetworkInterface nic : NetworkInterface.networkInterfaces()
+                .sorted(Comparator.comparingInt(Hardware::rank).thenComparing(NetworkInterface::getName)).toList()) {
+            try {
+                usable.add(new Nic(nic.getName(), BindAddress.find(nic.getName()).address().getHostAddress()));
+            } catch (NetException e) {
+                // It has no address now, so it is not offered. The owner may still type its name.
+            }
+        }
+        return usable;
+    }
+
+    /**
+     * Returns the text if it is an address or an interface of this host, also one that is down.
+     *
+     * @throws IllegalArgumentException with the choices
+     */
+    static String checkInterface(String text, Path sysfs) throws IOException {
+        // A mistyped name must not go to a name server.
+        boolean isName = text.matches("[A-Za-z][\\w-]*") && !text.equals("localhost");
+        if (text.matches("\\w[\\w.-]*") && Files.exists(sysfs.resolve("class/net").resolve(text))
+                || NetworkInterface.getByName(text) != null || !isName && isOwnAddress(text)) {
+            return text;
+        }
+        throw new IllegalArgumentException("'" + text + "' is neither an interface nor an address of this host: for --bind there are "
+                + interfaces().stream().map(Nic::name).collect(Collectors.joining(", ")));
+    }
+
+    static boolean isOwnAddress(String text) {
+        try {
+            BindAddress.find(text);
+            return true;
+        } catch (NetException e) {
+            return false;
+        }
+    }
+
+    private static int rank(NetworkInterface nic) {
+        if (nic.inetAddresses().anyMatch(InetAddress::isLoopbackAddress)) {
+            return 3;
+        }
+        return VIRTUAL.matcher(nic.getName()).lookingAt() ? 2 : nic.getName().startsWith("e") ? 0 : 1;
+    }
+
+    static List<AttachedSensor> sensors(Path sysfs) throws IOException {
+        try {
+            return HostSensors.list(sysfs, READ_LIMIT).stream().map(AttachedSensor::new).toList();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package sensornet.cli.setup;
+
+import java.time.Duration;
+import java.util.List;
+import sensornet.cli.Durations;
+import sensornet.cli.Opt;
+import sensornet.notify.NotifySettings;
+import sensornet.notify.NotifySettings.Destination;
+
+/** Where single values of {@code --notify} send to. */
+final class HostChannels {
+    private HostChannels() {
+    }
+
+    /** None if no peer can have run with that value. */
+    static List<Destination> destinations(String channel) {
+        try {
+            return NotifySettings.parse(List.of(channel), null, Duration.ofMinutes(1), Durations::parse).destinations();
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
+    }
+
+    static List<String> ids(String channel) {
+        return destinations(channel).stream().map(each -> each.spec().id()).toList();
+    }
+
+    /** The destinations of that value to which these options do not send. */
+    static List<Destination> lost(String channel, HostOptions options) {
+        List<String> kept = options.all(Opt.NOTIFY).stream().flatMap(each -> destinations(each).stream()).map(HostChannels::target)
+                .toList();
+        return destinations(channel).stream().filter(each -> !kept.contains(target(each))).toList();
+    }
+
+    static String target(Destination destination) {
+        return destination.sender().traits().target();
+    }
+}

@@ -1,0 +1,65 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Optional;
+import sensornet.base.host.ToolOutput;
+import sensornet.findings.MachineFindings;
+import sensornet.net.BindAddress;
+import sensornet.status.DiskSpace;
+
+/** What is wrong with the computer itself, each as one line with its remedy. None of it needs a running peer. */
+final class HostFindings {
+    private HostFindings() {
+    }
+
+    static Optional<String> network(String bind, Path sysfs) {
+        try {
+            BindAddress.find(Hardware.checkInterface(bind, sysfs));
+        } catch (IllegalArgumentException | IOException e) {
+            return Optional.of(e.getMessage());
+        }
+        return MachineFindings.attribute(sysfs.resolve("class/net/" + bind.replace(':', '_') + "/carrier")).equals("0")
+                ? Optional.of("interface " + bind + " has no link: check its cable or Wi-Fi") : Optional.empty();
+    }
+
+    /** Asks systemd. A clock with a battery is good enough for a site without the internet. */
+    static Optional<String> timeSource(Path sysfs) {
+        return Files.exists(sysfs.resolve("class/rtc/rtc0"))
+                || !ToolOutput.of("timedatectl", "show", "--property=NTPSynchronized", "--value").text().equals("no") ? Optional.empty()
+                : Optional.of("the clock has no battery and no time server has set it, so readings may carry wrong times:"
+                        + " sudo timedatectl set-ntp true, or add a real-time clock");
+    }
+
+    static Optional<String> disk(Path directory) {
+        Path existing = ConfigFiles.nearestExisting(directory);
+        try {
+            FileStore store = Files.getFileStore(existing);
+            if (!Files.isDirectory(existing) || store.isReadOnly()) {
+                return Optional.of("nothing can be written in " + directory + (store.isReadOnly()
+                        ? ": the disk is read-only, as a worn SD card becomes; replace it" : ": " + existing + " is a file; move it away"));
+            }
+            return Optional.ofNullable(DiskSpace.Room.of(store.getUsableSpace(), store.getTotalSpace(), -1, Double.NaN).warning())
+                    .map(warning -> warning + ": make room for " + directory + ", or see --keep-for");
+        } catch (IOException e) {
+            return Optional.empty(); // in a chroot the system does not tell
+        }
+    }
+
+    /** Root can read a key that the service cannot. */
+    static Optional<String> readableByService(Path secret) {
+        try {
+            PosixFileAttributes file = Files.readAttributes(secret, PosixFileAttributes.class);
+            PosixFilePermission needed = file.owner().getName().equals(SystemService.USER) ? PosixFilePermission.OWNER_READ
+                    : file.group().getName().equals(SystemService.USER) ? PosixFilePermission.GROUP_READ : PosixFilePermission.OTHERS_READ;
+            return file.permissions().contains(needed) ? Optional.empty() : Optional.of("the service cannot read " + secret
+                    + ": sudo chgrp " + SystemService.USER + " " + secret + " && sudo chmod 640 " + secret);
+        } catch (IOException e) {
+            return Optional.empty(); // reading the options has reported it
+        }
+    }
+}

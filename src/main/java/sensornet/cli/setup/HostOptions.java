@@ -1,0 +1,395 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.PeerConfig;
+import sensornet.cli.ChangeOptions;
+import sensornet.cli.ConfigReader;
+import sensornet.cli.Opt;
+import sensornet.cli.PathText;
+import sensornet.cli.PeerDirectories;
+import sensornet.cli.RawOptions;
+import sensornet.cli.Secrets;
+import sensornet.cli.UsageException;
+import sensornet.http.OwnNames;
+import sensornet.notify.channel.ChannelOption;
+import sensornet.notify.channel.Sender;
+import sensornet.sensor.SensorSpec;
+import sensornet.sensor.source.SensorIds;
+import sensornet.store.DataDirectory;
+import sensornet.tls.GroupKey;
+
+/** The options of this host's service: {@code peer.env}, {@code HOST.env} and the secrets, as they are or as setup will write them. */
+final class HostOptions {
+    private static final String CONFIG_DIR = "--config-dir";
+
+    private final Path directory;
+    private final EnvFile saved;
+    private EnvFile file;
+    /** Empty while the key file stays as it is. */
+    private List<GroupKey> newKeys = List.of();
+    /** {@code HOST.env}, which wins over {@code peer.env}. So a variable that it has is changed there. */
+    private EnvFile own = EnvFile.EMPTY;
+    private EnvFile savedOwn = EnvFile.EMPTY;
+    private String id = "";
+    private final DeviceTokens tokens = new DeviceTokens(this);
+    private final Map<Path, byte[]> former = new LinkedHashMap<>();
+
+    HostOptions(Path directory) throws IOException {
+        this.directory = directory;
+        saved = EnvFile.read(directory.resolve("peer.env"));
+        file = saved;
+        findId();
+    }
+
+    /** Again after a change of the data directory. */
+    void findId() throws IOException {
+        String found = savedId();
+        if (!found.equals(id)) {
+            id = found;
+            readOwn();
+        }
+    }
+
+    /** A host that gets another name takes its lines along, unless that name has a file. */
+    private void readOwn() throws IOException {
+        savedOwn = ownPath().equals(path()) ? EnvFile.EMPTY : EnvFile.read(ownPath());
+        own = savedOwn.bytes().length > 0 ? savedOwn : own;
+    }
+
+    void rename(String name) throws IOException {
+        setVariable(Opt.PEER_ID.variable(), SensorIds.check("peer id", name));
+        findId();
+    }
+
+    /** Adds {@code --config-dir}, and the options of a peer, which {@code peer --help} explains. */
+    static void addTo(CommandSpec spec) {
+        spec.addOption(OptionSpec.builder(CONFIG_DIR).type(String.class).paramLabel("DIR")
+                .description("Where peer.env and group.key are. Default: " + SystemService.CONFIG + ".").build());
+        for (Opt opt : Opt.values()) {
+            spec.addOption(RawOptions.option(opt).hidden(true).build());
+        }
+    }
+
+    static Path directory(ParseResult line) throws UsageException {
+        String text = line.matchedOptionValue(CONFIG_DIR, SystemService.CONFIG.toString());
+        if (text.isBlank()) {
+            throw new UsageException(CONFIG_DIR + " is empty: give it a value or leave it out");
+        }
+        return PathText.of(CONFIG_DIR + " " + text, text).toAbsolutePath().normalize();
+    }
+
+    /** The values of a peer's option on the command line. */
+    static List<String> given(ParseResult line, Opt opt) {
+        return line.hasMatchedOption(opt.flag) ? line.matchedOption(opt.flag).stringValues() : List.of();
+    }
+
+    Path path() {
+        return directory.resolve("peer.env");
+    }
+
+    private Path ownPath() {
+        return directory.resolve(SensorIds.safe(id) + ".env");
+    }
+
+    /** Those that the service reads, in its order. */
+    List<Path> paths() {
+        return own.bytes().length == 0 ? List.of(path()) : List.of(path(), ownPath());
+    }
+
+    List<String> slips() {
+        return Stream.concat(file.slips().stream(), own.slips().stream().map(slip -> ownPath() + ": " + slip)).toList();
+    }
+
+    /** As the peer gets them. */
+    Map<String, String> variables() {
+        Map<String, String> variables = file.values();
+        variables.putAll(own.values());
+        variables.computeIfPresent(Opt.PEER_ID.variable(), (name, value) -> id); // the name of the unit wins over both
+        return variables;
+    }
+
+    /** The file whose line counts. */
+    Path pathOf(String variable) {
+        return own.values().containsKey(variable) ? ownPath() : path();
+    }
+
+    void setVariable(String name, String value) {
+        boolean isOwn = own.values().containsKey(name);
+        own = isOwn ? own.with(name, value) : own;
+        file = isOwn && !name.equals(Opt.PEER_ID.variable()) ? file : file.with(name, value);
+    }
+
+    boolean has(Opt opt) {
+        return !all(opt).isEmpty();
+    }
+
+    List<String> all(Opt opt) {
+        return RawOptions.ofVariable(opt, variables().getOrDefault(opt.variable(), ""));
+    }
+
+    String get(Opt opt, String otherwise) {
+        return has(opt) ? all(opt).get(0) : otherwise;
+    }
+
+    void set(Opt opt, String value) {
+        set(opt, List.of(value));
+    }
+
+    /** Values that commas would not keep apart get a line each. */
+    void set(Opt opt, List<String> values) {
+        if (values.stream().anyMatch(value -> value.isBlank() || value.lines().count() > 1)) {
+            throw new IllegalArgumentException(opt.flag + " is empty or has several lines: give it a value in one line");
+        }
+        List<String> stripped = values.stream().map(String::strip).toList();
+        String commas = String.join(",", stripped);
+        if (!stripped.equals(all(opt))) {
+            setVariable(opt.variable(), RawOptions.ofVariable(opt, commas).equals(stripped) ? commas : String.join("\n", stripped) + "\n");
+        }
+    }
+
+    /** Adds values to a repeatable option. Each takes the place of those for the same sensor, channel or key. */
+    void add(Opt opt, List<String> values) {
+        List<String> all = new ArrayList<>(all(opt));
+        if (opt == Opt.SENSOR) {
+            values.forEach(value -> addSensor(value, all.size()));
+            return;
+        }
+        Set<String> subjects = values.stream().map(value -> subject(opt, value)).collect(Collectors.toSet());
+        all.removeIf(old -> !values.contains(old) && subjects.contains(subject(opt, old)));
+        set(opt, Stream.concat(all.stream(), values.stream()).distinct().toList());
+    }
+
+    private static String subject(Opt opt, String value) {
+        if (opt != Opt.NOTIFY) {
+            // These may be given several times for one sensor.
+            return value.matches("([^=]*:)?(map|only|drop)=.*") ? value : value.replaceFirst("=.*", "");
+        }
+        try {
+            ChannelOption channel = ChannelOption.parse(value);
+            return !channel.name().isEmpty() ? channel.name()
+                    : channel.senders().stream().map(Sender::destination).toList() + channel.after();
+        } catch (IllegalArgumentException e) {
+            return value; // check() will name it
+        }
+    }
+
+    /**
+     * Returns the sensor's id.
+     *
+     * @param replaceable among how many of the first sensors it may be already
+     */
+    String addSensor(String value, int replaceable) {
+        List<String> all = new ArrayList<>(all(Opt.SENSOR));
+        if (value.equals("none") || all.equals(List.of("none"))) {
+            all.clear();
+        }
+        KnownProbes probes = KnownProbes.in(peerDir());
+        List<SensorSpec> known = sensors(all, probes);
+        if (!known.equals(SensorSpec.parseAll(all, peerId()))) { // or a place in the list may give an id that another option names
+            IntStream.range(0, all.size()).forEach(i -> all.set(i, withId(known.get(i).id(), all.get(i))));
+        }
+        for (int i = 0; i < Math.min(replaceable, known.size()); i++) {
+            SensorSpec same = SensorSpec.parse(value, known.get(i).id());
+            if (value.startsWith(known.get(i).id() + "=") || same.equals(known.get(i))) {
+                all.set(i, same.equals(known.get(i)) ? all.get(i) : value);
+                set(Opt.SENSOR, all);
+                return same.id();
+            }
+        }
+        // The id of a removed sensor is not used again: its name, limits and record belong to another freezer.
+        String free = IntStream.iterate(all.size() + 1, n -> n + 1).mapToObj(this::idByPlace).filter(id -> known.stream()
+                .noneMatch(spec -> spec.id().equalsIgnoreCase(id)) && !Files.exists(peerDir().resolve(id + ".csv"))
+                && !probes.group().isTaken(id)).findFirst().orElseThrow();
+        SensorSpec added = SensorSpec.parse(value, free);
+        String id = probes.idOf(added, peerId()).filter(old -> known.stream().noneMatch(spec -> spec.id().equalsIgnoreCase(old)))
+                .orElse(added.id());
+        all.add(value.equals("none") || id.equals(idByPlace(all.size() + 1)) ? value : withId(id, value));
+        set(Opt.SENSOR, all);
+        return id;
+    }
+
+    private String idByPlace(int place) {
+        return place == 1 ? peerId() : peerId() + "-" + place;
+    }
+
+    private static String withId(String id, String value) {
+        return value.startsWith(id + "=") ? value : id + "=" + value;
+    }
+
+    /** The others get their ids written out, since an id otherwise follows from the place in the list. */
+    void removeSensors(List<SensorSpec> gone) {
+        List<SensorSpec> known = sensors();
+        List<String> values = all(Opt.SENSOR);
+        List<String> kept = IntStream.range(0, known.size()).filter(i -> !gone.contains(known.get(i)))
+                .mapToObj(i -> withId(known.get(i).id(), values.get(i))).toList();
+        set(Opt.SENSOR, kept.isEmpty() ? List.of("none") : kept);
+        set(Opt.SENSOR_OPTION, all(Opt.SENSOR_OPTION).stream()
+                .filter(option -> !kept.isEmpty() && gone.stream().noneMatch(spec -> option.startsWith(spec.id() + ":"))).toList());
+    }
+
+    /** Probes have the ids that the peer will give them, as far as the data directory shows those. */
+    List<SensorSpec> sensors() {
+        List<SensorSpec> specs = SensorSpec.parseAll(all(Opt.SENSOR), peerId());
+        return specs.stream().anyMatch(SensorSpec::isIdByPlace) ? sensors(all(Opt.SENSOR), KnownProbes.in(peerDir())) : specs;
+    }
+
+    private List<SensorSpec> sensors(List<String> values, KnownProbes probes) {
+        return SensorSpec.parseAll(values, peerId()).stream().map(spec -> new SensorSpec(probes.idOf(spec, peerId()).orElse(spec.id()),
+                spec.source(), spec.argument(), spec.options(), spec.isIdByPlace())).toList();
+    }
+
+    String peerId() {
+        return id;
+    }
+
+    /** As the file says. A host that was set up by hand has it only as the name of its unit, and so of its directory. */
+    private String savedId() {
+        String named = file.values().getOrDefault(Opt.PEER_ID.variable(), "").strip();
+        return !named.isEmpty() ? named : dataDir().isAbsolute() ? recordIn(dataDir()).orElseGet(HostOptions::hostName) : hostName();
+    }
+
+    static String hostName() {
+        String host = OwnNames.host().replaceFirst("\\..*", "");
+        return host.isEmpty() ? "host" : SensorIds.safe(host);
+    }
+
+    /** The id of a peer with a record in that directory; a running one, if there is one. */
+    static Optional<String> recordIn(Path dataDir) {
+        try {
+            return PeerDirectories.in(dataDir).stream().min(Comparator.comparing(peer -> !DataDirectory.isInUse(peer)))
+                    .map(peer -> String.valueOf(peer.getFileName()));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    Path dataDir() {
+        return dataDir(directory, Path.of(get(Opt.DATA_DIR, Opt.DATA_DIR.byDefault)));
+    }
+
+    /** The unit's own {@code --data-dir} wins over the one in its files. */
+    static Path dataDir(Path directory, Path inFile) {
+        return directory.equals(SystemService.CONFIG) && Files.isDirectory(directory) ? ChangeOptions.OF_SERVICE : inFile;
+    }
+
+    Path peerDir() {
+        return dataDir().resolve(peerId());
+    }
+
+    DeviceTokens tokens() {
+        return tokens;
+    }
+
+    Path keyFile() {
+        return has(Opt.KEY_FILE) ? Path.of(get(Opt.KEY_FILE, "")) : defaultKeyFile();
+    }
+
+    Path defaultKeyFile() {
+        return directory.resolve("group.key");
+    }
+
+    /** Empty if there is no key yet. */
+    List<GroupKey> keys() throws IOException {
+        return !newKeys.isEmpty() || !Files.exists(keyFile()) ? newKeys : GroupKey.read(keyFile());
+    }
+
+    void useKeys(List<GroupKey> keys) throws IOException {
+        if (!Files.exists(keyFile())) {
+            set(Opt.KEY_FILE, defaultKeyFile().toString());
+        }
+        set(Opt.KEY_FILE, keyFile().toString());
+        if (!JoinLine.keyFile(keys).equals(JoinLine.keyFile(keys()))) {
+            newKeys = keys;
+        }
+    }
+
+    /**
+     * Reads the options as the peer will.
+     *
+     * @throws IllegalArgumentException the peer would not start
+     */
+    PeerConfig check() throws IOException {
+        Map<String, String> variables = variables();
+        variables.computeIfPresent(Opt.SENSOR_OPTION.variable(), (name, text) -> tokens.withoutUnwritten(text));
+        if (!newKeys.isEmpty()) {
+            variables.remove(Opt.KEY_FILE.variable()); // not written yet
+            variables.remove(Opt.HTTP_TOKEN_FILE.variable()); // needs the key
+        }
+        try {
+            return ConfigReader.read(RawOptions.read(List.of(), variables), peerId());
+        } catch (UsageException e) {
+            throw new IllegalArgumentException(Secrets.hide(e.getMessage(), List.of(), variables), e);
+        }
+    }
+
+    /** Makes a change, and takes it back if the peer would not start with it. */
+    <T> T attempt(Supplier<T> change) throws IOException {
+        EnvFile before = file;
+        EnvFile ownBefore = own;
+        try {
+            T result = change.get();
+            tokens.guardListeners();
+            check();
+            return result;
+        } catch (IllegalArgumentException e) {
+            file = before;
+            own = ownBefore;
+            tokens.forgetUnused();
+            throw e;
+        }
+    }
+
+    /** Returns the files that it has changed. A key that is replaced stays beside the new one. */
+    Set<Path> save() throws IOException {
+        Map<Path, byte[]> files = tokens.unwritten();
+        if (!newKeys.isEmpty()) {
+            if (Files.exists(keyFile())) {
+                files.put(Path.of(keyFile() + "." + GroupKey.read(keyFile()).get(0).fingerprint()), Files.readAllBytes(keyFile()));
+            }
+            files.put(keyFile(), JoinLine.keyFile(newKeys).getBytes(StandardCharsets.US_ASCII));
+        }
+        if (paths().contains(ownPath()) && !ownPath().equals(path())) {
+            stage(files, ownPath(), savedOwn, own);
+        }
+        stage(files, path(), saved, file);
+        for (Path path : files.keySet()) {
+            if (Files.exists(path)) {
+                former.put(path, Files.readAllBytes(path));
+            }
+        }
+        ConfigFiles.replace(files);
+        return files.keySet();
+    }
+
+    private static void stage(Map<Path, byte[]> files, Path path, EnvFile read, EnvFile next) throws IOException {
+        if (!Arrays.equals(EnvFile.read(path).bytes(), read.bytes())) {
+            throw new IOException(path + " was changed meanwhile, so nothing is written: run setup again");
+        }
+        if (!Arrays.equals(next.bytes(), read.bytes())) {
+            files.put(path, next.bytes());
+        }
+    }
+
+    /** The files that {@link #save} has replaced, as they were. New ones are not among them: the old options do not name those. */
+    Map<Path, byte[]> former() {
+        return former;
+    }
+}

@@ -1,0 +1,65 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sensornet.catalog.Catalog;
+import sensornet.cli.ConfigReader;
+import sensornet.cli.Opt;
+import sensornet.cli.RawOptions;
+import sensornet.cli.Secrets;
+import sensornet.cli.Table;
+import sensornet.cli.UsageException;
+import sensornet.internal.choice.ProbeClaim;
+import sensornet.internal.choice.ProbeIds;
+import sensornet.sensor.SensorSpec;
+
+/** For whoever takes a lab over: the options of this host's service, and which name is which probe. It needs no running peer. */
+final class HostOverview {
+    private HostOverview() {
+    }
+
+    static String of(HostOptions options) throws UsageException, IOException {
+        if (!Files.exists(options.path())) {
+            throw new IOException("there is no " + options.path() + ": run peer setup, or give another --config-dir");
+        }
+        Map<String, String> variables = options.variables();
+        List<String> ofUnit = !options.path().startsWith(SystemService.CONFIG) ? List.of("--peer-id=" + options.peerId())
+                : List.of("--peer-id=" + options.peerId(), "--keep-data", "--data-dir=" + options.dataDir(),
+                        "--log-dir=/var/log/sensornet");
+        try {
+            RawOptions raw = RawOptions.read(ofUnit, variables);
+            String table = ConfigReader.table(raw, ConfigReader.read(raw)).replace(" command line\n", " the service\n");
+            for (String name : variables.keySet()) {
+                table = table.replace(" environment " + name + "\n", " " + options.pathOf(name) + "\n");
+            }
+            return table + "\n" + sensors(options);
+        } catch (UsageException e) {
+            throw new UsageException(Secrets.hide(e.getMessage(), List.of(), variables));
+        }
+    }
+
+    /** Of other hosts, the logbook knows only the probes with a serial number. */
+    private static Table sensors(HostOptions options) {
+        SavedLogbook logbook = new SavedLogbook(options.peerDir());
+        Catalog names = logbook.names();
+        ProbeIds probes = logbook.probes();
+        List<SensorSpec> own = options.sensors().stream().filter(spec -> !spec.source().equals("none")).toList();
+        Table table = new Table("sensor", "id", "host", "probe");
+        Stream.of(own.stream().map(SensorSpec::id), probes.claims().stream().map(ProbeClaim::id), names.names().keySet().stream())
+                .flatMap(ids -> ids).distinct().sorted(Comparator.comparing(names::name).thenComparing(id -> id)).forEach(id -> {
+                    Optional<ProbeClaim> probe = probes.ofId(id);
+                    Optional<String> source = own.stream().filter(spec -> spec.id().equals(id)).findFirst()
+                            .map(spec -> Opt.SENSOR.show(spec.source() + (spec.argument().isEmpty() ? "" : ":" + spec.argument())));
+                    boolean isRemoved = source.isEmpty() && probe.filter(claim -> claim.host().equals(options.peerId())).isPresent()
+                            && own.stream().noneMatch(spec -> spec.source().equals("hwmon") && !ProbeIds.isSerial(spec.argument()));
+                    table.row(names.name(id), id, source.isPresent() ? options.peerId() : probe.map(ProbeClaim::host).orElse(null),
+                            probe.map(claim -> claim.serial() + (isRemoved ? " (removed)" : "")).or(() -> source).orElse(null));
+                });
+        return table;
+    }
+}

@@ -1,0 +1,77 @@
+package sensornet.cli.setup;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32;
+import sensornet.base.Internal;
+import sensornet.tls.GroupKey;
+
+/**
+ * All that a further host needs, as one word to paste. It is as secret as the key. Its checksum finds a slip in copying.
+ *
+ * @param host the peer that printed it, whose id the new one must not take
+ * @param options the variables that all hosts share
+ */
+@Internal
+public record JoinLine(String host, List<GroupKey> keys, Map<String, String> options) {
+    public static final String PREFIX = "sensornet-join:";
+    private static final Pattern FORM = Pattern.compile(PREFIX + "([\\w-]++)\\.(\\p{XDigit}{8})");
+    private static final String HOST = "HOST";
+    private static final String KEYS = "KEYS";
+
+    public JoinLine {
+        keys = List.copyOf(keys);
+        options = Map.copyOf(options);
+    }
+
+    public String text() {
+        EnvFile content = EnvFile.EMPTY.with(HOST, host).with(KEYS, keyFile(keys).strip());
+        for (Map.Entry<String, String> option : new TreeMap<>(options).entrySet()) {
+            content = content.with(option.getKey(), option.getValue());
+        }
+        String body = Base64.getUrlEncoder().withoutPadding().encodeToString(content.bytes());
+        return PREFIX + body + "." + checksum(body);
+    }
+
+    /** The text of a key file. */
+    public static String keyFile(List<GroupKey> keys) {
+        return keys.stream().map(key -> key.line() + "\n").collect(Collectors.joining());
+    }
+
+    /**
+     * Finds the line in a text, also if a mail program has wrapped or quoted it.
+     *
+     * @throws IllegalArgumentException with one line that has nothing of the text
+     */
+    public static JoinLine parse(String pasted) {
+        Matcher form = FORM.matcher(pasted.replaceAll("[\\s\\h>]", ""));
+        if (!form.find() || !checksum(form.group(1)).equals(form.group(2))) {
+            throw new IllegalArgumentException((pasted.contains(PREFIX) ? "the join line is cut off or damaged" : "there is no join line")
+                    + ": copy all of the line that 'sudo peer setup' shows on a host of the group");
+        }
+        Map<String, String> values = EnvFile.of(Base64.getUrlDecoder().decode(form.group(1))).values();
+        String host = values.getOrDefault(HOST, "");
+        List<GroupKey> keys = GroupKey.parse(values.getOrDefault(KEYS, ""));
+        values.keySet().removeAll(List.of(HOST, KEYS));
+        return new JoinLine(host, keys, values);
+    }
+
+    private static String checksum(String body) {
+        CRC32 crc = new CRC32();
+        crc.update(body.getBytes(StandardCharsets.US_ASCII));
+        return HexFormat.of().toHexDigits((int) crc.getValue());
+    }
+
+    /** Without the secrets. */
+    @Override
+    public String toString() {
+        return "join line of " + host;
+    }
+}

@@ -1,0 +1,134 @@
+package sensornet.cli.setup;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Asks a question until its answer is good. */
+final class Prompter {
+    private static final int MAX_TRIES = 20;
+    private static final int MAX_INPUT = 256 * 1024;
+
+    /** Makes a value of an answer. */
+    @FunctionalInterface
+    interface Parser<T> {
+        /** @throws IllegalArgumentException with what is wrong; the question comes again */
+        T parse(String answer) throws IOException;
+    }
+
+    private final InputStream in;
+    private final PrintStream out;
+    private final boolean asks;
+
+    /** @param asks false: no question is shown, and each gets its offered answer */
+    Prompter(InputStream in, PrintStream out, boolean asks) {
+        this.in = in;
+        this.out = out;
+        this.asks = asks;
+    }
+
+    boolean asks() {
+        return asks;
+    }
+
+    void say(String line) {
+        out.println(line.replaceAll("[\\p{Cc}&&[^\n]]", "?"));
+    }
+
+    /** @param offered the answer of a bare Enter */
+    <T> T ask(String question, String offered, Parser<T> parser) throws IOException {
+        if (!asks) {
+            return parser.parse(offered);
+        }
+        for (int i = 0; i < MAX_TRIES; i++) {
+            out.print(question + (offered.isEmpty() ? "" : " [" + offered + "]") + ": ");
+            out.flush();
+            String answer = line().orElseThrow(() -> new EOFException("the input ended before the last answer: run setup in a"
+                    + " terminal, or give --yes and options")).strip();
+            try {
+                if (answer.chars().anyMatch(c -> Character.isISOControl(c) || c == '\ufffd')) {
+                    throw new IllegalArgumentException("that holds an arrow key or a damaged letter: type it again");
+                }
+                return parser.parse(answer.isEmpty() ? offered : answer);
+            } catch (IllegalArgumentException e) {
+                say("  " + e.getMessage());
+            }
+        }
+        throw new IOException("no usable answer in " + MAX_TRIES + " tries: see peer setup --help");
+    }
+
+    boolean agrees(String question, boolean offered) throws IOException {
+        return ask(question + " (yes/no)", offered ? "yes" : "no", answer -> switch (answer.toLowerCase(Locale.ROOT)) {
+            case "y", "yes" -> true;
+            case "n", "no" -> false;
+            default -> throw new IllegalArgumentException("type yes or no");
+        });
+    }
+
+    /** Shows choices with the numbers that {@link #pick} reads. */
+    <T> void list(String heading, List<T> choices, Function<T, String> label) {
+        if (asks) {
+            say("\n" + heading);
+            for (int i = 0; i < choices.size(); i++) {
+                say(String.format(Locale.ROOT, "%3d  %s", i + 1, label.apply(choices.get(i))));
+            }
+        }
+    }
+
+    static <T> T pick(String number, List<T> choices) {
+        int n = number.matches("\\d{1,6}") ? Integer.parseInt(number) : 0;
+        if (n < 1 || n > choices.size()) {
+            throw new IllegalArgumentException(choices.isEmpty() ? "the list is empty" : "type a number from 1 to " + choices.size());
+        }
+        return choices.get(n - 1);
+    }
+
+    /** Of numbers with commas or blanks between them; none of an empty answer. */
+    static <T> List<T> pickAll(String numbers, List<T> choices) {
+        return Arrays.stream(numbers.split("[,\\s]+")).filter(n -> !n.isEmpty()).map(n -> pick(n, choices)).distinct().toList();
+    }
+
+    /** Without questions, the input may be all that the first host has printed. A wrapped line comes as several. */
+    JoinLine joinLine() throws IOException {
+        StringBuilder pasted = new StringBuilder();
+        if (asks) {
+            return ask("Paste the join line of the first host", "", answer -> JoinLine.parse(collect(pasted, answer)));
+        }
+        int read = 0;
+        for (Optional<String> line = line(); line.isPresent() && read < MAX_INPUT; line = line()) {
+            read += line.get().length() + 1;
+            if ((!pasted.isEmpty() || line.get().contains(JoinLine.PREFIX)) && !line.get().isBlank()
+                    && collect(pasted, line.get()).matches("(?s).*\\.\\p{XDigit}{8}.*")) {
+                break;
+            }
+        }
+        return JoinLine.parse(pasted.toString());
+    }
+
+    private static String collect(StringBuilder pasted, String line) {
+        if (line.contains(JoinLine.PREFIX)) {
+            pasted.setLength(0);
+        }
+        return pasted.append(line).toString();
+    }
+
+    private Optional<String> line() throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        int next = in.read();
+        for (; next >= 0 && next != '\n'; next = in.read()) {
+            if (line.size() == MAX_INPUT) {
+                throw new IOException("a line of the input is longer than " + MAX_INPUT / 1024 + " KiB: paste only what is asked for");
+            }
+            line.write(next);
+        }
+        return next < 0 && line.size() == 0 ? Optional.empty() : Optional.of(line.toString(StandardCharsets.UTF_8));
+    }
+}

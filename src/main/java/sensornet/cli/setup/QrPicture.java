@@ -1,0 +1,40 @@
+package sensornet.cli.setup;
+
+import io.nayuki.qrcodegen.QrCode;
+import java.io.PrintStream;
+import sensornet.base.Internal;
+import sensornet.base.host.Terminal;
+
+/** A QR code in a terminal. */
+@Internal
+public final class QrPicture {
+    /** The standard asks for four light modules around the code. */
+    private static final int BORDER = 4;
+    private static final String BLOCKS = "█▄▀ ";
+    /** White on black whatever the terminal's own colours: the blocks are the light modules. */
+    private static final String COLOURS = "\u001b[97;40m";
+    private static final String RESET = "\u001b[0m";
+
+    private QrPicture() {
+    }
+
+    /** Two modules in each character, which makes them square. */
+    public static void print(String link, PrintStream out) {
+        if (!Terminal.charset().newEncoder().canEncode(BLOCKS)) {
+            out.println("This terminal cannot show a QR code in " + Terminal.charset() + ": switch it to UTF-8 (on Windows: chcp 65001).");
+            return;
+        }
+        boolean coloured = Terminal.takesEscapes();
+        QrCode code = QrCode.encodeText(link, QrCode.Ecc.LOW);
+        StringBuilder text = new StringBuilder();
+        for (int y = -BORDER; y < code.size + BORDER; y += 2) {
+            text.append(coloured ? COLOURS : "");
+            for (int x = -BORDER; x < code.size + BORDER; x++) {
+                text.append(BLOCKS.charAt((code.getModule(x, y) ? 1 : 0) + (code.getModule(x, y + 1) ? 2 : 0)));
+            }
+            text.append(coloured ? RESET : "").append('\n');
+        }
+        out.writeBytes(text.toString().getBytes(Terminal.charset()));
+        out.flush();
+    }
+}

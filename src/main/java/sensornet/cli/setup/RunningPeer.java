@@ -1,0 +1,37 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import sensornet.client.ChangeAccess;
+import sensornet.client.HttpText;
+import sensornet.client.PeerClient;
+import sensornet.store.DataDirectory;
+import sensornet.tls.Tls;
+
+/** How setup and doctor reach the peer of this host. */
+final class RunningPeer {
+    static final int ASK_MS = 30_000;
+
+    private RunningPeer() {
+    }
+
+    /**
+     * The peer that uses that directory. No broadcast is needed, which a firewall might drop.
+     *
+     * @param keystore null unless the group uses keystores
+     */
+    static Optional<PeerClient> in(Path directory, Tls keystore) throws IOException {
+        try {
+            ChangeAccess access = ChangeAccess.read(directory);
+            return !DataDirectory.isInUse(directory) ? Optional.empty()
+                    : Optional.of(new PeerClient(new HttpText(keystore).withToken(access.page(), access.token()), access.page(), ASK_MS));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (AccessDeniedException e) {
+            throw ConfigFiles.failure("read", directory, e);
+        }
+    }
+}

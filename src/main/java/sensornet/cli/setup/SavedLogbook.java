@@ -1,0 +1,117 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.alarm.Rule;
+import sensornet.alarm.RuleException;
+import sensornet.alarm.RuleParser;
+import sensornet.catalog.Catalog;
+import sensornet.catalog.Hiding;
+import sensornet.imports.send.ImportSpan;
+import sensornet.internal.choice.ProbeClaim;
+import sensornet.internal.choice.ProbeIds;
+import sensornet.internal.message.ServiceAnswer;
+import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookEvent;
+import sensornet.store.logbook.LogbookScan;
+
+/** What the group has decided, as a data directory has it, so that setup needs no peer. A new card has nothing. */
+final class SavedLogbook {
+    private static final String NAME = "name";
+    private static final String RULE = "rule";
+    private static final String DARK = "notify.dark";
+    private static final String HIDE = "hide";
+    private static final String IMPORT = "import";
+    private static final String CHANNELS = "channels";
+    /** The place of the target in the words of a channel. */
+    private static final int TARGET_WORD = 6;
+    private static final Set<String> KINDS = Set.of(NAME, RULE, DARK, HIDE, IMPORT, CHANNELS, ProbeClaim.KIND);
+
+    private final Map<String, LogbookEvent> newest = new TreeMap<>();
+    private final Set<String> targets = new HashSet<>();
+
+    SavedLogbook(Path directory) {
+        try {
+            LogbookScan.of(directory, event -> {
+                if (KINDS.contains(event.kind()) && event.action() != Edit.Action.LOG) {
+                    newest.merge(event.kind() + " " + event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
+                }
+                if (event.kind().equals(CHANNELS)) { // also the older ones
+                    event.fields().values().stream().flatMap(text -> Stream.of(text.split(" ")).skip(TARGET_WORD).limit(1))
+                            .forEach(target -> targets.add(event.key() + " " + target));
+                }
+                return true;
+            });
+        } catch (IOException e) {
+            // As with a new card. The peer will say what is wrong with the file.
+        }
+    }
+
+    private List<LogbookEvent> all(String kind) {
+        return newest.values().stream().filter(event -> event.kind().equals(kind) && event.action() == Edit.Action.PUT).toList();
+    }
+
+    ProbeIds probes() {
+        return new ProbeIds(all(ProbeClaim.KIND));
+    }
+
+    Catalog names() {
+        return new Catalog(all(NAME).stream().filter(event -> !event.field(NAME).isEmpty())
+                .collect(Collectors.toMap(LogbookEvent::key, event -> event.field(NAME))),
+                all(HIDE).stream().map(event -> Hiding.of(event.key(), false)).toList(), List.of());
+    }
+
+    List<Rule> rules() {
+        List<Rule> rules = new ArrayList<>();
+        for (LogbookEvent event : all(RULE)) {
+            try {
+                rules.add(RuleParser.parse(event.key()));
+            } catch (RuleException e) {
+                // A later release wrote it, and this host does not judge by it either.
+            }
+        }
+        return rules;
+    }
+
+    /** Whether a rule selects that id, also by a name that its sensor had when the rule was added. */
+    boolean isWatched(String id) {
+        Catalog names = names();
+        List<String> ids = names.ids(id);
+        return all(RULE).stream().anyMatch(event -> ids.contains(event.field("bearer")))
+                || rules().stream().filter(rule -> !rule.isAboutHosts()).map(Rule::subject)
+                        .filter(subject -> !subject.isPattern() || !names.isHidden(id))
+                        .anyMatch(subject -> subject.matches(names.name(id)) || ids.stream().anyMatch(subject::matches));
+    }
+
+    /** Whether an import has brought readings from before that time. */
+    boolean hasImportBefore(long time) {
+        return all(IMPORT).stream().flatMap(event -> Stream.of(event.field("spans").split(" ")))
+                .flatMap(text -> ImportSpan.parse(text).stream()).anyMatch(span -> span.from() < time);
+    }
+
+    /** Those that had channels when they last ran. */
+    List<String> hosts() {
+        return all(CHANNELS).stream().map(LogbookEvent::key).toList();
+    }
+
+    /** Whether that host is known with its channels, and has never run with one to that target. */
+    boolean hasNeverHad(String host, String target) {
+        return hosts().contains(host) && !targets.contains(host + " " + target);
+    }
+
+    /** The messages of {@code dark=} that wait on the server of that channel. */
+    List<ServiceAnswer.Scheduled> scheduledOn(String target) {
+        return all(DARK).stream().filter(event -> event.key().startsWith(target + " ") && event.field("due").matches("\\d{1,18}")
+                && event.field("id").matches("[a-z0-9-]{1,64}"))
+                .map(event -> new ServiceAnswer.Scheduled(event.field("id"), Long.parseLong(event.field("due")), 0)).toList();
+    }
+}

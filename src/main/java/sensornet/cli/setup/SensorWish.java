@@ -1,0 +1,89 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import sensornet.alarm.Condition;
+import sensornet.alarm.Rule;
+import sensornet.alarm.RuleException;
+import sensornet.alarm.RuleParser;
+import sensornet.alarm.Selector;
+import sensornet.catalog.Catalog;
+import sensornet.catalog.CatalogDesk;
+
+/**
+ * What the owner wants for one sensor.
+ *
+ * @param name empty: it stays
+ * @param rule empty: its rules stay
+ * @param isChecked whether the limits were held against a value of the sensor
+ * @param replaces whether the owner has said that it takes the place of the sensor with that name
+ */
+record SensorWish(String id, String name, String rule, boolean isChecked, boolean replaces) {
+    /** An open door or a defrost cycle is shorter. */
+    private static final String USUAL_DELAY = "20m";
+
+    /**
+     * @param taken names of other sensors: two ids with one name would become one sensor
+     * @param celsius its present temperature, or null
+     */
+    static SensorWish ask(Prompter prompter, String id, String label, Collection<String> taken, Number celsius) throws IOException {
+        prompter.say("\nSensor " + id + ": " + label);
+        String name = prompter.ask("Its name, such as Freezer 1 (Enter to skip)", "", answer -> {
+            if (taken.contains(answer) && !answer.isEmpty()) {
+                throw new IllegalArgumentException("another sensor is called so: choose another name");
+            }
+            if (!answer.isEmpty()) {
+                new CatalogDesk(Catalog.EMPTY, Set.of(id)).name(id, answer); // refuses what the peer would refuse
+            }
+            return answer;
+        });
+        return new SensorWish(id, name, askRule(prompter, id), false, false).checked(prompter, celsius);
+    }
+
+    /** Asks again while the limits can hardly ring, as when the minus of a freezer is missing. */
+    SensorWish checked(Prompter prompter, Number celsius) throws IOException {
+        if (isChecked || celsius == null) {
+            return this;
+        }
+        String text = rule;
+        while (!text.isEmpty() && canHardlyRing(parse(text), celsius.doubleValue())
+                && !prompter.agrees("'" + text + "' can hardly ring, since the sensor is at " + celsius + " °C. Keep it?", false)) {
+            text = askRule(prompter, id);
+        }
+        return new SensorWish(id, name, text, true, replaces);
+    }
+
+    private static boolean canHardlyRing(Rule rule, double celsius) {
+        return rule.quantity().equals(Rule.TEMPERATURE) && rule.condition() instanceof Condition.Limits limits
+                && limits.canHardlyRing(celsius);
+    }
+
+    private static String askRule(Prompter prompter, String id) throws IOException {
+        String limits = prompter.ask("Alarm when it is, such as 'above -15', 'outside 2..8' or 'above 46F' (Enter to skip)", "",
+                answer -> answer.isEmpty() ? "" : parse(new Selector(id) + " " + answer.replaceAll("^'|'$", "")).text());
+        return limits.isEmpty() || limits.contains(" for ") ? limits
+                : prompter.ask("For how long, before it rings", USUAL_DELAY, answer -> parse(limits + " for " + answer).text());
+    }
+
+    private static Rule parse(String text) {
+        try {
+            return RuleParser.parse(text);
+        } catch (RuleException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** The same for a probe that has turned out to have another id. */
+    SensorWish forId(String other) {
+        return new SensorWish(other, name, rule.isEmpty() ? "" : new Selector(other) + rule.substring(rule.indexOf(' ')), isChecked,
+                replaces);
+    }
+
+    /** The arguments of {@code peer} that carry it out. */
+    List<List<String>> commands() {
+        return Stream.of(List.of("name", id, name), List.of("alarm", "add", rule)).filter(words -> !words.contains("")).toList();
+    }
+}

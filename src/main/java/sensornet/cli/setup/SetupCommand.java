@@ -1,0 +1,194 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.base.Internal;
+import sensornet.cli.Opt;
+import sensornet.cli.PathText;
+import sensornet.cli.PeerDirectories;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.net.Interfaces;
+import sensornet.tls.GroupKey;
+
+/** {@code setup}: asks first, then writes the files, and only then starts the peer. So Ctrl-C at a question leaves the old files. */
+@Internal
+public final class SetupCommand implements Subcommand {
+    /** The service has another working directory. */
+    private static final Set<Opt> PATHS = EnumSet.of(Opt.ARCHIVE, Opt.DATA_DIR, Opt.LOG_DIR, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE,
+            Opt.HTTP_TOKEN_FILE);
+
+    private final InputStream in;
+    private final Path sysfs;
+    private final SetupStart.OtherCommands commands;
+
+    public SetupCommand(InputStream in, Path sysfs, SetupStart.OtherCommands commands) {
+        this.in = in;
+        this.sysfs = sysfs;
+        this.commands = commands;
+    }
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("setup");
+        spec.addOption(OptionSpec.builder("--join").description("Join a group: reads the line that setup has printed on one of its hosts"
+                + " from standard input.").build());
+        spec.addOption(OptionSpec.builder("--yes").description("Ask nothing. Takes the likeliest interface and sensors unless options"
+                + " name them, and no channel but those of --notify or the join line.").build());
+        spec.addOption(OptionSpec.builder("--force").description("Agree to a change that deletes readings or leaves something"
+                + " unwatched. --yes alone does not.").build());
+        spec.addOption(OptionSpec.builder("--no-start").description("Write the files, and start nothing.").build());
+        spec.addOption(OptionSpec.builder("--print-config").description("Show the options of this host's service, and which sensor is"
+                + " on which host and probe. Changes nothing.").build());
+        HostOptions.addTo(spec);
+        spec.usageMessage().header("Sets this host up: sensors, limits, key, service and phone.", "",
+                "  java -jar peer.jar setup", "      on the first host (with the package: sudo peer setup); later, to change one thing",
+                "  java -jar peer.jar setup --join", "      on each further host", "")
+                .footer("", "It also takes every option of a peer, and writes it to peer.env. --sensor, --sensor-option, --notify and",
+                        "--seed add to those in the file, or replace the one with the same id or name.");
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        Path directory = HostOptions.directory(line);
+        if (line.hasMatchedOption("--print-config")) {
+            out.print(HostOverview.of(new HostOptions(directory)));
+            return OK;
+        }
+        ConfigFiles.checkWritable(directory);
+        HostOptions before = new HostOptions(directory);
+        HostOptions options = new HostOptions(directory);
+        Prompter prompter = new Prompter(in, out, !line.hasMatchedOption("--yes"));
+        SetupQuestions questions = new SetupQuestions(options, prompter, sysfs);
+        boolean joins = line.hasMatchedOption("--join");
+        boolean rings;
+        try {
+            rings = ask(line, joins ? prompter.joinLine() : null, options, prompter, questions);
+            options.tokens().guardListeners();
+            options.check();
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
+        }
+        confirm(SetupLosses.of(before, options, questions.replaced(), joins), prompter, line.hasMatchedOption("--force"));
+        Set<Path> written = options.save();
+        prompter.say(written.isEmpty() ? "\nThe files stay as they are."
+                : "\nWrote " + written.stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
+        warn(options, prompter);
+        SetupStart start = new SetupStart(options, prompter, commands, out, err);
+        boolean runs = !line.hasMatchedOption("--no-start") && start.start(before, !written.isEmpty(), questions.answers(), joins);
+        try {
+            start.unschedule(before);
+            List<String> rung = rings ? options.all(Opt.NOTIFY) : joins ? List.of() : start.newToGroup(before);
+            if (!runs) {
+                start.explain(questions.answers(), rung, joins);
+            } else if (!start.finish(questions.answers(), joins, rings, rung)) {
+                throw new IOException("the peer runs, but a step above has failed: see sudo peer doctor");
+            }
+            return OK;
+        } finally {
+            new SetupGroup(options, prompter).showJoinLine();
+        }
+    }
+
+    /**
+     * Returns whether a phone is to be shown the way.
+     *
+     * @param pasted null unless it joins
+     */
+    private boolean ask(ParseResult line, JoinLine pasted, HostOptions options, Prompter prompter, SetupQuestions questions)
+            throws UsageException, IOException {
+        boolean isEdited = options.has(Opt.BIND) || options.has(Opt.SENSOR);
+        boolean hasRecorded = isEdited && PeerDirectories.isOfPeer(options.peerDir());
+        boolean isFirst = !hasRecorded && !(isEdited && Files.exists(options.keyFile()));
+        boolean joins = pasted != null;
+        SetupGroup group = new SetupGroup(options, prompter);
+        if (joins) {
+            group.join(pasted);
+        }
+        if (hasRecorded && !HostOptions.given(line, Opt.PEER_ID).stream().allMatch(options.peerId()::equals)) {
+            options.removeSensors(List.of()); // writes their ids out, so that they keep their names and rules
+        }
+        boolean hasOptions = takeOptions(line, options);
+        group.keepOrFound(hasRecorded);
+        options.tokens().guardListeners();
+        if (!isFirst) {
+            options.check();
+            return !joins && !hasOptions && questions.changeOneThing();
+        }
+        if (!options.has(Opt.PEER_ID)) {
+            questions.hostName(joins ? pasted.host() : "");
+        }
+        if (options.has(Opt.SENSOR) || !options.has(Opt.SENSOR_OPTION)) {
+            options.check(); // or every later answer would be refused for a fault that is not its own
+        }
+        questions.firstTime(joins);
+        if (!options.dataDir().isAbsolute() && !options.path().startsWith(SystemService.CONFIG)) {
+            // Or a later run in another directory would see no record to warn about, and a peer would begin a new one.
+            options.set(Opt.DATA_DIR, options.dataDir().toAbsolutePath().toString());
+        }
+        options.set(Opt.KEEP_DATA, options.get(Opt.KEEP_DATA, "true"));
+        if (!Interfaces.isThisMachineOnly(options.get(Opt.BIND, ""))) { // a bookmark and a firewall need fixed ports
+            options.set(Opt.PORT, options.get(Opt.PORT, "4711"));
+            options.set(Opt.HTTP_PORT, options.get(Opt.HTTP_PORT, "8080"));
+            options.set(Opt.MDNS, options.get(Opt.MDNS, "true"));
+        }
+        return true;
+    }
+
+    /** Returns whether there were any. */
+    private boolean takeOptions(ParseResult line, HostOptions options) throws UsageException, IOException {
+        List<Opt> given = Arrays.stream(Opt.values()).filter(opt -> line.hasMatchedOption(opt.flag)).toList();
+        for (Opt opt : given) {
+            List<String> values = HostOptions.given(line, opt);
+            String last = values.get(values.size() - 1);
+            PathText.checkLetters(opt.flag, String.join(" ", values));
+            if (opt == Opt.SENSOR_OPTION) {
+                options.add(opt, options.tokens().placed(values));
+            } else if (opt.isRepeatable()) {
+                options.add(opt, opt == Opt.NOTIFY ? values.stream().map(SetupQuestions::loud).toList() : values);
+            } else if (opt == Opt.PEER_ID) {
+                options.rename(last);
+            } else if (opt == Opt.KEY_FILE) {
+                options.useKeys(GroupKey.read(PathText.of(opt.flag + " " + last, last))); // a copy that the service can read
+            } else if (PATHS.contains(opt) && !last.isBlank()) {
+                options.set(opt, PathText.of(opt.flag + " " + last, last).toAbsolutePath().toString());
+            } else {
+                options.set(opt, opt == Opt.BIND ? Hardware.checkInterface(last, sysfs) : last);
+            }
+        }
+        options.findId();
+        return !given.isEmpty();
+    }
+
+    private static void confirm(List<String> losses, Prompter prompter, boolean isForced) throws UsageException, IOException {
+        losses.forEach(loss -> prompter.say("Warning: " + loss));
+        if (!losses.isEmpty() && !isForced && !prompter.agrees("Make this change all the same?", false)) {
+            throw new UsageException("nothing is changed" + (prompter.asks() ? "" : ", since --yes does not agree to this: "
+                    + losses.get(0) + " If that is meant, add --force"));
+        }
+    }
+
+    private static void warn(HostOptions options, Prompter prompter) throws IOException {
+        Stream.concat(options.slips().stream(), options.check().warnings().stream())
+                .forEach(line -> prompter.say("Warning: " + line));
+        options.tokens().unwritten().keySet()
+                .forEach(file -> prompter.say("Devices must send the token in " + file + ": see devices.md."));
+        if (!options.has(Opt.NOTIFY)) {
+            prompter.say("This host has no channel, so it tells nobody of an alarm. To use the public server ntfy.sh:"
+                    + "\n  sudo peer setup --notify 'ntfy://" + SetupQuestions.newTopic() + "?reply=yes&dark=45m'");
+        }
+    }
+}

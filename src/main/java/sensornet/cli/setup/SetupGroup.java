@@ -1,0 +1,161 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.cli.Opt;
+import sensornet.cli.RawOptions;
+import sensornet.tls.GroupKey;
+
+/** Which group a host belongs to: the one that it has, a new one, or that of a join line. */
+final class SetupGroup {
+    /** Besides the channels: what has to be, or should be, the same on all hosts. */
+    private static final List<Opt> SHARED = List.of(Opt.GROUP, Opt.BROADCAST_PORT, Opt.HEARTBEAT_INTERVAL, Opt.HEARTBEAT_TIMEOUT,
+            Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR, Opt.ELECTION_TIMEOUT, Opt.PING, Opt.PING_INTERVAL, Opt.FSYNC, Opt.MDNS, Opt.HTTP_PORT);
+    /** The handshake compares these, so a host must also take over that one is not set. */
+    static final List<Opt> BINDING = SHARED.subList(0, SHARED.indexOf(Opt.KEEP_FOR) + 1);
+    /** Without them a further host may reach no channel. */
+    private static final List<String> PROXY = List.of("https_proxy", "http_proxy", "no_proxy");
+    /** By these fingerprints a host tells a new key of its own group from the key of another. */
+    private static final String FORMER_KEYS = "FORMER_KEYS";
+    /** People type these on a phone, so none looks like another. */
+    private static final String LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final HostOptions options;
+    private final Prompter prompter;
+
+    SetupGroup(HostOptions options, Prompter prompter) {
+        this.options = options;
+        this.prompter = prompter;
+    }
+
+    static String randomWord(int length) {
+        return RANDOM.ints(length, 0, LETTERS.length()).mapToObj(i -> LETTERS.substring(i, i + 1)).collect(Collectors.joining());
+    }
+
+    /**
+     * Makes a key and a name, unless that would cut the host off from a group that it has.
+     *
+     * @param hasRecorded whether the host has run with these options
+     */
+    void keepOrFound(boolean hasRecorded) throws IOException {
+        if (options.has(Opt.TLS_KEYSTORE) || hasRecorded && !options.has(Opt.KEY_FILE)) {
+            return;
+        }
+        if (!Files.exists(options.keyFile()) && Files.exists(options.defaultKeyFile())) {
+            options.set(Opt.KEY_FILE, options.defaultKeyFile().toString());
+        }
+        List<GroupKey> keys = options.keys();
+        if (keys.isEmpty() && hasRecorded) {
+            throw new IOException(options.keyFile() + " is missing, and a new key would cut this host off from its group: use --join, or"
+                    + " on the only host 'peer key --output " + options.keyFile() + "'");
+        }
+        if (keys.isEmpty() && !options.has(Opt.GROUP)) {
+            options.set(Opt.GROUP, "sensors-" + randomWord(4)); // the lab next door must not answer for the same name
+        }
+        options.useKeys(keys.isEmpty() ? List.of(GroupKey.random()) : keys);
+    }
+
+    void join(JoinLine line) throws IOException {
+        if (options.has(Opt.TLS_KEYSTORE)) {
+            throw new IllegalArgumentException("this host uses a keystore, and that group a key: remove PEER_TLS_* from " + options.path());
+        }
+        List<String> own = options.keys().stream().map(GroupKey::fingerprint).toList();
+        boolean isRenewed = values(line, Opt.GROUP).equals(options.all(Opt.GROUP))
+                && Stream.of(line.options().getOrDefault(FORMER_KEYS, "").split(",")).anyMatch(own::contains);
+        if (!own.isEmpty() && !isRenewed && line.keys().stream().noneMatch(key -> own.contains(key.fingerprint()))
+                && !prompter.agrees("This host has the key of another group. Leave that group, and bring its record along?", false)) {
+            throw new IllegalArgumentException(options.keyFile() + " is the key of another group, and stays: to leave that group, run"
+                    + " setup --join without --yes, and agree");
+        }
+        options.useKeys(line.keys());
+        for (Opt opt : SHARED) {
+            if (BINDING.contains(opt) || line.options().containsKey(opt.variable())) {
+                options.set(opt, values(line, opt));
+            }
+        }
+        takeProxy(line);
+        List<String> channels = urls(values(line, Opt.NOTIFY));
+        options.add(Opt.NOTIFY, channels);
+        options.add(Opt.SEED, values(line, Opt.SEED));
+        List<String> kept = new ArrayList<>(options.all(Opt.NOTIFY));
+        SavedLogbook logbook = new SavedLogbook(options.peerDir());
+        for (String url : urls(kept)) {
+            // What the other host has had was removed there on purpose. After a new key, any old channel may be that of somebody who left.
+            boolean isOwn = !isRenewed
+                    && HostChannels.destinations(url).stream().map(HostChannels::target)
+                            .allMatch(target -> logbook.hasNeverHad(line.host(), target));
+            if (!channels.contains(url) && !prompter.agrees(line.host() + " does not have " + Opt.NOTIFY.show(url) + ". Keep it?", isOwn)) {
+                kept.remove(url);
+                prompter.say(Opt.NOTIFY.show(url) + " is removed, as on " + line.host() + ".");
+            }
+        }
+        options.set(Opt.NOTIFY, kept);
+    }
+
+    /** A host in another network may need a proxy of its own. */
+    private void takeProxy(JoinLine line) throws IOException {
+        Map<String, String> own = proxy(options.variables());
+        Map<String, String> theirs = proxy(line.options());
+        if (theirs.isEmpty() || theirs.equals(own)) {
+            return;
+        }
+        if (!own.isEmpty() && prompter.agrees(line.host() + " has other proxy settings. Keep those of this host?", true)) {
+            prompter.say("This host keeps its own proxy settings, which differ from those of " + line.host() + ".");
+        } else {
+            PROXY.forEach(name -> options.setVariable(name, theirs.getOrDefault(name, "")));
+            PROXY.forEach(name -> options.setVariable(name.toUpperCase(Locale.ROOT), ""));
+        }
+    }
+
+    /** As the peer reads them: small letters win over capitals. */
+    private static Map<String, String> proxy(Map<String, String> variables) {
+        Map<String, String> proxy = new HashMap<>();
+        PROXY.forEach(name -> proxy.put(name, variables.getOrDefault(name, variables.getOrDefault(name.toUpperCase(Locale.ROOT), ""))));
+        proxy.values().removeIf(String::isEmpty);
+        return proxy;
+    }
+
+    private static List<String> values(JoinLine line, Opt opt) {
+        return RawOptions.ofVariable(opt, line.options().getOrDefault(opt.variable(), ""));
+    }
+
+    /** A command belongs to its host, and pasting a line must never run one. */
+    private static List<String> urls(List<String> channels) {
+        return channels.stream().filter(channel -> !channel.matches("(?is)([^=:/]*=)?run:.*")).toList();
+    }
+
+    /** The fingerprints of the keys that setup has put aside. */
+    private List<String> formerKeys() throws IOException {
+        String prefix = options.keyFile().getFileName() + ".";
+        try (Stream<Path> files = Files.list(options.keyFile().toAbsolutePath().resolveSibling(""))) {
+            return files.map(each -> String.valueOf(each.getFileName())).filter(name -> name.startsWith(prefix))
+                    .map(name -> name.substring(prefix.length())).filter(end -> end.matches("\\w{8}")).sorted().toList();
+        }
+    }
+
+    void showJoinLine() throws IOException {
+        if (!options.has(Opt.KEY_FILE)) {
+            prompter.say("\nThis group has no key, so there is no line for further hosts: see security.md.");
+            return;
+        }
+        Map<String, String> shared = new HashMap<>();
+        SHARED.stream().filter(options::has).forEach(opt -> shared.put(opt.variable(), options.get(opt, "")));
+        shared.putAll(proxy(options.variables()));
+        shared.put(FORMER_KEYS, String.join(",", formerKeys()));
+        shared.put(Opt.SEED.variable(), String.join(",", options.all(Opt.SEED)));
+        shared.put(Opt.NOTIFY.variable(), urls(options.all(Opt.NOTIFY)).stream().map(url -> url + "\n").collect(Collectors.joining()));
+        prompter.say("\nOn each other host, run 'sudo peer setup --join' and paste this line; again after a change of channels or key."
+                + "\nKeep it secret: it holds the key and the channels' passwords.\n");
+        prompter.say(new JoinLine(options.peerId(), options.keys(), shared).text());
+    }
+}

@@ -1,0 +1,225 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sensornet.PeerConfig;
+import sensornet.alarm.Rule;
+import sensornet.base.text.DurationText;
+import sensornet.cli.Opt;
+import sensornet.cli.PeerDirectories;
+import sensornet.client.PeerClient;
+import sensornet.csvfile.CsvBlocks;
+import sensornet.csvfile.CsvName;
+import sensornet.net.Interfaces;
+import sensornet.notify.delivery.ChannelSpec;
+import sensornet.sensor.SensorSpec;
+import sensornet.store.DataDirectory;
+import sensornet.tls.GroupKey;
+
+/** What new options would delete or leave unwatched. It compares the results, so options, the menu and a join line are judged alike. */
+final class SetupLosses {
+    /** Counting a record of years would take minutes on a small host. */
+    private static final long MOST_COUNTED = 1_000_000;
+    /** With fewer values than this, a freezer can thaw between two of them. */
+    private static final Duration RARE = Duration.ofHours(1);
+
+    private final HostOptions before;
+    private final HostOptions after;
+    private final PeerConfig next;
+    private final SavedLogbook logbook;
+    private final KnownProbes probes;
+    private final List<String> others;
+    private final List<String> losses = new ArrayList<>();
+
+    private SetupLosses(HostOptions before, HostOptions after) throws IOException {
+        this.before = before;
+        this.after = after;
+        next = after.check();
+        logbook = new SavedLogbook(before.peerDir());
+        probes = KnownProbes.in(before.peerDir());
+        others = otherHosts();
+    }
+
+    /**
+     * One sentence for each; on a host without a record, only for what would cost the record to come.
+     *
+     * @param replaced the ids of sensors that get a successor
+     * @param joins whether the options of the group come from a join line
+     */
+    static List<String> of(HostOptions before, HostOptions after, Collection<String> replaced, boolean joins) throws IOException {
+        SetupLosses found = new SetupLosses(before, after);
+        if (!PeerDirectories.isOfPeer(before.peerDir()) && !PeerDirectories.isOfPeer(after.peerDir())) {
+            if (!joins) { // otherwise the group has decided
+                found.expiry();
+            }
+            return found.losses;
+        }
+        found.expiry();
+        found.record();
+        found.sensors(replaced);
+        found.channels();
+        if (!joins) {
+            found.group();
+        }
+        return found.losses;
+    }
+
+    /** Those that record with this one now. In doubt there are none, and this host has the only record. */
+    private List<String> otherHosts() {
+        try {
+            Optional<PeerClient> peer = RunningPeer.in(before.peerDir(), next.isNamedByCertificate() ? next.tls() : null);
+            return peer.isEmpty() ? List.of()
+                    : peer.get().status().view().ids().stream().filter(id -> !id.equals(before.peerId())).toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    private boolean changes(Opt opt) {
+        String byDefault = String.valueOf(opt.byDefault);
+        return !before.get(opt, byDefault).equals(after.get(opt, byDefault));
+    }
+
+    private void expiry() throws IOException {
+        if (next.keepFor() == null || !changes(Opt.KEEP_FOR)) {
+            return;
+        }
+        Instant limit = Instant.now().minus(next.keepFor());
+        Path record = PeerDirectories.isOfPeer(after.peerDir()) ? after.peerDir() : before.peerDir();
+        long rows = PeerDirectories.isOfPeer(record) ? rowsBefore(limit.toEpochMilli(), record) : 0;
+        boolean isShort = next.keepFor().toDays() == 0;
+        if (rows > 0 || isShort) {
+            losses.add("--keep-for " + after.get(Opt.KEEP_FOR, "") + " means " + DurationText.words(next.keepFor().toMillis())
+                    + (isShort ? " (a year is 365d)" : "") + ". It deletes all older readings for good"
+                    + (rows == 0 ? "" : ", beginning with " + (rows >= MOST_COUNTED ? "at least " : "") + rows + " from before "
+                    + limit.truncatedTo(ChronoUnit.SECONDS))
+                    + (next.archive() == null ? "." : ". Only the archive keeps them."));
+        } else if (logbook.hasImportBefore(limit.toEpochMilli())) { // those stand after young rows, and were not counted
+            losses.add("With --keep-for " + after.get(Opt.KEEP_FOR, "") + ", the imported readings from before "
+                    + limit.truncatedTo(ChronoUnit.SECONDS) + " expire too.");
+        }
+    }
+
+    /** Readings expire from the head of a file, so it is read up to the first block without an old one. */
+    private static long rowsBefore(long limit, Path peerDir) throws IOException {
+        LongSummaryStatistics old = new LongSummaryStatistics();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(peerDir, "*" + CsvName.SUFFIX)) {
+            for (Path file : files) {
+                try (CsvBlocks blocks = new CsvBlocks(file, row -> row.time() >= limit)) {
+                    long counted = -1;
+                    for (long at = blocks.headerLength; counted < old.getCount() && old.getCount() < MOST_COUNTED; at += blocks.length) {
+                        counted = old.getCount();
+                        blocks.read(at, blocks.buf.length);
+                        blocks.forEach(row -> old.accept(row.time()));
+                    }
+                }
+            }
+        }
+        return old.getCount();
+    }
+
+    private void record() {
+        Path old = before.peerDir().toAbsolutePath().normalize();
+        if (PeerDirectories.isOfPeer(old) && !old.equals(after.peerDir().toAbsolutePath().normalize()) && others.isEmpty()) {
+            losses.add("The record and all rules and names stay behind in " + old + ", and no other host is there to hand them over."
+                    + (PeerDirectories.isOfPeer(after.peerDir()) ? " This host goes on with what is in " + after.peerDir() + "."
+                    : " To keep them, stop the peer and copy that directory to " + after.peerDir() + " first."));
+        }
+        if (others.contains(after.peerId())) {
+            losses.add("Another host is called " + after.peerId() + ", and the group takes only one of that name.");
+        }
+        if (changes(Opt.KEEP_DATA) && !next.keepData()) {
+            losses.add("Without --keep-data, a peer does not go on with its record and its rules.");
+        }
+        if (changes(Opt.QUORUM) && next.quorum() > others.size() + 1) {
+            losses.add("With --quorum " + next.quorum() + ", nothing is recorded or watched until so many hosts run.");
+        }
+    }
+
+    private void sensors(Collection<String> replaced) {
+        List<SensorSpec> known;
+        try {
+            known = before.sensors();
+        } catch (IllegalArgumentException e) {
+            return; // no peer has run with these, and this run mends them
+        }
+        List<SensorSpec> kept = after.sensors();
+        for (SensorSpec old : known) {
+            if (!mayBeWatched(old) || old.source().equals("none") || replaced.contains(old.id())) {
+                continue;
+            }
+            String name = logbook.names().name(old.id());
+            List<String> ids = logbook.names().ids(old.id());
+            if (kept.stream().noneMatch(spec -> ids.contains(spec.id()) && !spec.source().equals("none")
+                    && (!spec.isMock() || old.isMock()))) {
+                losses.add(name + " (" + old.source() + ") is no longer measured. Its rules stay, and ring for its silence.");
+            } else if (changes(Opt.SENSOR_INTERVAL) && next.sensorInterval().compareTo(RARE) >= 0) {
+                losses.add(name + " is measured only every " + DurationText.words(next.sensorInterval().toMillis()) + ".");
+            }
+        }
+        after.all(Opt.SENSOR_OPTION).stream().filter(option -> option.matches("([^=]*:)?(only|drop|\\w+-range)=.*")
+                && !logbook.rules().isEmpty() && !before.all(Opt.SENSOR_OPTION).contains(option))
+                .forEach(option -> losses.add("No rule can watch what --sensor-option " + option + " leaves out."));
+    }
+
+    /** The ids of a stream are not known here, nor those of a program that has never printed its own. */
+    private boolean mayBeWatched(SensorSpec spec) {
+        boolean hasOtherIds = SetupQuestions.STREAMS.contains(spec.source())
+                || spec.source().equals("exec") && !Files.exists(before.peerDir().resolve(CsvName.of(spec.id())));
+        return hasOtherIds ? !logbook.rules().isEmpty() : probes.idsOf(spec).anyMatch(logbook::isWatched);
+    }
+
+    private void channels() {
+        if (before.has(Opt.NOTIFY) && !after.has(Opt.NOTIFY)) {
+            losses.add("This host has no channel left, so it tells nobody of an alarm.");
+            return;
+        }
+        if (tellsAtOnce(before) && !tellsAtOnce(after)) {
+            losses.add("Each channel that is left has after=, so this host tells of an alarm only late.");
+        }
+        List<String> kept = next.notifySettings().specs().stream().map(ChannelSpec::name).toList();
+        for (Rule rule : logbook.rules()) {
+            List<String> named = rule.channel() == null ? List.of() : List.of(rule.channel().split(",\\s*"));
+            if (named.stream().noneMatch(kept::contains)
+                    && named.stream().anyMatch(name -> before.all(Opt.NOTIFY).stream().anyMatch(url -> url.startsWith(name + "=")))) {
+                losses.add("The rule '" + rule.text() + "' loses its channel: afterwards change it with 'peer alarm edit'.");
+            }
+        }
+    }
+
+    private static boolean tellsAtOnce(HostOptions options) {
+        return options.all(Opt.NOTIFY).stream().flatMap(channel -> HostChannels.destinations(channel).stream())
+                .anyMatch(each -> each.spec().delayMs() == 0);
+    }
+
+    private void group() throws IOException {
+        // A stopped peer cannot say who runs, and the others may well do.
+        List<String> parted = DataDirectory.isInUse(before.peerDir()) ? others
+                : logbook.hosts().stream().filter(host -> !host.equals(before.peerId())).toList();
+        if (parted.isEmpty()) {
+            return;
+        }
+        List<String> own = before.keys().stream().map(GroupKey::fingerprint).toList();
+        boolean hasOtherKey = after.keys().stream().noneMatch(key -> own.contains(key.fingerprint())) && after.has(Opt.KEY_FILE);
+        List<String> causes = Stream.concat(SetupGroup.BINDING.stream().filter(this::changes).map(opt -> opt.flag),
+                hasOtherKey ? Stream.of("key") : Stream.empty()).toList();
+        if (!causes.isEmpty()) {
+            losses.add("With another " + String.join(" and ", causes) + ", this host and " + String.join(", ", parted)
+                    + " record apart and miss each other, until you paste the new join line there.");
+        }
+        if (changes(Opt.BIND) && Interfaces.isThisMachineOnly(next.bind())) {
+            losses.add("With --bind " + next.bind() + ", this host no longer reaches " + String.join(", ", parted) + ".");
+        }
+    }
+}

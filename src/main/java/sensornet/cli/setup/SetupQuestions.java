@@ -1,0 +1,316 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import sensornet.catalog.Catalog;
+import sensornet.cli.Opt;
+import sensornet.cli.setup.Hardware.AttachedSensor;
+import sensornet.internal.summary.SummarySchedule;
+import sensornet.sensor.SensorSpec;
+import sensornet.sensor.source.SensorIds;
+import sensornet.tls.GroupKey;
+
+/** The questions of setup. The answers change the options in memory: nothing is written or contacted here. */
+final class SetupQuestions {
+    /** Sources whose readings bring ids of their own, which are known only when the peer runs. */
+    static final Set<String> STREAMS = Set.of("serial", "follow", "listen", "stdin");
+    /** About 99 bits. */
+    private static final int TOPIC_LENGTH = 20;
+
+    private final HostOptions options;
+    private final Prompter prompter;
+    private final Path sysfs;
+    private final List<SensorWish> wishes = new ArrayList<>();
+    private final List<String> replaced = new ArrayList<>();
+    private String schedule = "";
+    private boolean reviewsSensors;
+    private boolean hasNewKey;
+
+    /**
+     * What is left for the running peer.
+     *
+     * @param schedule of a summary, or empty
+     * @param reviewsSensors whether to offer the group's sensors for names and limits
+     */
+    record Answers(List<SensorWish> wishes, String schedule, boolean reviewsSensors, boolean hasNewKey) {
+    }
+
+    /** @param celsius null unless setup could read it */
+    private record NewSensor(String label, Double celsius) {
+    }
+
+    /** Scripts type the numbers, so new items go to the end. */
+    private enum MenuItem {
+        ADD_SENSOR("Add a sensor"), LIMITS("Names and limits"), PHONE("Add a phone: show the QR codes, and ring"),
+        ADD_CHANNEL("Add a channel"), SUMMARY("Add a daily summary"), NETWORK("Choose the network"), REMOVE_SENSOR("Remove a sensor"),
+        REMOVE_CHANNEL("Remove a channel"), NOTHING("Nothing: show the line for a further host"),
+        REPLACE_PROBE("Replace a probe"), LOCK_OUT("Somebody leaves: a new key, and new topics");
+
+        private final String label;
+
+        MenuItem(String label) {
+            this.label = label;
+        }
+    }
+
+    SetupQuestions(HostOptions options, Prompter prompter, Path sysfs) {
+        this.options = options;
+        this.prompter = prompter;
+        this.sysfs = sysfs;
+    }
+
+    Answers answers() {
+        return new Answers(List.copyOf(wishes), schedule, reviewsSensors && prompter.asks(), hasNewKey);
+    }
+
+    /** The ids of the sensors whose names go to a new one. */
+    List<String> replaced() {
+        return List.copyOf(replaced);
+    }
+
+    /** @param taken the id of the host that printed the join line, or empty. Fresh Raspberry Pis all have the same host name */
+    void hostName(String taken) throws IOException {
+        String offered = options.peerId() + (options.peerId().equalsIgnoreCase(taken) ? "-" + SetupGroup.randomWord(3) : "");
+        options.rename(prompter.<String>ask("A name for this host, different on each", offered, answer -> {
+            if (answer.equalsIgnoreCase(taken)) {
+                throw new IllegalArgumentException("the first host is called so: choose another name");
+            }
+            return SensorIds.check("name", answer);
+        }));
+    }
+
+    /** Asks for what no option has settled. */
+    void firstTime(boolean joins) throws IOException {
+        if (!options.has(Opt.BIND)) {
+            network();
+        }
+        for (SensorSpec given : options.sensors()) {
+            wish(given, given.source(), null);
+        }
+        if (!options.has(Opt.SENSOR)) {
+            options.set(Opt.SENSOR, "none");
+            addSensors();
+        }
+        if (!joins && prompter.asks()) {
+            for (String given : options.all(Opt.NOTIFY)) {
+                offerExtras(given);
+            }
+            if (!options.has(Opt.NOTIFY)) {
+                addChannel();
+            }
+            if (options.has(Opt.NOTIFY) && prompter.agrees("Hear each morning how the last day was?", true)) {
+                summary();
+            }
+        }
+    }
+
+    /** Returns whether a phone is to be added. */
+    boolean changeOneThing() throws IOException {
+        List<MenuItem> items = List.of(MenuItem.values());
+        prompter.list(options.peerId() + " is set up, in the group " + options.get(Opt.GROUP, Opt.GROUP.byDefault) + ".", items,
+                item -> item.label);
+        MenuItem item = prompter.ask("What do you want to do", Integer.toString(MenuItem.NOTHING.ordinal() + 1),
+                answer -> Prompter.pick(answer, items));
+        switch (item) {
+            case ADD_SENSOR -> addSensors();
+            case ADD_CHANNEL -> addChannel();
+            case SUMMARY -> summary();
+            case NETWORK -> network();
+            case REMOVE_SENSOR -> removeSensors();
+            case REMOVE_CHANNEL -> removeChannels();
+            case REPLACE_PROBE -> replaceProbe();
+            case LOCK_OUT -> lockOut();
+            default -> reviewsSensors = item == MenuItem.LIMITS;
+        }
+        return item == MenuItem.PHONE || item == MenuItem.LOCK_OUT;
+    }
+
+    private void network() throws IOException {
+        List<Hardware.Nic> found = Hardware.interfaces();
+        prompter.list("Network interfaces:", found, nic -> nic.name() + " (" + nic.address() + ")");
+        String offered = options.get(Opt.BIND, found.isEmpty() ? Opt.BIND.byDefault : found.get(0).name());
+        options.set(Opt.BIND, prompter.<String>ask("Which one reaches the other hosts", offered,
+                answer -> answer.matches("\\d+") ? Prompter.pick(answer, found).name() : Hardware.checkInterface(answer, sysfs)));
+    }
+
+    private void addSensors() throws IOException {
+        List<AttachedSensor> found = unused(options.sensors());
+        String likely = found.stream().filter(AttachedSensor::isLikelyWanted).map(sensor -> Integer.toString(found.indexOf(sensor) + 1))
+                .collect(Collectors.joining(","));
+        Map<String, NewSensor> added = prompter.ask("Which to record: " + (found.isEmpty() ? "" : "numbers, or ")
+                + "a source such as exec:COMMAND or listen:8086, or none", likely.isEmpty() ? "none" : likely,
+                answer -> options.attempt(() -> addSensors(answer, found)));
+        for (SensorSpec spec : options.sensors()) {
+            if (added.containsKey(spec.id())) {
+                wish(spec, added.get(spec.id()).label(), added.get(spec.id()).celsius());
+            }
+        }
+    }
+
+    /** Shows those that none of these options reads. */
+    private List<AttachedSensor> unused(List<SensorSpec> used) throws IOException {
+        List<AttachedSensor> found = Hardware.sensors(sysfs).stream().filter(sensor -> used.stream().noneMatch(sensor::isReadBy)).toList();
+        prompter.list(found.isEmpty() ? "No new sensor was found. A DS18B20 on a Raspberry Pi needs dtoverlay=w1-gpio: see measure.md."
+                : "Sensors that were found:", found, AttachedSensor::label);
+        return found;
+    }
+
+    /** Returns them by their ids. */
+    private Map<String, NewSensor> addSensors(String answer, List<AttachedSensor> found) {
+        if (answer.matches("[\\d,\\s]+")) {
+            Map<String, NewSensor> added = new HashMap<>();
+            Prompter.pickAll(answer, found)
+                    .forEach(sensor -> added.put(options.addSensor(sensor.source(), 0), new NewSensor(sensor.label(), sensor.celsius())));
+            return added;
+        }
+        return answer.equals("none") ? Map.of()
+                : Map.of(options.addSensor(answer, options.sensors().size()), new NewSensor(Opt.SENSOR.show(answer), null));
+    }
+
+    private void wish(SensorSpec spec, String label, Double celsius) throws IOException {
+        if (STREAMS.contains(spec.source())) {
+            reviewsSensors = true;
+        } else if (prompter.asks() && !spec.source().equals("none")) {
+            wishes.add(SensorWish.ask(prompter, spec.id(), label, wishes.stream().map(SensorWish::name).toList(), celsius));
+        }
+    }
+
+    private List<SensorSpec> listSensors(Catalog names) {
+        List<SensorSpec> sensors = options.sensors();
+        prompter.list("Sensors of this host:", sensors,
+                spec -> names.name(spec.id()) + " (" + Opt.SENSOR.show(spec.source() + " " + spec.argument()).strip() + ")");
+        return sensors;
+    }
+
+    private void removeSensors() throws IOException {
+        List<SensorSpec> sensors = listSensors(new SavedLogbook(options.peerDir()).names());
+        List<SensorSpec> gone = prompter.ask("Which to remove (Enter for none)", "", answer -> Prompter.pickAll(answer, sensors));
+        if (!gone.isEmpty()) {
+            options.removeSensors(gone);
+            prompter.say("The readings stay. If a new probe takes its place, choose 'Replace a probe' instead, which keeps the rules.");
+        }
+    }
+
+    /** The new probe gets an id of its own, so that the old calibration stays behind, and the old name, so that the rules go on. */
+    private void replaceProbe() throws IOException {
+        Catalog names = new SavedLogbook(options.peerDir()).names();
+        List<SensorSpec> sensors = listSensors(names);
+        SensorSpec old = prompter.ask("Which one is replaced", "", answer -> Prompter.pick(answer, sensors));
+        List<AttachedSensor> found = unused(sensors);
+        String id = prompter.ask("Which one takes its place: a number, a source, or none", found.size() == 1 ? "1" : "none",
+                answer -> options.attempt(() -> {
+                    List<String> added = List.copyOf(addSensors(answer, found).keySet());
+                    if (added.size() > 1 || sensors.stream().anyMatch(spec -> added.contains(spec.id()))) {
+                        throw new IllegalArgumentException("choose one sensor that is not in use");
+                    }
+                    return added.isEmpty() ? "" : added.get(0);
+                }));
+        if (!id.isEmpty()) {
+            options.removeSensors(options.sensors().stream().filter(spec -> spec.id().equals(old.id())).toList());
+            replaced.add(old.id());
+            wishes.add(new SensorWish(id, names.name(old.id()), "", true, true));
+        }
+    }
+
+    /** Who has a link can change things, and who knows a topic can read and acknowledge alarms. */
+    private void lockOut() throws IOException {
+        if (!options.has(Opt.KEY_FILE)) {
+            throw new IllegalArgumentException("this group has no key that setup could change: see security.md");
+        }
+        if (options.has(Opt.NOTIFY)) {
+            removeChannels();
+        }
+        List<String> channels = new ArrayList<>();
+        for (String channel : options.all(Opt.NOTIFY)) {
+            String renewed = channel;
+            for (NtfyTopic topic : NtfyTopic.in(channel)) {
+                if (prompter.agrees("Replace the topic " + topic.name() + "? All its phones must then subscribe anew.", true)) {
+                    renewed = renewed.replaceFirst("(?s)^([^?]*/|.*[?&]to=|.*,)" + Pattern.quote(topic.name()) + "(?=[/?&,]|$)",
+                            "$1" + newTopic());
+                }
+            }
+            channels.add(renewed);
+        }
+        options.set(Opt.NOTIFY, channels);
+        options.useKeys(List.of(GroupKey.random()));
+        hasNewKey = true;
+        prompter.say("With the new key, all links to the page stop working. Passwords of mail and chat channels stay as they are.");
+        if (options.has(Opt.HTTP_TOKEN_FILE)) {
+            prompter.say("Warning: the token in " + options.get(Opt.HTTP_TOKEN_FILE, "") + " still opens the page: change it too.");
+        }
+    }
+
+    private void removeChannels() throws IOException {
+        List<String> channels = options.all(Opt.NOTIFY);
+        prompter.list("Channels of this host:", channels,
+                channel -> Opt.NOTIFY.show(channel) + NtfyTopic.in(channel).stream().map(topic -> " " + topic.name())
+                        .collect(Collectors.joining()));
+        List<String> gone = prompter.ask("Which to remove (Enter for none)", "", answer -> Prompter.pickAll(answer, channels));
+        options.set(Opt.NOTIFY, channels.stream().filter(channel -> !gone.contains(channel)).toList());
+    }
+
+    static String newTopic() {
+        return "sensornet-" + SetupGroup.randomWord(TOPIC_LENGTH);
+    }
+
+    private void addChannel() throws IOException {
+        prompter.say("\nAlarms reach a phone through the app ntfy, without an account. Its public server, ntfy.sh, is an outside"
+                + "\nservice: it would see the messages, with your sensors' names and values.");
+        String channel = prompter.agrees("Send alarms through ntfy.sh?", false) ? addChannel("ntfy://" + newTopic())
+                : prompter.ask("Your own ntfy server (http://HOST:PORT), a URL of notify.md, or none", "none",
+                        answer -> answer.equals("none") ? "" : addChannel(answer));
+        offerExtras(channel);
+    }
+
+    /** A bare server gets a new topic. */
+    private String addChannel(String answer) throws IOException {
+        String channel = loud(answer.replaceFirst("^(?:http|ntfy(?=s?://.*[.:]))(s?://[^/?]+)/?$", "ntfy$1/" + newTopic()));
+        return options.attempt(() -> {
+            options.add(Opt.NOTIFY, List.of(channel));
+            return channel;
+        });
+    }
+
+    /** Gives an ntfy URL that names no priority the only one that can pass Do Not Disturb. */
+    static String loud(String channel) {
+        return channel.matches("(?is)\\s*([^=:/]*=)?ntfys?://.*") && !has(channel, "priority=") ? with(channel, "priority=5") : channel;
+    }
+
+    private static boolean has(String url, String parameter) {
+        return url.matches("(?is).*[?&]" + parameter + ".*");
+    }
+
+    private static String with(String url, String setting) {
+        return url.strip() + (url.contains("?") ? "&" : "?") + setting;
+    }
+
+    private void offerExtras(String channel) throws IOException {
+        if (NtfyTopic.in(channel).isEmpty()) {
+            return;
+        }
+        String withButtons = offer(channel, "reply=", "yes", "Buttons to acknowledge from anywhere? Whoever knows the topic can use them.");
+        // The renewals for one topic take 96 of the 250 messages that ntfy.sh allows a whole site in a day.
+        boolean isOnlyOne = NtfyTopic.in(channel).size() == 1 && options.all(Opt.NOTIFY).stream().noneMatch(each -> has(each, "dark="));
+        String whole = !isOnlyOne ? withButtons
+                : offer(withButtons, "dark=", "45m", "A message when all hosts have been gone for 45 minutes, as in a power cut?");
+        options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().map(each -> each.equals(channel) ? whole : each).toList());
+    }
+
+    private String offer(String url, String parameter, String value, String question) throws IOException {
+        return has(url, parameter) || !prompter.agrees(question, true) ? url : with(url, parameter + value);
+    }
+
+    private void summary() throws IOException {
+        String zone = ZoneId.systemDefault().getId();
+        schedule = prompter.ask("At what time, and in which zone", "08:00 " + zone,
+                answer -> SummarySchedule.parse("daily " + answer + (answer.contains(" ") ? "" : " " + zone)).text());
+    }
+}

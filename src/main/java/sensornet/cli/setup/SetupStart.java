@@ -1,0 +1,362 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.PeerConfig;
+import sensornet.base.Internal;
+import sensornet.base.Threads;
+import sensornet.cli.ChangeTarget;
+import sensornet.cli.Opt;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.client.AlarmStatus;
+import sensornet.client.Answer;
+import sensornet.client.ChangeAccess;
+import sensornet.client.HttpText;
+import sensornet.client.PeerClient;
+import sensornet.client.SensorStatus;
+import sensornet.findings.Meeting;
+import sensornet.findings.MemberFindings;
+import sensornet.internal.choice.ProbeClaim;
+import sensornet.internal.health.Finding;
+import sensornet.internal.health.FindingList;
+import sensornet.internal.message.Errand;
+import sensornet.internal.message.ServiceAnswer;
+import sensornet.json.JsonWriter;
+import sensornet.notify.NotifySettings;
+import sensornet.notify.delivery.ChannelSpec;
+import sensornet.sensor.SilentSensor;
+import sensornet.store.DataDirectory;
+
+/** The part of setup after the files are written. It changes the group by the commands that the owner could type. */
+@Internal
+public final class SetupStart {
+    private static final Duration PEER_LIMIT = Duration.ofMinutes(3);
+    /** For a first reading, and for the other hosts. */
+    private static final Duration NEWS_LIMIT = Duration.ofMinutes(1);
+    private static final long LOOK_MS = 500;
+
+    /** Runs another command of the program, and returns its exit code. */
+    @FunctionalInterface
+    public interface OtherCommands {
+        int run(String name, List<String> args, PrintStream out, PrintStream err) throws UsageException, IOException;
+    }
+
+    @FunctionalInterface
+    private interface Awaited {
+        boolean hasHappened() throws IOException;
+    }
+
+    private final HostOptions options;
+    private final Prompter prompter;
+    private final OtherCommands commands;
+    private final PrintStream out;
+    private final PrintStream err;
+    private final PeerConfig config;
+    /** The serial numbers of the probes whose ids the group may correct, by the ids that the questions have used. */
+    private final Map<String, String> unsettled = new HashMap<>();
+    private boolean hasStarted;
+    private boolean hasFailed;
+
+    SetupStart(HostOptions options, Prompter prompter, OtherCommands commands, PrintStream out, PrintStream err) throws IOException {
+        this.options = options;
+        this.prompter = prompter;
+        this.commands = commands;
+        this.out = out;
+        this.err = err;
+        config = options.check();
+        options.sensors().stream().filter(spec -> KnownProbes.isProbe(spec) && spec.isIdByPlace())
+                .forEach(spec -> unsettled.put(spec.id(), spec.argument()));
+    }
+
+    /** For a peer that setup does not start: says what is left to do, so that no answer is lost. */
+    void explain(SetupQuestions.Answers answers, List<String> rung, boolean joins) {
+        if (!joins) {
+            showTopics(rung);
+        }
+        String unit = new SystemService(options.peerId()).unit();
+        prompter.say("\nStart or restart the peer yourself:\n  " + (options.path().startsWith(SystemService.CONFIG)
+                ? "sudo systemctl enable " + unit + " && sudo systemctl restart " + unit
+                : "set -a; " + options.paths().stream().map(path -> ". " + EnvFile.quote(path.toString()) + "; ")
+                        .collect(Collectors.joining()) + "set +a; peer &\nWithout the package, write 'java -jar peer.jar' for 'peer'."));
+        for (SensorWish wish : answers.wishes()) {
+            if (joins && unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
+                prompter.say("If 'peer logbook --kind probe' then shows another id for " + unsettled.get(wish.id()) + ", write that for "
+                        + wish.id() + " here:");
+            }
+            wish.commands().forEach(this::show);
+        }
+        if (!answers.schedule().isEmpty()) {
+            show(List.of("summary", "add", answers.schedule()));
+        }
+        if (!rung.isEmpty()) {
+            show(List.of("alarm", "test"));
+        }
+        show(List.of("link", "--change"));
+    }
+
+    private void show(List<String> command) {
+        prompter.say((options.path().startsWith(SystemService.CONFIG) ? "  sudo peer " : "  peer ")
+                + command.stream().map(EnvFile::quote).collect(Collectors.joining(" ")));
+    }
+
+    /** Returns false if no service reads these options. A peer that runs with them already is left alone. */
+    boolean start(HostOptions before, boolean hasChanged, SetupQuestions.Answers answers, boolean joins) throws IOException {
+        if (!hasChanged && DataDirectory.isInUse(options.peerDir())) {
+            return true;
+        }
+        if (!new SystemService(options.peerId()).reads(options.path())) {
+            return false;
+        }
+        new SetupRestart(before, options, prompter, hasChanged, () -> {
+            prompter.say("\nThe peer has not started. 'sudo peer doctor' says why, and 'sudo peer setup --OPTION VALUE' changes an option"
+                    + " and tries again. Then the commands below are left to do.");
+            explain(answers, options.all(Opt.NOTIFY), joins);
+            new SetupGroup(options, prompter).showJoinLine();
+        }).run(() -> {
+            if (config.httpPort() >= 0 && !await(PEER_LIMIT, () -> !peer().status().view().ids().isEmpty())) {
+                throw new IOException("the peer is started, but is in no group: see sudo peer doctor, and journalctl -u "
+                        + new SystemService(options.peerId()).unit());
+            }
+        }, err);
+        hasStarted = true;
+        return true;
+    }
+
+    /**
+     * Takes the message of {@code dark=} back from the topics that this host has lost, since no peer can without the URL. While
+     * another host has such a channel, the message is still true.
+     */
+    void unschedule(HostOptions before) {
+        SavedLogbook logbook = new SavedLogbook(before.peerDir());
+        for (String channel : before.all(Opt.NOTIFY)) {
+            for (NotifySettings.Destination old : HostChannels.lost(channel, options)) {
+                List<ServiceAnswer.Scheduled> waiting = logbook.scheduledOn(HostChannels.target(old));
+                if (!waiting.isEmpty() && !isOnOtherHosts(List.of(old.spec().id()), true)
+                        && !waiting.stream().allMatch(message -> old.sender().perform(new Errand.Unschedule(message), null).isSent())) {
+                    prompter.say("Warning: " + Opt.NOTIFY.show(channel) + " was not reached, and will get one false 'dark'.");
+                }
+            }
+        }
+    }
+
+    /**
+     * Whether other running hosts have each of these channels.
+     *
+     * @param isRemoved a name that this host still has stands for another destination now, and so tells nothing
+     */
+    private boolean isOnOtherHosts(List<String> ids, boolean isRemoved) {
+        try {
+            List<String> others = peer().status().view().ids().stream().filter(id -> !id.equals(options.peerId())).toList();
+            return peer().alarms().channels().stream().filter(channel -> channel.hosts().stream().anyMatch(others::contains))
+                    .map(AlarmStatus.Channel::name).filter(id -> !isRemoved || !channelIds().contains(id)).toList().containsAll(ids);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private List<String> channelIds() {
+        return config.notifySettings().specs().stream().map(ChannelSpec::id).toList();
+    }
+
+    /** The channels to ring after a change: of the hosts that get the same new one, only the first rings it. */
+    List<String> newToGroup(HostOptions before) {
+        List<String> added = options.all(Opt.NOTIFY).stream().filter(channel -> !before.all(Opt.NOTIFY).contains(channel)).toList();
+        List<String> fresh = added.stream().filter(channel -> !isOnOtherHosts(HostChannels.ids(channel), false)).toList();
+        if (fresh.size() < added.size()) { // a host that still has the old URL might send the test
+            prompter.say("No phone rings for a channel that other hosts have. When all have the change: sudo peer alarm test");
+        }
+        return fresh;
+    }
+
+    /**
+     * Returns whether all went well.
+     *
+     * @param showsPage whether a phone is to be shown the way; then all channels are rung
+     * @param rung the channels that are to get a test
+     */
+    boolean finish(SetupQuestions.Answers answers, boolean joins, boolean showsPage, List<String> rung) throws IOException {
+        if (config.httpPort() < 0) {
+            prompter.say("With --http-port off this peer takes no commands: set names and limits on another host.");
+            return true;
+        }
+        if (joins && !await(NEWS_LIMIT, () -> peer().status().view().ids().size() > 1)) {
+            fail("this host records, but has not found the others yet: " + peer().get(FindingList.PATH, PeerClient::findings).all().stream()
+                    .filter(finding -> finding.kind().equals(MemberFindings.ALONE)).findAny().map(Finding::remedy)
+                    .orElse("see sudo peer doctor").replace(Meeting.ADD_ONE, "see that they run"));
+        }
+        prompter.say("Hosts of the group " + config.group() + ": " + String.join(", ", peer().status().view().ids()));
+        for (SensorWish wish : answers.wishes()) {
+            if (unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
+                grantToProbe(wish, unsettled.get(wish.id()), joins);
+            } else {
+                grant(wish);
+            }
+        }
+        if (!answers.schedule().isEmpty()) {
+            hasFailed |= !run(List.of("summary", "add", answers.schedule()));
+        }
+        if (answers.reviewsSensors()) {
+            reviewSensors();
+        }
+        if (!joins && (showsPage || !rung.isEmpty())) {
+            prompter.say("\nThe page, for a phone on this network. With this link it can also change things; 'peer link' only looks.");
+            hasFailed |= !run(List.of("link", "--change"));
+            if (showTopics(rung) && !answers.hasNewKey()) {
+                prompter.ask("Press Enter when the phone has subscribed, and it will ring", "", answer -> answer);
+            }
+        }
+        if (answers.hasNewKey()) { // a test would fail for the old channels of the hosts that cannot be reached now
+            prompter.say("\nWhen all hosts have the new join line and the phones have subscribed, make them ring: sudo peer alarm test");
+        } else if (!rung.isEmpty()) {
+            await(NEWS_LIMIT, () -> UnusedOptions.channelsNotInUse(config, config.peerId(), peer().alarms()).isEmpty());
+            hasFailed |= !(showsPage ? run(List.of("alarm", "test")) : ringOnly(rung));
+        }
+        prompter.say("\nWhen all hosts are set up, 'sudo peer doctor' says whether you would be told tonight.");
+        return !hasFailed;
+    }
+
+    /** As {@code alarm test}, which would wake all the other people too. */
+    private boolean ringOnly(List<String> channels) throws IOException {
+        List<String> names = channels.stream().flatMap(channel -> HostChannels.ids(channel).stream()).toList();
+        String page = peer().pages().get(0);
+        try {
+            String said = new ChangeTarget(peer().http(), page, ChangeAccess.read(options.peerDir()).token(), "setup@" + options.peerId())
+                    .post("/alarms/test", new JsonWriter().beginObject().member("to", String.join(",", names)).endObject().toString());
+            List<Answer> receipts = Answer.read(new HttpText.Said(page, said, null), answer -> answer.each("receipts", each -> each));
+            receipts.forEach(each -> prompter.say(("Test of " + each.text("channel") + " from " + each.text("host") + ": "
+                    + each.text("status") + " " + each.text("problem")).strip()));
+            return !receipts.isEmpty() && receipts.stream().allMatch(each -> each.text("status").equals("sent"));
+        } catch (UsageException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private void reviewSensors() throws IOException {
+        if (hasStarted) {
+            prompter.ask("The peer listens. Press Enter when its sensors have sent a value", "", answer -> answer);
+        }
+        List<SensorStatus> sensors = peer().sensors().stream().filter(sensor -> !sensor.hidden()).toList();
+        prompter.list("Sensors of the group so far (run setup again for later ones):", sensors, SetupStart::label);
+        for (SensorStatus sensor : prompter.ask("Which get a name or limits (Enter for none)", "", n -> Prompter.pickAll(n, sensors))) {
+            grant(SensorWish.ask(prompter, sensor.ids().get(0), label(sensor), List.of(), sensor.temperature()));
+        }
+    }
+
+    private static String label(SensorStatus sensor) {
+        return sensor.name() + (sensor.temperature() == null ? "" : " (" + sensor.temperature() + " °C)");
+    }
+
+    /** A name or rule for an id that was only guessed would later pass to the probe that has it. */
+    private void grantToProbe(SensorWish wish, String serial, boolean joins) throws IOException {
+        Supplier<Optional<ProbeClaim>> claim = () -> KnownProbes.in(options.peerDir()).group().ofProbe(serial)
+                .filter(held -> held.isSure() || !joins);
+        if (!await(NEWS_LIMIT, () -> claim.get().isPresent())) {
+            fail("the group has not said which id the probe " + serial + " has, so it got no name or limits: when it gives values and"
+                    + " this host has found the others, run setup again and choose 'Names and limits'");
+            return;
+        }
+        String id = claim.get().map(ProbeClaim::id).orElse(wish.id());
+        if (!id.equals(wish.id())) {
+            prompter.say("The group knows which probe has which id: " + serial + " is " + id + ", not " + wish.id() + ".");
+        }
+        grant(wish.forId(id));
+    }
+
+    /** Only the peer knows the names on other hosts and the quantities of the sensor, so what it refuses is asked again. */
+    private void grant(SensorWish first) throws IOException {
+        String id = first.id();
+        if (first.commands().isEmpty()) {
+            return;
+        }
+        prompter.say("Waiting for a value of " + id + " ...");
+        if (!await(NEWS_LIMIT, () -> peer().sensors().stream().anyMatch(sensor -> sensor.ids().contains(id)))) {
+            fail(id + " has given no value (" + peer().status().valueless().stream().filter(sensor -> sensor.id().equals(id))
+                    .findAny().map(SilentSensor::reason).orElse("see the log")
+                    + "), so nothing watches it: mend that, and then run");
+            first.commands().forEach(this::show);
+            return;
+        }
+        List<SensorStatus> sensors = peer().sensors();
+        SensorStatus own = sensors.stream().filter(sensor -> sensor.ids().contains(id)).findFirst().orElseThrow();
+        List<String> taken = sensors.stream().filter(sensor -> !sensor.equals(own)).map(SensorStatus::name).toList();
+        List<AlarmStatus.LimitRule> before = peer().alarms().limits();
+        SensorWish wish = first.checked(prompter, own.temperature());
+        while (taken.contains(wish.name()) && !wish.replaces()
+                && !prompter.agrees("The group has a " + wish.name() + ". Does " + id + " replace it?", false)
+                || !wish.commands().stream().map(command -> forAllIds(command, own)).allMatch(this::run)) {
+            wish = SensorWish.ask(prompter, id, label(own), List.of(), own.temperature());
+        }
+        boolean hasNewLimits = peer().alarms().limits().size() > before.size();
+        for (AlarmStatus.LimitRule old : before) {
+            if (hasNewLimits && List.of(id, own.name()).contains(old.sensor())
+                    && prompter.agrees("Remove the older rule '" + old.text() + "'?", false)) {
+                hasFailed |= !run(List.of("alarm", "remove", old.text()));
+            }
+        }
+    }
+
+    /** A new name for only one id would part a sensor from the probe that has replaced that id. */
+    private static List<String> forAllIds(List<String> command, SensorStatus sensor) {
+        return command.get(0).equals("name") && sensor.ids().size() > 1 ? List.of("name", sensor.name(), command.get(2)) : command;
+    }
+
+    /** Returns whether there are any. */
+    private boolean showTopics(List<String> channels) {
+        List<NtfyTopic> topics = channels.stream().flatMap(channel -> NtfyTopic.in(channel).stream()).distinct().toList();
+        for (NtfyTopic topic : topics) {
+            prompter.say("\nInstall the app ntfy. On Android, scan this code; or subscribe in the app to the topic\n  " + topic.name()
+                    + "\non the server " + topic.server());
+            QrPicture.print(topic.appLink(), out);
+        }
+        return !topics.isEmpty();
+    }
+
+    /** Returns whether it succeeded; if not, it has said why. */
+    private boolean run(List<String> command) {
+        try {
+            List<String> args = new ArrayList<>();
+            command.stream().skip(1).forEach(word -> args.add(word.startsWith("@") ? "@" + word : word)); // not a file of arguments
+            args.addAll(List.of("--peer=" + peer().pages().get(0), "--data-dir=" + options.peerDir()));
+            Stream.of(Opt.KEY_FILE, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE).filter(options::has)
+                    .forEach(opt -> args.add(opt.flag + "=" + options.get(opt, "")));
+            return commands.run(command.get(0), args, out, err) == Subcommand.OK;
+        } catch (UsageException | IOException e) {
+            err.println("peer: " + e.getMessage());
+            return false;
+        }
+    }
+
+    private void fail(String line) {
+        hasFailed = true;
+        err.println("peer: " + line);
+    }
+
+    private PeerClient peer() throws IOException {
+        return RunningPeer.in(options.peerDir(), config.isNamedByCertificate() ? config.tls() : null)
+                .orElseThrow(() -> new IOException("the peer in " + options.peerDir() + " has stopped: see sudo peer doctor"));
+    }
+
+    private static boolean await(Duration limit, Awaited awaited) {
+        long began = System.nanoTime();
+        do {
+            try {
+                if (awaited.hasHappened()) {
+                    return true;
+                }
+            } catch (IOException e) {
+                // It is still starting. The caller says so if that does not end.
+            }
+        } while (System.nanoTime() - began < limit.toNanos() && Threads.sleep(LOOK_MS));
+        return false;
+    }
+}

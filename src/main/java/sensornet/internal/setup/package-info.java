@@ -1,2 +1,0 @@
-/** What {@code peer setup} and {@code peer doctor} know of a host: its files, its service, its hardware and its peer. No API. */
-package sensornet.internal.setup;

@@ -1,0 +1,102 @@
+package sensornet.cli.setup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.InProcessPeer;
+import sensornet.Needs;
+import sensornet.cli.Opt;
+import sensornet.cli.PeerCommand;
+import sensornet.cli.Subcommands;
+import sensornet.cli.UsageException;
+import sensornet.findings.MachineFindings;
+import sensornet.process.Await;
+import sensornet.tls.GroupKey;
+
+class DoctorCommandTest {
+    @TempDir
+    Path dir;
+
+    private List<String> doctor(String env) throws UsageException, IOException {
+        Files.writeString(dir.resolve("peer.env"), env);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
+        assertEquals(3, Subcommands.execute(new DoctorCommand(Map.of(), dir.resolve("sys")),
+                List.of("--config-dir", dir.toString(), "--data-dir", dir.resolve("data").toString()), print, print));
+        return out.toString(StandardCharsets.UTF_8).lines().filter(line -> !line.contains("of the disk are free")).toList();
+    }
+
+    private static void assertFindings(List<String> found, String... expected) {
+        for (String words : expected) {
+            assertEquals(1, found.stream().filter(line -> line.contains(words)).count(), words + " in\n" + String.join("\n", found));
+        }
+        assertEquals(expected.length, found.size(), String.join("\n", found));
+    }
+
+    @Test
+    void eachFaultGetsALineAlthoughThePeerDoesNotStart() throws Exception {
+        Needs.unix("file modes");
+        GroupKey.random().write(dir.resolve("key"));
+        Files.setPosixFilePermissions(dir.resolve("key"), PosixFilePermissions.fromString("rw-r--r--"));
+        Files.writeString(Files.createDirectories(dir.resolve("sys/devices/platform/soc/soc:firmware")).resolve("get_throttled"), "50000");
+        List<String> found = doctor("""
+                PEER_NOTIFI=ntfy://127.0.0.1:1/secret
+                PEER_SENSOR=mock
+                PEER_SENSOR=freezer=hwmon
+                PEER_SENSOR_OPTION=frezer:temperature-offset=1
+                export PEER_PING=http://127.0.0.1:1/secret
+                peer_fsync=true
+                PEER_PORT=4711 # for the firewall
+                PEER_QUORUM=two
+                PEER_BIND=eht0
+                PEER_KEY_FILE=""" + dir.resolve("key"));
+        assertFindings(found, "did you mean PEER_NOTIFY?", "twice, in lines 2 and 3", "the nearest is freezer", "remove the word export",
+                "did you mean PEER_FSYNC?", "PEER_PORT=4711 #", "PEER_QUORUM=two", "'eht0'", "chmod o-rwx", "undervoltage", "no peer runs",
+                "no channel", "all hosts are dead");
+        assertFalse(found.toString().contains("secret") || Files.exists(dir.resolve("data")));
+    }
+
+    @Test
+    void aRunningPeerIsFoundByItsDirectory() throws Exception {
+        try (InProcessPeer peer = InProcessPeer.ready(dir, "--notify", "siren=run:true")) {
+            peer.record(List.of("{\"sensor\":\"freezer\",\"temperature\":-20}"));
+            Await.until("it knows both", () -> peer.get("/alarms").contains("siren") && peer.get("/alarms").contains("freezer"));
+            assertFindings(doctor("PEER_NOTIFY=siren=run:true,new=run:false"), "(a random one: set --port)",
+                    "no rule watches a-freezer", "only a has channel siren", "all hosts are dead", "channel new is in the options");
+        }
+    }
+
+    @Test
+    void aClockBeforeTheBuildAKeyOfRootAndAFileInTheWayAreFound() throws IOException {
+        Needs.unix("the owners of files");
+        Instant built = Instant.parse("2026-12-01T00:00:00Z");
+        assertTrue(MachineFindings.clock("a", Instant.EPOCH, built).orElseThrow().text().contains("1970"));
+        assertEquals(Optional.empty(), MachineFindings.clock("a", built.plusSeconds(1), built));
+        GroupKey.random().write(dir.resolve("key"));
+        assertTrue(HostFindings.readableByService(dir.resolve("key")).orElseThrow().contains("chgrp sensornet"));
+        assertTrue(HostFindings.disk(dir.resolve("key/a")).orElseThrow().contains("is a file"));
+    }
+
+    @Test
+    void theHelpHasEachOptionUnderAHeadingAndEverydayOnesFirst() {
+        String help = PeerCommand.usage();
+        assertTrue(help.indexOf("  --notify=") < help.indexOf("  --heartbeat-interval="), help);
+        String last = help.substring(help.indexOf("Other:"));
+        assertEquals(List.of(), Arrays.stream(Opt.values()).filter(opt -> last.contains("  " + opt.flag)).toList());
+    }
+}

@@ -1,0 +1,76 @@
+package sensornet.cli.setup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.cli.Opt;
+import sensornet.cli.UsageException;
+
+/** What setup keeps of a host, and whom it would ring. {@code SetupIT} has the cases with a peer. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "as SetupCommandTest")
+class SetupChangeTest {
+    private static final String NTFY = "ntfy://127.0.0.1:1/";
+
+    @TempDir
+    Path dir;
+
+    private String setup(String host, String input, String... options) throws UsageException, IOException {
+        return SetupCommandTest.run(dir, host, input, Stream.concat(Stream.of("--no-start"), Stream.of(options)).toArray(String[]::new));
+    }
+
+    private HostOptions options(String host) throws IOException {
+        return new HostOptions(dir.resolve(host));
+    }
+
+    private void append(String host, String line) throws IOException {
+        Files.writeString(Files.createDirectories(dir.resolve(host)).resolve("peer.env"), line + "\n", StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+    }
+
+    @Test
+    void minutesForMonthsNeedMoreThanYesAlsoOnAFreshHost() throws Exception {
+        String refusal = assertThrows(UsageException.class, () -> setup("a", "", "--yes", "--keep-for=12m")).getMessage();
+        assertTrue(refusal.contains("a year is 365d"), refusal);
+        assertFalse(Files.exists(dir.resolve("a")));
+        setup("b", setup("a", "", "--yes", "--force", "--keep-for=12m"), "--yes", "--join");
+        assertEquals(List.of("12m"), options("b").all(Opt.KEEP_FOR));
+    }
+
+    @Test
+    void aHostKeepsItsOwnProxyUnlessTheOwnerSaysNo() throws Exception {
+        append("a", "https_proxy=http://127.0.0.1:2");
+        String line = setup("a", "", "--yes").lines().filter(each -> each.startsWith(JoinLine.PREFIX)).findFirst().orElseThrow();
+        append("b", "HTTPS_PROXY=http://127.0.0.1:3");
+        assertTrue(setup("b", line, "--yes", "--join").contains("keeps its own proxy"));
+        assertFalse(options("b").variables().containsKey("https_proxy"));
+        setup("b", line + "\nno\n", "--join");
+        assertEquals("http://127.0.0.1:2", options("b").variables().get("https_proxy"));
+        assertEquals("", options("b").variables().get("HTTPS_PROXY"));
+    }
+
+    @Test
+    void onlyANewChannelIsShownAndTested() throws Exception {
+        setup("a", "", "--yes", "--notify", NTFY + "anna");
+        String out = setup("a", "", "--notify", NTFY + "ben");
+        assertTrue(out.contains("topic\n  ben\n") && !out.contains("topic\n  anna\n") && out.contains("alarm test"), out);
+        assertFalse(setup("a", "", "--fsync").contains("alarm test"));
+    }
+
+    @Test
+    void theRecordIsFoundFromAnyWorkingDirectory() throws Exception {
+        setup("a", "", "--yes");
+        assertEquals(Path.of("data").toAbsolutePath(), options("a").dataDir());
+    }
+}
