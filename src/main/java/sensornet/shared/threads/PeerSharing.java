@@ -1,4 +1,4 @@
-package sensornet.internal.sharing;
+package sensornet.shared.threads;
 
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.BoundedMap;
+import sensornet.base.Internal;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.Follower;
@@ -27,6 +28,7 @@ import sensornet.shared.SeenRow;
 import sensornet.shared.SharingReport;
 
 /** Connects a peer's sources with {@code shared=true} to the committed record and to the logbook. Any thread. */
+@Internal
 public final class PeerSharing implements SourceSharing, Follower, Logbook.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerSharing.class);
     private static final long FLUSH_MS = 500;

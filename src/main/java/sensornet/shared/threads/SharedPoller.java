@@ -1,4 +1,4 @@
-package sensornet.internal.sharing;
+package sensornet.shared.threads;
 
 import java.io.IOException;
 import java.util.List;

@@ -1,2 +1,2 @@
 /** The threads of shared sensors. What they decide is in {@code sensornet.shared}. */
-package sensornet.internal.sharing;
+package sensornet.shared.threads;

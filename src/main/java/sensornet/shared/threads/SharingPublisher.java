@@ -1,4 +1,4 @@
-package sensornet.internal.sharing;
+package sensornet.shared.threads;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
