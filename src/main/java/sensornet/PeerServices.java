@@ -18,7 +18,6 @@ import sensornet.http.ExportRoutes;
 import sensornet.http.HttpFront;
 import sensornet.http.PeerPages;
 import sensornet.internal.past.Stint;
-import sensornet.internal.summary.PeerSummaries;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.internal.undo.UndoneRows;
 import sensornet.listen.Listeners;
@@ -37,6 +36,7 @@ import sensornet.status.DiskSpace;
 import sensornet.status.StatusSource;
 import sensornet.store.StoreThread;
 import sensornet.store.TimedDisk;
+import sensornet.summary.Summaries;
 
 /** What a peer derives from the record and the logbook: history, current values, names, alarms, imports. Recording needs none of it. */
 final class PeerServices implements AutoCloseable {
@@ -50,7 +50,7 @@ final class PeerServices implements AutoCloseable {
     private final PeerImports imports;
     private final PeerSite site;
     private final PeerAlarms alarms;
-    private final PeerSummaries summaries;
+    private final Summaries summaries;
     private final PeerSharing sharing;
     private final PeerHealth health;
     private final SensorTable currentValues;
@@ -78,7 +78,7 @@ final class PeerServices implements AutoCloseable {
         alarms = new PeerAlarms(logbook, new Lookback(feed.past(), imports.rows(), catalog), host, config.notifySettings(),
                 () -> PageLink.of(page.get()), site);
         health = new PeerHealth(config, logbook, alarms, catalog, currentValues);
-        summaries = new PeerSummaries(logbook, () -> reportSource(group), health::findings, alarms.notifier());
+        summaries = new Summaries(logbook, () -> reportSource(group), health::findings, alarms.notifier());
         sharing = new PeerSharing(config.peerId(), logbook);
         feed.add(sharing);
         feed.add(alarms.follower());

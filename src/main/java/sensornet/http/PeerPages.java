@@ -15,7 +15,6 @@ import sensornet.catalog.LiveCatalog;
 import sensornet.client.HttpText;
 import sensornet.feed.RecordFeed;
 import sensornet.internal.health.FindingList;
-import sensornet.internal.summary.PeerSummaries;
 import sensornet.internal.undo.UndoableImports;
 import sensornet.logbook.Logbook;
 import sensornet.query.CsvReadings;
@@ -25,6 +24,7 @@ import sensornet.query.SensorTable.Last;
 import sensornet.status.StatusJson;
 import sensornet.status.StatusSource;
 import sensornet.store.TimedDisk;
+import sensornet.summary.Summaries;
 
 /** The list of all routes of a peer. A new route, or a class with the routes of one feature, is one line here. */
 public final class PeerPages {
@@ -107,7 +107,7 @@ public final class PeerPages {
 
     /** No API. The list goes on with the paths that need the logbook, which {@link Sources} lacks. */
     public static void serveLogbook(HttpFront front, Sources sources, Logbook logbook, LiveCatalog catalog, UndoableImports imports,
-                                    PeerSummaries summaries, Supplier<FindingList> findings, ExportRoutes exports) {
+                                    Summaries summaries, Supplier<FindingList> findings, ExportRoutes exports) {
         front.serve(FindingList.PATH, x -> Answers.json(x, findings.get().json()));
         front.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
         CatalogRoutes.serveOwn(front, catalog, logbook, sources.sensors(), sources.history());
@@ -120,7 +120,7 @@ public final class PeerPages {
 
     /** @deprecated as in release 0.4.0, where it was no API either */
     @Deprecated
-    public static void serve(HttpFront front, PeerSummaries summaries) {
+    public static void serve(HttpFront front, Summaries summaries) {
         new SummaryRoutes(summaries).serve(front);
     }
 

@@ -4,12 +4,12 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import sensornet.catalog.CatalogDesk;
-import sensornet.internal.summary.PeerSummaries;
-import sensornet.internal.summary.SummaryBook;
-import sensornet.internal.summary.SummaryList;
-import sensornet.internal.summary.SummaryText;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
+import sensornet.summary.Summaries;
+import sensornet.summary.SummaryBook;
+import sensornet.summary.SummaryList;
+import sensornet.summary.SummaryText;
 
 /** {@code /summary} and the paths below it. */
 final class SummaryRoutes {
@@ -18,12 +18,12 @@ final class SummaryRoutes {
         CatalogDesk.Decision decide() throws ChangeRefused;
     }
 
-    private final PeerSummaries summaries;
+    private final Summaries summaries;
     private final Logbook logbook;
     /** The text reads a day of the record, and anybody who sees the page may ask for it. */
     private final Semaphore readers = new Semaphore(2);
 
-    SummaryRoutes(PeerSummaries summaries) {
+    SummaryRoutes(Summaries summaries) {
         this.summaries = summaries;
         logbook = summaries.book().logbook();
     }

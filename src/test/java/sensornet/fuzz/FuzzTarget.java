@@ -13,7 +13,6 @@ import sensornet.imports.ImportFuzz;
 import sensornet.imports.WorkbookFuzz;
 import sensornet.internal.calibration.CalibrationFuzz;
 import sensornet.internal.health.ReportFuzz;
-import sensornet.internal.summary.ScheduleFuzz;
 import sensornet.listen.RequestFuzz;
 import sensornet.mdns.DnsFuzz;
 import sensornet.net.DatagramFuzz;
@@ -23,6 +22,7 @@ import sensornet.sensor.text.JsonFuzz;
 import sensornet.sensor.text.StdinFuzz;
 import sensornet.store.log.JournalFuzz;
 import sensornet.store.logbook.LogbookFuzz;
+import sensornet.summary.ScheduleFuzz;
 import sensornet.tls.KeyFuzz;
 import sensornet.wire.CodecFuzz;
 

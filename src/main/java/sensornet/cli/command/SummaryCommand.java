@@ -19,9 +19,9 @@ import sensornet.cli.PathText;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
-import sensornet.internal.summary.SummaryList;
-import sensornet.internal.summary.SummarySchedule;
 import sensornet.json.JsonWriter;
+import sensornet.summary.SummaryList;
+import sensornet.summary.SummarySchedule;
 
 /** {@code summary}: the group's regular messages, and the daily check. */
 final class SummaryCommand implements Subcommand {

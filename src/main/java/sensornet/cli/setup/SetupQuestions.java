@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import sensornet.catalog.Catalog;
 import sensornet.cli.Opt;
 import sensornet.cli.setup.Hardware.AttachedSensor;
-import sensornet.internal.summary.SummarySchedule;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.SensorIds;
+import sensornet.summary.SummarySchedule;
 import sensornet.tls.GroupKey;
 
 /** The questions of setup. The answers change the options in memory: nothing is written or contacted here. */

@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import java.util.List;
 import sensornet.alarm.AlarmRecords;

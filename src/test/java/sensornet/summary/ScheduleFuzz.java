@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;

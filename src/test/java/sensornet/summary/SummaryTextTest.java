@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,7 +15,7 @@ import sensornet.internal.message.Memo;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.series.Figures;
-import sensornet.internal.summary.SummaryFacts.Watched;
+import sensornet.summary.SummaryFacts.Watched;
 
 class SummaryTextTest {
     private static final long DAY = 86_400_000;

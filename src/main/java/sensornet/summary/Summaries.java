@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.alarm.Now;
+import sensornet.base.Internal;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.catalog.CatalogDesk;
@@ -35,8 +36,9 @@ import sensornet.report.ReportSource;
 import sensornet.report.SensorReport;
 
 /** Runs the {@link SummaryTimer} on the thread {@code summary}, so that reading a month of the record holds up no alarm. */
-public final class PeerSummaries implements SummaryHooks, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerSummaries.class);
+@Internal
+public final class Summaries implements SummaryHooks, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Summaries.class);
     private static final long RETRY_MS = 5_000;
     private static final long REPAIR_MS = 2_000;
     /** Encoded for mail, this stays below the 10 MB that many servers allow. */
@@ -51,7 +53,7 @@ public final class PeerSummaries implements SummaryHooks, AutoCloseable {
     private volatile boolean stopping;
 
     /** @param record as it is now */
-    public PeerSummaries(Logbook logbook, Supplier<ReportSource> record, Supplier<FindingList> findings, Notifier notifier) {
+    public Summaries(Logbook logbook, Supplier<ReportSource> record, Supplier<FindingList> findings, Notifier notifier) {
         this.logbook = logbook;
         this.record = record;
         this.findings = findings;

@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -21,13 +21,13 @@ import sensornet.internal.health.FindingList;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Figures;
-import sensornet.internal.summary.SummaryFacts.Watched;
 import sensornet.internal.timeline.PastRules;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.report.DailyCheck;
 import sensornet.report.ReportRequest;
 import sensornet.report.ReportSource;
 import sensornet.report.SensorReport;
+import sensornet.summary.SummaryFacts.Watched;
 
 /** Collects the facts of one period. The figures come from the report's own code, so the two never disagree. */
 record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {

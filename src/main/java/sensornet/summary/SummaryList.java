@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import sensornet.base.Internal;
 import sensornet.json.JsonWriter;
 import sensornet.report.DailyCheck;
 
 /** The answer of {@code GET /summary}, for the peer and for the command. */
+@Internal
 public record SummaryList(List<Listed> schedules, Optional<DailyCheck> checked) {
     /** @param next in the schedule's own zone */
     public record Listed(int number, String schedule, String by, OffsetDateTime next) {

@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import sensornet.alarm.Now;
 import sensornet.internal.message.Memo;
-import sensornet.internal.summary.SummaryBook.Scheduled;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.Roster;
+import sensornet.summary.SummaryBook.Scheduled;
 
 /**
  * Decides when this member writes a summary. Pure; one thread.
@@ -25,7 +25,7 @@ import sensornet.logbook.Roster;
  * wrong clock among three changes nothing. Members whose clocks agree write the summary unless it is there, each a little after
  * the one before. A member of release 0.3.0 notes no clock, so nobody waits for it.
  */
-public final class SummaryTimer {
+final class SummaryTimer {
     private static final String CLOCK = "summary.clock";
     /** After a change of the view or the schedules, the others get this long to note their clocks. */
     private static final long SETTLE_MS = 5_000;
@@ -41,7 +41,7 @@ public final class SummaryTimer {
 
     /** Makes the message for the period of that day. It may take long. */
     @FunctionalInterface
-    public interface Composer {
+    interface Composer {
         SummaryText compose(SummarySchedule schedule, LocalDate day);
     }
 
@@ -63,14 +63,14 @@ public final class SummaryTimer {
     private List<String> keepers = List.of();
     private long settledAt = Long.MIN_VALUE;
 
-    public SummaryTimer(Logbook logbook, Composer composer) {
+    SummaryTimer(Logbook logbook, Composer composer) {
         this.logbook = logbook;
         this.composer = composer;
         book = new SummaryBook(logbook);
     }
 
     /** Whether an event of that kind calls for a step. Each roster does too. */
-    public static boolean dependsOn(String kind) {
+    static boolean dependsOn(String kind) {
         return kind.equals(SummaryBook.SCHEDULE) || kind.equals(CLOCK);
     }
 
@@ -79,7 +79,7 @@ public final class SummaryTimer {
      *
      * @throws sensornet.logbook.LogbookFullException the next step tries again
      */
-    public long step(Now now) {
+    long step(Now now) {
         List<Scheduled> schedules = book.schedules();
         Roster roster = logbook.roster();
         boolean isNew = follow(schedules, now.wall()) || !roster.keepers().equals(keepers);

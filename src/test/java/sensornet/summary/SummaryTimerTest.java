@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

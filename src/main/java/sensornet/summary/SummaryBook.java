@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
+import sensornet.base.Internal;
 import sensornet.base.text.NearestWord;
 import sensornet.base.text.UserText;
 import sensornet.catalog.CatalogDesk.Decision;
@@ -25,6 +26,7 @@ import sensornet.report.DailyCheck;
  * Schedules, sent periods and checks, as the logbook keeps them. Pure. A request that is refused throws IllegalArgumentException with one
  * line.
  */
+@Internal
 public record SummaryBook(Logbook logbook) {
     static final String SCHEDULE = "summary";
     /** For each schedule, the days whose summary was handed over. A list and no high-water mark, since a wrong clock adds any day. */

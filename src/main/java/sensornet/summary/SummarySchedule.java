@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.base.Internal;
 import sensornet.base.text.NearestWord;
 import sensornet.base.text.UserText;
 import sensornet.base.text.Weekdays;
@@ -24,6 +25,7 @@ import sensornet.base.text.ZoneNames;
  * @param weekday matters only for a weekly one
  * @param channels empty for all that people read
  */
+@Internal
 public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime time, ZoneId zone, List<String> channels) {
     private static final int MAX_LENGTH = 300;
     private static final Pattern FORM = Pattern.compile(

@@ -1,4 +1,4 @@
-package sensornet.internal.summary;
+package sensornet.summary;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -16,15 +16,17 @@ import java.util.stream.Collectors;
 import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Rule;
+import sensornet.base.Internal;
 import sensornet.base.text.DurationText;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.Memo;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.series.Figures;
-import sensornet.internal.summary.SummaryFacts.Watched;
+import sensornet.summary.SummaryFacts.Watched;
 
 /** A summary for people. A phone shows only its beginning, and some services cut its end, so trouble comes first. Pure. */
+@Internal
 public record SummaryText(String title, String text) {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.ENGLISH);
     /** Of each kind of line, so that one flapping sensor does not push out all others. */
