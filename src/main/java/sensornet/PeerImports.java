@@ -11,9 +11,9 @@ import sensornet.feed.ImportedRows;
 import sensornet.feed.RecordFeed;
 import sensornet.imports.send.ImportDesk;
 import sensornet.imports.send.ImportedSpans;
+import sensornet.imports.undo.ImportUndo;
+import sensornet.imports.undo.UndoneRows;
 import sensornet.internal.series.UndoneImports;
-import sensornet.internal.undo.UndoableImports;
-import sensornet.internal.undo.UndoneRows;
 import sensornet.logbook.Logbook;
 import sensornet.protocol.PeerProtocol;
 import sensornet.sensor.limit.SensorLimit;
@@ -29,7 +29,7 @@ final class PeerImports implements UndoneImports.Source {
     private final AtomicBoolean hasImported = new AtomicBoolean();
     private final Submitter submitter;
     private final ImportedSpans spans;
-    private final UndoableImports imports;
+    private final ImportUndo imports;
     private final UndoneRows undone;
 
     /** @param delivered the last sequence number in the CSV files */
@@ -39,7 +39,7 @@ final class PeerImports implements UndoneImports.Source {
         spans = ImportedSpans.following(logbook);
         ImportDesk desk = new ImportDesk(submitter, feed.past(), spans, () -> catalog.get().names(),
                 protocol.group().settings().options().keepForMs(), PATIENCE);
-        imports = new UndoableImports(desk, protocol, logbook, undone);
+        imports = new ImportUndo(desk, protocol, logbook, undone);
         feed.imported(this::noteIfImported);
         this.undone = undone;
         undone.onChange(feed::wake);
@@ -79,7 +79,7 @@ final class PeerImports implements UndoneImports.Source {
         return spans;
     }
 
-    UndoableImports desk() {
+    ImportUndo desk() {
         return imports;
     }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import sensornet.imports.send.ImportDesk;
-import sensornet.internal.undo.UndoableImports;
+import sensornet.imports.undo.ImportUndo;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
@@ -23,10 +23,10 @@ public final class ImportRoutes {
         serve(http, desk::answer, List.of(ImportDesk.CHECK, ImportDesk.DECLARE, ImportDesk.ROWS));
     }
 
-    public static void serve(HttpFront http, UndoableImports imports, Logbook logbook) {
-        serve(http, imports::answer, List.of(ImportDesk.CHECK, ImportDesk.DECLARE, ImportDesk.ROWS, UndoableImports.FINISH));
-        http.serve(UndoableImports.LIST, exchange -> Answers.json(exchange, imports.list()));
-        http.serveChange(UndoableImports.UNDO, request -> {
+    public static void serve(HttpFront http, ImportUndo imports, Logbook logbook) {
+        serve(http, imports::answer, List.of(ImportDesk.CHECK, ImportDesk.DECLARE, ImportDesk.ROWS, ImportUndo.FINISH));
+        http.serve(ImportUndo.LIST, exchange -> Answers.json(exchange, imports.list()));
+        http.serveChange(ImportUndo.UNDO, request -> {
             LogbookChanges.awaitCatchUp(logbook);
             CompletableFuture<Logbook.Outcome> outcome = new CompletableFuture<>();
             try {

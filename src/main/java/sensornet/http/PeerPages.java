@@ -14,8 +14,8 @@ import sensornet.catalog.Catalog;
 import sensornet.catalog.LiveCatalog;
 import sensornet.client.HttpText;
 import sensornet.feed.RecordFeed;
+import sensornet.imports.undo.ImportUndo;
 import sensornet.internal.health.FindingList;
-import sensornet.internal.undo.UndoableImports;
 import sensornet.logbook.Logbook;
 import sensornet.query.CsvReadings;
 import sensornet.query.SensorHistory;
@@ -106,7 +106,7 @@ public final class PeerPages {
     }
 
     /** No API. The list goes on with the paths that need the logbook, which {@link Sources} lacks. */
-    public static void serveLogbook(HttpFront front, Sources sources, Logbook logbook, LiveCatalog catalog, UndoableImports imports,
+    public static void serveLogbook(HttpFront front, Sources sources, Logbook logbook, LiveCatalog catalog, ImportUndo imports,
                                     Summaries summaries, Supplier<FindingList> findings, ExportRoutes exports) {
         front.serve(FindingList.PATH, x -> Answers.json(x, findings.get().json()));
         front.serve(LogbookHandler.PATH, new LogbookHandler(logbook));

@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.catalog.Note;
 import sensornet.export.table.NamedSensor;
+import sensornet.imports.undo.PastImport;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Figures;
 import sensornet.internal.timeline.SensorTimeline;
-import sensornet.internal.undo.PastImport;
 import sensornet.report.HtmlTable.Column;
 
 /** The tables at the front of a report, with a line for each sensor and quantity. */

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import sensornet.export.table.NamedSensor;
+import sensornet.imports.undo.PastImport;
 import sensornet.internal.choice.GroupSettings;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.internal.undo.PastImport;
 
 /** A report as one HTML file that needs no other, and no script: the verdict, an overview, a section for each sensor, and the hash. */
 final class ReportPage {

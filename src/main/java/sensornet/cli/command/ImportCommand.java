@@ -25,7 +25,7 @@ import sensornet.imports.cell.DateOrder;
 import sensornet.imports.plan.ImportOptions;
 import sensornet.imports.send.ImportDesk;
 import sensornet.imports.send.Transfer;
-import sensornet.internal.undo.UndoableImports;
+import sensornet.imports.undo.ImportUndo;
 import sensornet.json.JsonWriter;
 
 /** {@code peer import}: its options, and how it reaches a peer. {@link ImportRun} does the work. */
@@ -141,7 +141,7 @@ public final class ImportCommand implements Subcommand {
             throw new UsageException("--undo takes back a whole import, without --dry-run or --sensor: --list shows what each one holds");
         }
         String id = line.matchedOptionValue(UNDO, "");
-        return AlarmCommand.change(line, UndoableImports.UNDO, new JsonWriter().beginObject().member("id", id), out);
+        return AlarmCommand.change(line, ImportUndo.UNDO, new JsonWriter().beginObject().member("id", id), out);
     }
 
     private int importFiles(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {

@@ -10,8 +10,8 @@ import sensornet.cli.PeerOptions;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.client.PeerClient;
-import sensornet.internal.undo.ImportListing;
-import sensornet.internal.undo.UndoableImports;
+import sensornet.imports.undo.ImportListing;
+import sensornet.imports.undo.ImportUndo;
 
 /** {@code peer import --list}. */
 final class ImportList {
@@ -24,7 +24,7 @@ final class ImportList {
 
     static String fetch(ParseResult line) throws UsageException, IOException {
         PeerClient peer = new PeerClient(PeerOptions.client(line), PeerOptions.find(line), LIMIT_MS);
-        List<ImportListing> imports = peer.get(UndoableImports.LIST, answer -> ImportListing.read(answer.members()));
+        List<ImportListing> imports = peer.get(ImportUndo.LIST, answer -> ImportListing.read(answer.members()));
         Map<String, String> names = new HashMap<>();
         peer.sensors().forEach(sensor -> sensor.ids().forEach(id -> names.put(id, sensor.name())));
         return table(imports, new ImportNames(names, List.of()));

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import sensornet.imports.send.ImportDesk;
 import sensornet.imports.send.Transfer;
-import sensornet.internal.undo.UndoableImports;
+import sensornet.imports.undo.ImportUndo;
 import sensornet.json.JsonReader;
 
-/** The requests of one import, each with the id that the peer has given it; see {@link UndoableImports}. */
+/** The requests of one import, each with the id that the peer has given it; see {@link ImportUndo}. */
 final class ImportSession implements Transfer.Desk {
     private final Transfer.Desk peer;
     private volatile Optional<String> id = Optional.empty();
@@ -35,7 +35,7 @@ final class ImportSession implements Transfer.Desk {
     /** Returns the id; empty if nothing was declared, or the peer runs release 0.3.0. */
     Optional<String> finish() throws IOException {
         if (id.isPresent()) {
-            post(UndoableImports.FINISH, new byte[0]);
+            post(ImportUndo.FINISH, new byte[0]);
         }
         return id;
     }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sensornet.alarm.Notice;
+import sensornet.imports.undo.CounterRange;
+import sensornet.imports.undo.OldImports;
 import sensornet.internal.health.HostReports;
-import sensornet.internal.undo.CounterRange;
-import sensornet.internal.undo.OldImports;
 import sensornet.logbook.Edit;
 
 /** Leaves out the events that tell a person nothing new: the bookkeeping of alarms and of their delivery. */

@@ -1,4 +1,4 @@
-package sensornet.internal.undo;
+package sensornet.imports.undo;
 
 import java.util.Arrays;
 import java.util.Collection;
@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 import sensornet.imports.send.ImportSpan;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
@@ -21,6 +22,7 @@ import sensornet.sensor.source.Texts;
  * @param ranges none if release 0.3.0 made it, or if it stopped before its first row
  * @param undone says by whom and when
  */
+@Internal
 public record PastImport(String id, long at, String by, String summary, List<ImportSpan> spans, List<CounterRange> ranges,
         Optional<LogbookEvent> undone) {
     static final String KIND = "import";

@@ -1,4 +1,4 @@
-package sensornet.internal.undo;
+package sensornet.imports.undo;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

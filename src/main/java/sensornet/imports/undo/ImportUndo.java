@@ -1,4 +1,4 @@
-package sensornet.internal.undo;
+package sensornet.imports.undo;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 import sensornet.imports.send.ImportDesk;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
@@ -21,7 +22,8 @@ import sensornet.protocol.PeerProtocol;
  * Stands before the {@link ImportDesk}, and notes which rows belong to which import. The answer to a declaration has an id, which the
  * command puts on a line before its further requests. A command or peer of release 0.3.0 does without. Any thread.
  */
-public final class UndoableImports {
+@Internal
+public final class ImportUndo {
     public static final String FINISH = "/import/finish";
     public static final String UNDO = "/import/undo";
     public static final String LIST = "/imports";
@@ -40,7 +42,7 @@ public final class UndoableImports {
     private long batches;
 
     /** Make it before the protocol starts. */
-    public UndoableImports(ImportDesk desk, PeerProtocol protocol, Logbook logbook, UndoneRows undone) {
+    public ImportUndo(ImportDesk desk, PeerProtocol protocol, Logbook logbook, UndoneRows undone) {
         this.desk = desk;
         this.logbook = logbook;
         this.undone = undone;

@@ -1,4 +1,4 @@
-package sensornet.internal.undo;
+package sensornet.imports.undo;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 import sensornet.imports.send.ImportSpan;
 import sensornet.imports.send.ImportedSpans;
 import sensornet.internal.past.Past;
@@ -24,6 +25,7 @@ import sensornet.logbook.LogbookEvent;
  * spans, so that their rows stay imported, also for hosts of earlier releases. The file still has the events. An import that is undone
  * needs them in force, so it is never folded, or is <i>restored</i>. Any thread; hosts may do either at the same time.
  */
+@Internal
 public final class OldImports {
     /** The id of the declaration that stands for all folded imports. */
     static final String FOLDED = "earlier";

@@ -1,4 +1,4 @@
-package sensornet.internal.undo;
+package sensornet.imports.undo;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package sensornet.internal.undo;
+package sensornet.imports.undo;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import sensornet.base.Internal;
 import sensornet.feed.JournalViews;
 import sensornet.internal.series.RowMask;
 import sensornet.internal.series.UndoneImports;
@@ -14,6 +15,7 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /** Knows from the logbook which sensors have rows of an import that was undone. Any thread. */
+@Internal
 public final class UndoneRows implements Logbook.Listener {
     private final Logbook logbook;
     private final Path directory;

@@ -1,7 +1,8 @@
-package sensornet.internal.undo;
+package sensornet.imports.undo;
 
 import java.util.Map;
 import java.util.Optional;
+import sensornet.base.Internal;
 import sensornet.journal.Positions;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
@@ -13,6 +14,7 @@ import sensornet.logbook.LogbookEvent;
  * @param upTo inclusive. {@link #OPEN} until the range is closed; if the peer dies before, its counters end there anyway
  * @param position the end of the record before the first row
  */
+@Internal
 public record CounterRange(String importId, String origin, long after, long upTo, String position) {
     public static final String KIND = "import.rows";
     static final long OPEN = Long.MAX_VALUE;

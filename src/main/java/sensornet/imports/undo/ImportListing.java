@@ -1,13 +1,15 @@
-package sensornet.internal.undo;
+package sensornet.imports.undo;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import sensornet.base.Internal;
 import sensornet.imports.send.ImportSpan;
 import sensornet.json.JsonWriter;
 
 /** One import in the answer of {@code GET /imports}. */
+@Internal
 public record ImportListing(String id, Signature made, String summary, List<String> sensors, Instant from, Instant to, boolean canUndo,
         Optional<Signature> undone) {
     private static final int MOST_SENSORS = 200;
