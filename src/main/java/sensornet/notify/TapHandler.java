@@ -11,13 +11,13 @@ import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 import sensornet.base.RateLimitedLog;
 import sensornet.internal.message.ButtonTap;
-import sensornet.internal.message.DoneMark;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.SummaryHooks;
 import sensornet.internal.message.WatchedSite;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.DoneMark;
 
 /** Acts on taps. They come from outside and come again, so each counts once, and all that is not expected is counted and ignored. */
 final class TapHandler {

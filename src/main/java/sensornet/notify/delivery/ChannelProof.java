@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
-import sensornet.internal.message.DoneMark;
 import sensornet.internal.message.Errand;
 import sensornet.logbook.Edit;
 import sensornet.notify.Receipt;

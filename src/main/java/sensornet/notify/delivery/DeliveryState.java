@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 import sensornet.internal.health.Finding;
-import sensornet.internal.message.DoneMark;
 import sensornet.logbook.Roster;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;

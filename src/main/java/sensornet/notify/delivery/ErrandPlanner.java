@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.internal.health.Lapses;
-import sensornet.internal.message.DoneMark;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;

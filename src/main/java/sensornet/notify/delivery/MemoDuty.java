@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Overdue;
 import sensornet.internal.message.ChannelTraits;
-import sensornet.internal.message.DoneMark;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.ServiceAnswer;

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
-import sensornet.internal.message.DoneMark;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.ServiceAnswer;

@@ -1,7 +1,8 @@
-package sensornet.internal.message;
+package sensornet.notify.delivery;
 
 import java.util.Map;
 import java.util.Optional;
+import sensornet.base.Internal;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
@@ -10,6 +11,7 @@ import sensornet.logbook.LogbookEvent;
  *
  * @param about the key of a memo or the id of an alarm; the mark is removed after that
  */
+@Internal
 public record DoneMark(String about, String value) {
     public static final String KIND = "notify.done";
 
