@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.AlarmDesk;
 import sensornet.alarm.AlarmRecords;
+import sensornet.alarm.AlarmThread;
 import sensornet.alarm.AlarmWatcher;
 import sensornet.alarm.Lookback;
 import sensornet.alarm.Notice;

@@ -1,4 +1,4 @@
-package sensornet;
+package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -7,11 +7,6 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import sensornet.alarm.AlarmWatcher;
-import sensornet.alarm.Lookback;
-import sensornet.alarm.MemoryReadings;
-import sensornet.alarm.OwnHost;
-import sensornet.alarm.SensorNames;
 import sensornet.feed.ImportedRows;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.process.Await;

@@ -1,12 +1,11 @@
-package sensornet;
+package sensornet.alarm;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.alarm.AlarmWatcher;
-import sensornet.alarm.Now;
+import sensornet.base.Internal;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.feed.Arrival;
@@ -19,7 +18,8 @@ import sensornet.logbook.LogbookFullException;
  * Runs the {@link AlarmWatcher} on the thread {@code alarm}, which sleeps until a deadline, a reading that matters, or a logbook event.
  * The watcher's own monitor guards it; that may be held while files are read, so the protocol never waits for it.
  */
-final class AlarmThread implements Follower, AutoCloseable {
+@Internal
+public final class AlarmThread implements Follower, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AlarmThread.class);
     private static final long RETRY_MS = 2_000;
     /** After a step it rests so many times as long as that took, so that thousands of changes a second cannot take the processor. */
@@ -49,35 +49,35 @@ final class AlarmThread implements Follower, AutoCloseable {
     private Now passTime;
     private long passWake = Long.MAX_VALUE;
 
-    AlarmThread(AlarmWatcher watcher, Runnable afterStep) {
+    public AlarmThread(AlarmWatcher watcher, Runnable afterStep) {
         this.watcher = watcher;
         this.afterStep = afterStep;
     }
 
-    Now now() {
+    public Now now() {
         return new Now((System.nanoTime() - origin) / 1_000_000, System.currentTimeMillis());
     }
 
-    void start() {
+    public void start() {
         thread = Threads.start("alarm", this::run);
     }
 
     /** Asks for a step by that steady time. Any thread; never blocks. */
-    void wake(long at) {
+    public void wake(long at) {
         if (at < wakeAt.getAndAccumulate(Math.max(0, at), Math::min)) {
             LockSupport.unpark(thread);
         }
     }
 
     /** Whether a step has succeeded since the last call. Asks for another, so that a thread at rest is not taken for one that hangs. */
-    boolean makesProgress() {
+    public boolean makesProgress() {
         boolean stepped = hasStepped.getAndSet(false);
         wake(0);
         return stepped || isClosed;
     }
 
     /** Whether readings have reached the watcher since the last call, or none were waiting then. One thread. */
-    boolean isFed(RecordFeed feed) {
+    public boolean isFed(RecordFeed feed) {
         long told = feed.told();
         boolean moves = told != toldBefore || told >= deliveredBefore || deliveredBefore == 0;
         toldBefore = told;
@@ -86,11 +86,11 @@ final class AlarmThread implements Follower, AutoCloseable {
     }
 
     /** As of the last step, so that nobody who asks waits for a watcher that hangs. */
-    boolean hearsSensors() {
+    public boolean hearsSensors() {
         return hearsSensors;
     }
 
-    String trouble() {
+    public String trouble() {
         return trouble;
     }
 
