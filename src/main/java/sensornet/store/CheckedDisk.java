@@ -1,4 +1,4 @@
-package sensornet;
+package sensornet.store;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.Internal;
 import sensornet.base.Threads;
 import sensornet.csvfile.CheckedFile;
 import sensornet.csvfile.CsvName;
 import sensornet.csvfile.DamagedFile;
 import sensornet.csvfile.PageSums;
 import sensornet.csvfile.WrittenFiles;
-import sensornet.store.Disk;
-import sensornet.store.DiskFile;
 import sensornet.store.csv.CsvCheck;
 import sensornet.store.file.ChangedByOthers;
 import sensornet.store.file.SideFile;
@@ -23,7 +22,8 @@ import sensornet.store.file.SideFile;
  * The store's disk, which keeps the {@link WrittenFiles} in step with the CSV files. Whatever the store does to a file passes here, so no
  * wider column, expiry or merge looks like damage. What the store reads is checked too: a copy of damaged rows would get right checksums.
  */
-final class CheckedDisk implements Disk, AutoCloseable {
+@Internal
+public final class CheckedDisk implements Disk, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CheckedDisk.class);
     /** With the time of the walk itself, that is a week for up to 80 GB. */
     private static final Duration BETWEEN_WALKS = Duration.ofDays(6);
@@ -41,14 +41,14 @@ final class CheckedDisk implements Disk, AutoCloseable {
     private boolean started;
     private Thread walker;
 
-    CheckedDisk(Disk disk, Path directory, LongSupplier nanos) {
+    public CheckedDisk(Disk disk, Path directory, LongSupplier nanos) {
         this.disk = disk;
         this.directory = directory;
         this.written = new WrittenFiles(directory, nanos, Math.min(MOST_MEMORY, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP));
     }
 
     /** Call it when the store is open, and before its thread starts. */
-    void start() throws IOException {
+    public void start() throws IOException {
         start(BETWEEN_WALKS);
     }
 

@@ -1,23 +1,24 @@
-package sensornet;
+package sensornet.store;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.store.KeepMark;
+import sensornet.base.Internal;
 
 /**
  * A file that says that no other host has ever shared this record. Only then may a start take rows beyond the end of its journal from the
  * CSV files: another journal may have those readings, and would not recognise them. The mark is void in a copy of the directory.
  */
-final class LoneMark {
+@Internal
+public final class LoneMark {
     static final String NAME = "alone";
     private static final Logger LOG = LoggerFactory.getLogger(LoneMark.class);
     private final Path file;
     private boolean isSet;
 
-    LoneMark(Path directory) {
+    public LoneMark(Path directory) {
         file = directory.resolve(NAME);
         try {
             isSet = Files.readString(file).equals(original());
@@ -34,18 +35,18 @@ final class LoneMark {
         return (hasInodes ? Files.getAttribute(kept, "unix:ino") : Files.getAttribute(kept, "creationTime")) + " " + made + "\n";
     }
 
-    boolean isSet() {
+    public boolean isSet() {
         return isSet;
     }
 
     /** Call it when the record is empty, and is kept. */
-    void set() throws IOException {
+    public void set() throws IOException {
         Files.writeString(file, original());
         isSet = true;
     }
 
     /** Deletes the mark. That happens once, and before a row is shared, so the caller may hold the protocol's monitor. */
-    void onSharedView() {
+    public void onSharedView() {
         if (isSet) {
             try {
                 Files.deleteIfExists(file);

@@ -1,4 +1,4 @@
-package sensornet;
+package sensornet.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -30,10 +30,6 @@ import sensornet.process.Await;
 import sensornet.query.CsvReadings;
 import sensornet.query.SensorExtent;
 import sensornet.query.SensorHistory;
-import sensornet.store.RealDisk;
-import sensornet.store.RecordedEvents;
-import sensornet.store.Store;
-import sensornet.store.StoreFixture;
 import sensornet.store.file.FileView;
 import sensornet.store.log.SealedPart;
 
