@@ -26,6 +26,7 @@ import sensornet.base.host.ServiceWatchdog;
 import sensornet.findings.DiskFindings;
 import sensornet.group.Effects;
 import sensornet.group.Settings;
+import sensornet.http.PageServer;
 import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.internal.choice.FirstChoices;
 import sensornet.internal.choice.OwnProbes;

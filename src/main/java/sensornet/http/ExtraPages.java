@@ -1,4 +1,4 @@
-package sensornet;
+package sensornet.http;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,7 +11,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Threads;
 import sensornet.client.HttpText;
-import sensornet.http.HttpFront;
 import sensornet.net.BindAddress;
 
 /** Serves the page at further addresses or interfaces. A VPN comes and goes, so a missing one is waited for, and stops nothing. */

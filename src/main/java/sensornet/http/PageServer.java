@@ -1,4 +1,4 @@
-package sensornet;
+package sensornet.http;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,10 +9,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
+import sensornet.base.Internal;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
-import sensornet.http.HttpFront;
-import sensornet.http.HttpToken;
 import sensornet.mdns.GroupName;
 import sensornet.net.BindAddress;
 import sensornet.net.NetException;
@@ -21,7 +20,8 @@ import sensornet.tls.GroupKey;
 import sensornet.tls.Tls;
 
 /** Keeps a peer's HTTP port at the right address, and its change token in the data directory. Idle with {@code --http-port off}. */
-final class PageServer implements AutoCloseable {
+@Internal
+public final class PageServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PageServer.class);
 
     /**
@@ -32,7 +32,7 @@ final class PageServer implements AutoCloseable {
      * @param mdns whether this peer answers for the name of the group
      * @param directory of the peer's data
      */
-    record Options(int port, String bind, Tls tls, HttpToken token, String group, boolean mdns, int broadcastPort, Path directory) {
+    public record Options(int port, String bind, Tls tls, HttpToken token, String group, boolean mdns, int broadcastPort, Path directory) {
     }
 
     private final Options options;
@@ -45,41 +45,41 @@ final class PageServer implements AutoCloseable {
     /** For which this peer answers by mDNS; null if for none. */
     private volatile String groupName;
 
-    PageServer(Options options, Counters counters) {
+    public PageServer(Options options, Counters counters) {
         this.options = options;
         this.counters = counters;
         groupName = options.mdns() ? GroupName.of(options.group()) : null;
     }
 
     /** Takes the port, before the start changes any file. */
-    void bind(BindAddress address) throws IOException {
+    public void bind(BindAddress address) throws IOException {
         if (options.port() >= 0) {
             http = front(host(address));
         }
     }
 
-    boolean isOn() {
+    public boolean isOn() {
         return http != null;
     }
 
     /** @param addRoutes called now, and after each move */
-    void start(Consumer<HttpFront> addRoutes) {
+    public void start(Consumer<HttpFront> addRoutes) {
         routes = addRoutes;
         serve();
     }
 
     /** As peers announce it; empty without a page. */
-    String address() {
+    public String address() {
         return http == null ? "" : http.address();
     }
 
     /** For the links in messages; empty without a page. */
-    String linkAddress() {
+    public String linkAddress() {
         return http == null ? "" : http.linkAddress();
     }
 
     /** A page whose address stays is not touched: its port is in use, and perhaps fixed. */
-    void move(BindAddress next) throws IOException {
+    public void move(BindAddress next) throws IOException {
         if (http != null && !http.host().equals(host(next))) {
             extra.close(); // it may have that address already
             HttpFront moved = front(host(next));
@@ -90,7 +90,7 @@ final class PageServer implements AutoCloseable {
     }
 
     /** The group's name has changed, because of a conflict. */
-    void answerAs(String name) {
+    public void answerAs(String name) {
         groupName = name;
         if (http != null) {
             http.answerAs(name);
