@@ -38,6 +38,7 @@ import sensornet.logbook.Logbook;
 import sensornet.mdns.GroupName;
 import sensornet.model.Member;
 import sensornet.net.BindAddress;
+import sensornet.net.HostSpeed;
 import sensornet.protocol.PeerProtocol;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.Sensors;

@@ -1,13 +1,15 @@
-package sensornet;
+package sensornet.net;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.Internal;
 import sensornet.group.Settings;
 import sensornet.tls.Tls;
 import sensornet.tls.TlsRehearsal;
 
 /** Gives a slow host more time to join a group with TLS. How slow it is shows in its {@link TlsRehearsal}. */
-final class HostSpeed {
+@Internal
+public final class HostSpeed {
     private static final Logger LOG = LoggerFactory.getLogger(HostSpeed.class);
     /** More than a desktop computer needs for its first handshake. */
     private static final long USUAL_MS = 500;
@@ -17,7 +19,7 @@ final class HostSpeed {
     }
 
     /** The given settings, with a join timeout that is as many times longer as this host is slower. Without TLS, {@code tls} is null. */
-    static Settings adjust(Settings given, Tls tls) {
+    public static Settings adjust(Settings given, Tls tls) {
         if (tls == null) {
             return given;
         }
