@@ -40,6 +40,7 @@ import sensornet.model.Member;
 import sensornet.net.BindAddress;
 import sensornet.net.HostSpeed;
 import sensornet.protocol.PeerProtocol;
+import sensornet.protocol.Rehearsal;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.Sensors;
 import sensornet.sensor.SilentSensor;

@@ -24,7 +24,7 @@ class RehearsalIT {
         Peers.awaitOneGroup(List.of(first));
         Await.until("it has rehearsed", () -> {
             try {
-                return Files.readString(loaded).contains("sensornet.Rehearsal$Stage");
+                return Files.readString(loaded).contains("sensornet.protocol.Rehearsal$Stage");
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -1,4 +1,4 @@
-package sensornet;
+package sensornet.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package sensornet;
+package sensornet.protocol;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
+import sensornet.base.Internal;
 import sensornet.group.Effects;
 import sensornet.group.GroupView;
 import sensornet.group.PeerEvents.ProbeResult;
@@ -33,7 +34,6 @@ import sensornet.model.JournalRecord;
 import sensornet.model.Member;
 import sensornet.model.View;
 import sensornet.model.ViewId;
-import sensornet.protocol.PeerProtocol;
 import sensornet.wire.Codec;
 import sensornet.wire.Message;
 
@@ -42,7 +42,8 @@ import sensornet.wire.Message;
  * its first use. A real election would otherwise do that some fifty times, while the whole group waits. The made-up peers have no
  * socket, file or counter, and write nothing to the log.
  */
-final class Rehearsal {
+@Internal
+public final class Rehearsal {
     private static final long TICK_MS = 250;
     private static final int MOST_TICKS = 20;
     private static final int MOST_EVENTS_IN_A_TICK = 1_000;
@@ -64,7 +65,7 @@ final class Rehearsal {
      *
      * @param listener makes one like the real peer's, so that its classes are loaded too
      */
-    static boolean run(Function<GroupView, ViewListener> listener) {
+    public static boolean run(Function<GroupView, ViewListener> listener) {
         if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext logging)) {
             return false; // people would read of peers that do not exist
         }
