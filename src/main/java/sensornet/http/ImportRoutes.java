@@ -23,7 +23,13 @@ public final class ImportRoutes {
         serve(http, desk::answer, List.of(ImportDesk.CHECK, ImportDesk.DECLARE, ImportDesk.ROWS));
     }
 
-    public static void serve(HttpFront http, ImportUndo imports, Logbook logbook) {
+    /** @deprecated as in release 0.5.0 */
+    @Deprecated
+    public static void serve(HttpFront http, sensornet.internal.undo.UndoableImports imports, Logbook logbook) {
+        serve(http, (ImportUndo) imports, logbook);
+    }
+
+    static void serve(HttpFront http, ImportUndo imports, Logbook logbook) {
         serve(http, imports::answer, List.of(ImportDesk.CHECK, ImportDesk.DECLARE, ImportDesk.ROWS, ImportUndo.FINISH));
         http.serve(ImportUndo.LIST, exchange -> Answers.json(exchange, imports.list()));
         http.serveChange(ImportUndo.UNDO, request -> {

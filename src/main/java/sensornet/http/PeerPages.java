@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import sensornet.base.Internal;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.LiveCatalog;
 import sensornet.client.HttpText;
@@ -105,7 +106,8 @@ public final class PeerPages {
         front.serve("/history", new HistoryHandler(history, questions, sources.catalog(), silenceLimits));
     }
 
-    /** No API. The list goes on with the paths that need the logbook, which {@link Sources} lacks. */
+    /** The list goes on with the paths that need the logbook, which {@link Sources} lacks. */
+    @Internal
     public static void serveLogbook(HttpFront front, Sources sources, Logbook logbook, LiveCatalog catalog, ImportUndo imports,
                                     Summaries summaries, Supplier<FindingList> findings, ExportRoutes exports) {
         front.serve(FindingList.PATH, x -> Answers.json(x, findings.get().json()));
@@ -118,9 +120,17 @@ public final class PeerPages {
         exports.serve(front);
     }
 
+    /** @deprecated as in release 0.5.0, where it was no API either */
+    @Deprecated
+    public static void serveLogbook(HttpFront front, Sources sources, Logbook logbook, LiveCatalog catalog,
+                                    sensornet.internal.undo.UndoableImports imports, sensornet.internal.summary.PeerSummaries summaries,
+                                    Supplier<FindingList> findings, ExportRoutes exports) {
+        serveLogbook(front, sources, logbook, catalog, (ImportUndo) imports, summaries, findings, exports);
+    }
+
     /** @deprecated as in release 0.4.0, where it was no API either */
     @Deprecated
-    public static void serve(HttpFront front, Summaries summaries) {
+    public static void serve(HttpFront front, sensornet.internal.summary.PeerSummaries summaries) {
         new SummaryRoutes(summaries).serve(front);
     }
 

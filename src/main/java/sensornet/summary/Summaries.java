@@ -37,7 +37,7 @@ import sensornet.report.SensorReport;
 
 /** Runs the {@link SummaryTimer} on the thread {@code summary}, so that reading a month of the record holds up no alarm. */
 @Internal
-public final class Summaries implements SummaryHooks, AutoCloseable {
+public class Summaries implements SummaryHooks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Summaries.class);
     private static final long RETRY_MS = 5_000;
     private static final long REPAIR_MS = 2_000;

@@ -23,7 +23,7 @@ import sensornet.protocol.PeerProtocol;
  * command puts on a line before its further requests. A command or peer of release 0.3.0 does without. Any thread.
  */
 @Internal
-public final class ImportUndo {
+public class ImportUndo {
     public static final String FINISH = "/import/finish";
     public static final String UNDO = "/import/undo";
     public static final String LIST = "/imports";
