@@ -166,6 +166,13 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Checks the layers of packages on the bytecode (ArchitectureTest). -->
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
+      <version>1.5.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Coverage-guided fuzzing (sensornet/fuzz in the test tree), in processes of its own. -->
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer</artifactId>

@@ -1,5 +1,5 @@
 /**
- * One peer of a distributed sensor log without a server. Start reading here:
+ * One peer of a distributed sensor log without a server. Start with {@link sensornet.Peer}.
  *
  * <p>{@link sensornet.protocol.PeerProtocol} is the whole protocol of one peer behind its entry points, and
  * {@link sensornet.group.GroupView} the monitor under which all of it runs. {@link sensornet.Peer} wires it to sockets

@@ -1,2 +1,5 @@
-/** Small classes that every other package may use. They know nothing of sensors, peers or networks. */
+/**
+ * Tools that know nothing of peers: threads and logs here, and {@code text}, {@code file} and {@code host}. Start with
+ * {@link sensornet.base.Threads}.
+ */
 package sensornet.base;

@@ -16,7 +16,6 @@ import sensornet.Peer;
 import sensornet.PeerConfig;
 import sensornet.PeerFailure;
 import sensornet.StopSignal;
-import sensornet.base.Internal;
 import sensornet.base.file.FileChanges;
 import sensornet.base.host.Programs;
 import sensornet.base.host.Sandbox;
@@ -169,8 +168,7 @@ public final class PeerCommand {
         return e instanceof PeerFailure ? e.getMessage() : e.toString();
     }
 
-    @Internal
-    public static String usage() {
+    static String usage() {
         CommandSpec spec = spec();
         List<String> commands = new ArrayList<>(List.of("", "Commands, each with its own --help:"));
         for (CommandSpec other : Subcommands.specs()) {

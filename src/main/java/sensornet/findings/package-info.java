@@ -1,2 +1,5 @@
-/** Turns the state of channels, members and sensors into findings. It gives no verdict. */
+/**
+ * Turns the state of disks, channels, members and sensors into findings. It gives no verdict. Start with
+ * {@link sensornet.findings.MemberFindings}.
+ */
 package sensornet.findings;

@@ -1,5 +1,5 @@
 /**
- * What a peer serves over HTTP, read-only: its page, its state as JSON, metrics, and the stream of delivered readings. The
- * protocol calls nothing here. Everything is fetched on request, on separate threads.
+ * What a peer serves over HTTP, on threads of its own: its page, its state, metrics, readings, and the routes that change the logbook. The
+ * protocol calls nothing here. Start with {@link sensornet.http.PeerPages}.
  */
 package sensornet.http;

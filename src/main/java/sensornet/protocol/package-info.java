@@ -1,2 +1,2 @@
-/** The door to the protocol: every event of the world comes in through {@link sensornet.protocol.PeerProtocol}. */
+/** The door to the protocol, through which every event of the world comes in. Start with {@link sensornet.protocol.PeerProtocol}. */
 package sensornet.protocol;

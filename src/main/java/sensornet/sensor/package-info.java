@@ -1,7 +1,7 @@
 /**
- * Where readings come from: the sources that {@code --sensor} knows, and the running sensors of a peer. Every source has
- * its own thread, named {@code sensor-<id>}. It hands its readings to one {@link sensornet.sensor.source.ReadingSink},
- * which blocks while the group accepts nothing. To add a source, add a line to {@link sensornet.sensor.Sources}.
+ * Where readings come from: the sources that {@code --sensor} knows, and the running sensors of a peer. Every source has its own thread,
+ * named {@code sensor-<id>}. It hands its readings to one {@link sensornet.sensor.source.ReadingSink}, which blocks while the group accepts
+ * nothing. To add a source, add a line to {@link sensornet.sensor.Sources}. Start with {@link sensornet.sensor.Sensors}.
  *
  * <pre>
  *   device    iio, hwmon      DeviceSources finds Devices; DevicePoll reads one

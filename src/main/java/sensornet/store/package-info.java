@@ -1,7 +1,7 @@
 /**
- * The disk side of a peer: the journal, the CSV files made from it, the kept files beside it, and the thread that writes
- * them ({@link sensornet.store.StoreThread}). {@link sensornet.store.Store} itself knows neither threads nor real files,
- * so that the simulation can run the same code on a disk that loses bytes.
+ * The disk side of a peer: the journal, the CSV files made from it, the kept files beside it, and the thread that writes them
+ * ({@link sensornet.store.StoreThread}). {@link sensornet.store.Store} itself knows neither threads nor real files, so that the simulation
+ * can run the same code on a disk that loses bytes. Start with {@link sensornet.store.Store}.
  *
  * <ul>
  * <li>This package: the store, its threads, the data directory and the {@link sensornet.store.Disk} under it.

@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -86,5 +87,13 @@ class DocumentsTest {
         String out = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         bash.waitFor();
         return out;
+    }
+
+    @Test
+    void theHelpHasEachOptionUnderAHeadingAndEverydayOnesFirst() {
+        String help = PeerCommand.usage();
+        assertTrue(help.indexOf("  --notify=") < help.indexOf("  --heartbeat-interval="), help);
+        String last = help.substring(help.indexOf("Other:"));
+        assertEquals(List.of(), Arrays.stream(Opt.values()).filter(opt -> last.contains("  " + opt.flag)).toList());
     }
 }

@@ -1,2 +1,2 @@
-/** Replaces, deletes and opens files that others may have open, which Windows makes hard, and checks rows against what was written. */
+/** Replaces, deletes and opens files that others may have open, which Windows makes hard. */
 package sensornet.base.file;

@@ -1,2 +1,2 @@
-/** What a peer has to know of the system that runs it. No API. */
+/** What a peer has to know of the system that runs it. */
 package sensornet.base.host;

@@ -1,2 +1,2 @@
-/** What users type: sensor patterns, names, comments and commands, and the word that a typing error meant. No API. */
+/** What users type: sensor patterns, names, durations, moments and zones, and the word that a typing error meant. Pure. */
 package sensornet.base.text;

@@ -1,2 +1,2 @@
-/** How the memory of the logbook is divided among its kinds. Pure. */
+/** How the memory of the logbook is divided among its kinds. Pure. Start with {@link sensornet.internal.capacity.LogbookShare}. */
 package sensornet.internal.capacity;

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
 import sensornet.Needs;
-import sensornet.cli.Opt;
-import sensornet.cli.PeerCommand;
 import sensornet.cli.Subcommands;
 import sensornet.cli.UsageException;
 import sensornet.findings.MachineFindings;
@@ -90,13 +87,5 @@ class DoctorCommandTest {
         GroupKey.random().write(dir.resolve("key"));
         assertTrue(HostFindings.readableByService(dir.resolve("key")).orElseThrow().contains("chgrp sensornet"));
         assertTrue(HostFindings.disk(dir.resolve("key/a")).orElseThrow().contains("is a file"));
-    }
-
-    @Test
-    void theHelpHasEachOptionUnderAHeadingAndEverydayOnesFirst() {
-        String help = PeerCommand.usage();
-        assertTrue(help.indexOf("  --notify=") < help.indexOf("  --heartbeat-interval="), help);
-        String last = help.substring(help.indexOf("Other:"));
-        assertEquals(List.of(), Arrays.stream(Opt.values()).filter(opt -> last.contains("  " + opt.flag)).toList());
     }
 }
