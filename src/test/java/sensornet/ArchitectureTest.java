@@ -154,11 +154,9 @@ class ArchitectureTest {
     /** So a name in a stack trace, in the docs or in a search means one class. The tests and the benchmark count too. */
     @Test
     void noTwoClassesHaveTheSameSimpleName() throws IOException {
-        Set<Path> deprecated = main.stream().filter(type -> type.isTopLevelClass() && type.isAnnotatedWith(Deprecated.class))
-                .map(type -> Path.of("src/main/java").resolve(source(type))).collect(Collectors.toSet());
         try (Stream<Path> all = Files.walk(Path.of("src"))) {
             assertEquals(List.of(), all.filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))
-                    .filter(file -> !file.startsWith(COMPAT) && !deprecated.contains(file))
+                    .filter(file -> !file.startsWith(COMPAT))
                     .collect(Collectors.groupingBy(Path::getFileName)).values().stream().filter(same -> same.size() > 1).toList());
         }
     }
