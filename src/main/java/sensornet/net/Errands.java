@@ -71,12 +71,6 @@ final class Errands {
         }
     }
 
-    int size() {
-        synchronized (errands) {
-            return errands.size();
-        }
-    }
-
     void close() {
         synchronized (errands) {
             closed = true;

@@ -111,6 +111,16 @@ class PublicTypesIT {
         assertEquals(Set.of(), found);
     }
 
+    /** A program of the last release needs the internal types that its API names. Two of them are adapters now, which only inherit. */
+    @Test
+    void theInternalTypesThatReleasedMembersNameKeepTheirMembers() throws IOException {
+        Set<String> named = api(JApiClass::getOldClass, LAST).values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        assertEquals(List.of(), compared(LAST).stream().filter(type -> type.getFullyQualifiedName().startsWith("sensornet.internal.")
+                && named.contains(type.getFullyQualifiedName()) && !breaks(type).isEmpty())
+                .filter(type -> type.getNewClass().filter(now -> now.hasAnnotation(Deprecated.class)).isEmpty())
+                .map(type -> type.getFullyQualifiedName() + ' ' + breaks(type)).toList());
+    }
+
     /** The types and members that one side of a comparison offers, each with the types that its declaration names. */
     private static Map<String, Set<String>> api(Function<JApiClass, Optional<CtClass>> side, OldRelease release) throws IOException {
         Map<String, Set<String>> api = new TreeMap<>();

@@ -20,10 +20,6 @@ public final class PayloadBuffer {
         return count == 0;
     }
 
-    int count() {
-        return count;
-    }
-
     /** Begins the next payload. The caller then adds its parts. */
     public PayloadBuffer next() {
         if (count++ > 0) {
