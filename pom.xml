@@ -42,7 +42,7 @@
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
     <test.forks>3</test.forks>
-    <longTests>**/NewsTest.java, **/DefectsTest.java, **/ExplorerTest.java, **/ForgedWordsTest.java, **/FuzzTest.java, **/HeardModelTest.java,
+    <longTests>**/NewsTest.java, **/DefectsTest.java, **/ForgedWordsTest.java, **/FuzzTest.java, **/HeardModelTest.java,
       **/HistoryCheckerTest.java, **/MakeCertsTest.java, **/PoisonTest.java, **/PolledModelTest.java, **/StoreCrashTest.java,
       **/LabWeekTest.java, **/TlsLinksTest.java, **/CrowdedAlarmTest.java, **/OldImportsTest.java, **/HalfHostTest.java,
       **/RealSeriesTest.java, **/SilenceLimitTest.java, **/OneJudgeTest.java, **/PastDecisionsTest.java,

@@ -4,7 +4,6 @@
 #   scripts/bite.sh --fresh [NAME...]      searches from seed 1 on
 #   ... --write                            writes the seeds that were found to the defects' files
 #   ... --seeds N                          another limit than the one in the file
-#   scripts/bite.sh --explore "--peers 3 --deviations 1" [NAME...]     tries all schedules of that scope, as scripts/explore.sh
 set -eu
 cd "$(dirname "$0")/.."
 classpath=$(scripts/test-classpath.sh)

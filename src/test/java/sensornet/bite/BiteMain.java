@@ -3,7 +3,6 @@ package sensornet.bite;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 
 /** The command line of {@code scripts/bite.sh}: which seed finds which defect, and by what. */
 final class BiteMain {
@@ -15,9 +14,8 @@ final class BiteMain {
         boolean fresh = names.remove("--fresh");
         boolean write = names.remove("--write");
         long limit = Long.parseLong(option(names, "--seeds", "0"));
-        String scope = option(names, "--explore", null);
         if (names.stream().anyMatch(n -> n.startsWith("-"))) {
-            System.err.println("usage: bite.sh [--fresh] [--write] [--seeds N] [--explore OPTIONS] [NAME...]");
+            System.err.println("usage: bite.sh [--fresh] [--write] [--seeds N] [NAME...]");
             System.exit(2);
         }
         int missed = 0;
@@ -25,12 +23,12 @@ final class BiteMain {
             if (names.isEmpty() || names.contains(defect.name())) {
                 long found = 0;
                 try {
-                    found = scope != null ? explore(defect, scope) : search(defect, fresh, limit > 0 ? limit : defect.within());
+                    found = search(defect, fresh, limit > 0 ? limit : defect.within());
                 } catch (IllegalStateException e) {
                     System.out.println(e.getMessage()); // has to be written anew: the others are still tried
                 }
                 missed += found == 0 ? 1 : 0;
-                if (found > 0 && write && scope == null && defect.held() == null && found != defect.seed()) {
+                if (found > 0 && write && defect.held() == null && found != defect.seed()) {
                     defect.rewriteSeed(found);
                 }
             }
@@ -45,16 +43,6 @@ final class BiteMain {
         }
         args.remove(at);
         return args.remove(at);
-    }
-
-    /** 1 if some schedule of that scope breaks an invariant. */
-    private static long explore(Defect defect, String scope) throws Exception {
-        long start = System.nanoTime();
-        try (Patched patched = Patched.with(defect)) {
-            Map.Entry<String, String> tried = patched.explored(scope);
-            boolean found = tried.getValue() != null;
-            return say(defect, found ? "explored" : "NOT FOUND", tried.getKey() + ": " + tried.getValue(), found ? 1 : 0, start);
-        }
     }
 
     private static long search(Defect defect, boolean fresh, long limit) throws Exception {

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -31,7 +30,6 @@ final class Patched implements AutoCloseable {
     private final Path directory;
     private final Loader loader;
     private final LongFunction<String> probe;
-    private final Function<String, Map.Entry<String, String>> explorer;
 
     private static final class Loader extends URLClassLoader {
         Loader(URL[] urls) {
@@ -62,10 +60,6 @@ final class Patched implements AutoCloseable {
         LongFunction<String> created = (LongFunction<String>) loader.loadClass("sensornet.sim.SeedProbe")
                 .getConstructor().newInstance();
         probe = created;
-        @SuppressWarnings("unchecked")
-        Function<String, Map.Entry<String, String>> other = (Function<String, Map.Entry<String, String>>) loader.loadClass("sensornet.sim.ExploreProbe")
-                .getConstructor().newInstance();
-        explorer = other;
     }
 
     /** The product as it is. */
@@ -110,11 +104,6 @@ final class Patched implements AutoCloseable {
         } catch (InvocationTargetException e) {
             return String.valueOf(e.getCause());
         }
-    }
-
-    /** What the explorer tries with those options of {@code scripts/explore.sh}, and what that breaks, or null. */
-    Map.Entry<String, String> explored(String options) {
-        return explorer.apply(options);
     }
 
     @Override

@@ -88,7 +88,7 @@ final class Convergence {
     }
 
     /** The view that is in force everywhere, or null. */
-    ViewId viewOfAll() {
+    private ViewId viewOfAll() {
         ViewId all = null;
         for (SimHost host : sim.hosts) {
             View view = host.running() ? host.peer().protocol().activeView() : null;
@@ -115,7 +115,7 @@ final class Convergence {
     }
 
     /** Null once everybody is in one view with everything delivered. */
-    String unsettled() {
+    private String unsettled() {
         SimHost first = sim.hosts.get(0);
         for (SimHost host : sim.hosts) {
             SimPeer peer = host.peer();

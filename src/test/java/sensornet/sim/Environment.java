@@ -17,8 +17,4 @@ record Environment(ProtocolUnderTest.Factory protocol, WireFormat wire, Function
     Environment(ProtocolUnderTest.Factory protocol, WireFormat wire, Function<MemoryDisk, SimDisk> disks) {
         this(protocol, wire, disks, false);
     }
-
-    Environment with(ProtocolUnderTest.Factory other) {
-        return new Environment(other, wire, disks, logbook);
-    }
 }

@@ -29,11 +29,6 @@ interface Hooks {
     default void onTaken(SimPeer peer) {
     }
 
-    /** Whether that peer's disk goes to work now; false if the hook lets it work later. */
-    default boolean works(SimPeer peer, Runnable work) {
-        return true;
-    }
-
     /** An operation is offered to the disk; called while the protocol holds its monitor. */
     default void onStoreOp(SimPeer peer, StoreOp op) {
     }

@@ -42,7 +42,7 @@ final class SimStore {
     void schedule() {
         if (!busy && !failed && !queue.isEmpty() && !peer.host().diskHangs()) {
             busy = true;
-            sim.clock.after(sim.plan.diskDelay(sim.diskRng, sim.calm()), () -> peer.host().whenAwake(peer, this::begin));
+            sim.clock.after(sim.plan.diskDelay(sim.diskRng, sim.calm()), () -> peer.host().whenAwake(peer, this::work));
         }
     }
 
@@ -54,12 +54,6 @@ final class SimStore {
     /** Whether nothing waits, but for retention, which never rests. */
     boolean idle() {
         return queue.stream().allMatch(q -> q.op instanceof StoreOp.Age || q.op instanceof StoreOp.Trim) || failed;
-    }
-
-    private void begin() {
-        if (sim.hooks.works(peer, this::work)) {
-            work();
-        }
     }
 
     private void work() {

@@ -50,17 +50,10 @@ final class Simulation {
 
     Simulation(long seed, Plan plan, Environment environment, Trace trace) {
         // Every ninth seed, and none that a planted defect names: further steps on the disk give a seed another course.
-        this(new Rng(seed), plan, environment, trace, seed % 9 == 8);
-    }
-
-    Simulation(Rng root, Plan plan, Environment environment, Trace trace) {
-        this(root, plan, environment, trace, false);
-    }
-
-    private Simulation(Rng root, Plan plan, Environment environment, Trace trace, boolean isWindows) {
-        this.isWindows = isWindows;
+        this.isWindows = seed % 9 == 8;
         this.plan = plan;
         this.trace = trace;
+        Rng root = new Rng(seed);
         this.rng = root.fork("run");
         this.netRng = root.fork("net");
         this.diskRng = root.fork("disk");
