@@ -907,30 +907,6 @@
       </build>
     </profile>
     <profile>
-      <!-- For scripts/mutants.sh. -->
-      <id>mutants</id>
-      <dependencies>
-        <dependency>
-          <groupId>org.pitest</groupId>
-          <artifactId>pitest-command-line</artifactId>
-          <version>1.30.2</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.pitest</groupId>
-          <artifactId>pitest-junit5-plugin</artifactId>
-          <version>1.2.3</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.junit.platform</groupId>
-          <artifactId>junit-platform-launcher</artifactId>
-          <version>${junit.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
       <!-- What scripts/bench.sh measures against and with. Only its class path comes from here, in scope test and never
            active in a build: neither the jar nor mvn verify sees, or downloads, any of it. -->
       <id>bench</id>
