@@ -53,7 +53,6 @@ public final class Bench {
     public static void main(String[] args) throws Exception {
         List<String> chosen = new ArrayList<>(List.of(args));
         Scale scale = chosen.remove("--quick") ? Scale.QUICK : Scale.FULL;
-        boolean charts = chosen.remove("--charts");
         int option = chosen.indexOf("--only");
         if (option >= 0 && option + 1 < chosen.size()) {
             only = List.of(chosen.remove(option + 1).split(","));
@@ -99,9 +98,6 @@ public final class Bench {
         System.out.print("\n" + summary);
         results.write(Path.of("target/bench/results.json"), goals);
         Files.writeString(Path.of("target/bench/summary.md"), summary);
-        if (charts) {
-            Charts.write(results, Path.of("target/bench"));
-        }
         System.exit(results.anyFailed() ? 1 : 0);
     }
 

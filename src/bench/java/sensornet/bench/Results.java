@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Every figure of a run, as section, row, column: for the table, the file, the goals and the charts. */
+/** Every figure of a run, as section, row, column: for the table, the file and the goals. */
 final class Results {
     record Figure(String section, String row, String column, String unit, double value) {
     }
