@@ -907,7 +907,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What scripts/bench.sh measures against and with. Only its class path comes from here, in scope test and never
+      <!-- What scripts/bench.sh measures against. Only its class path comes from here, in scope test and never
            active in a build: neither the jar nor mvn verify sees, or downloads, any of it. -->
       <id>bench</id>
       <dependencies>
@@ -915,18 +915,6 @@
           <groupId>org.jgroups</groupId>
           <artifactId>jgroups</artifactId>
           <version>5.5.7.Final</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.openjdk.jmh</groupId>
-          <artifactId>jmh-core</artifactId>
-          <version>1.37</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.openjdk.jmh</groupId>
-          <artifactId>jmh-generator-annprocess</artifactId>
-          <version>1.37</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

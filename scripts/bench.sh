@@ -2,7 +2,7 @@
 # The benchmark: compares the product with JGroups SEQUENCER and with bare sockets, in real processes on loopback.
 #   scripts/bench.sh [--quick] [--only CONTENDER,...] [--minutes N] [SECTION...]
 # Sections by default: throughput failover year alarms idle start
-# On request: latency delay fsync crowd growth history logbook sensors join flood devices jmh
+# On request: latency delay fsync crowd history logbook
 # Prints tables and writes them to target/bench. BENCH_DIR is the directory for the data of the peers (default target/bench/run).
 # See docs/benchmark.md.
 set -eu

@@ -37,14 +37,8 @@ public final class Bench {
         SECTIONS.put("delay", Latency::overLinks);
         SECTIONS.put("fsync", Latency::forced);
         SECTIONS.put("crowd", Crowd::run);
-        SECTIONS.put("growth", Growth::run);
         SECTIONS.put("history", HistoryLength::run);
         SECTIONS.put(LogbookYears.SECTION, LogbookYears::run);
-        SECTIONS.put("sensors", SensorCount::run);
-        SECTIONS.put("join", LateJoin::run);
-        SECTIONS.put("flood", LongFlood::run);
-        SECTIONS.put("devices", Devices::run);
-        SECTIONS.put("jmh", Jmh::run);
     }
 
     private Bench() {

@@ -11,8 +11,6 @@ final class Flood {
     final long rows;
     /** Readings a second of all sources together, from the first byte fed to the last row at the slowest process. */
     final double wholeRate;
-    /** The same without the first fifth of the rows. */
-    final double warmRate;
     final Progress progress;
 
     /** @param rows of this flood */
@@ -21,7 +19,6 @@ final class Flood {
         this.progress = progress;
         seconds = progress.doneAt;
         wholeRate = rows / seconds;
-        warmRate = rows * progress.warmShare / (seconds - progress.warmAt);
     }
 
     /** @param inputs one for each of the first nodes, fed that many times */

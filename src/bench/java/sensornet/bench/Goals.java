@@ -44,7 +44,6 @@ final class Goals {
         g.manyPeers();
         g.longHistory();
         g.longLogbook();
-        g.devices();
         return g.goals;
     }
 
@@ -159,10 +158,6 @@ final class Goals {
         atMost(60, "MiB", get("ours-installed", "rss"), "... memory");
         section = "start";
         atMost(0.65, "", ratio("cpu", "ours-installed", "ours"), "... processor time of its start: ratio to a start without the archive of classes");
-        section = "flood";
-        atMost(200, "ms", get("ours -Xmx128m", "stand-still"), "longest stand-still of a flood in -Xmx128m");
-        atMost(1.1, "", get("ours -Xmx128m", "rss 2nd half") / get("ours -Xmx128m", "rss 1st half"),
-                "... memory in its second half: ratio to the first");
     }
 
     private void manyPeers() {
@@ -174,16 +169,6 @@ final class Goals {
                 mostlyStarts ? String.format(Locale.ROOT, "the last peer listened only after %.1f s", starting) : ""));
         atMost(5, "s", get("50 peers", "one view after a third was killed"), "... the others are, after 15 were killed with the leader");
         atMost(1.2, "", ratio("cpu of a member", "50 peers", "12 peers"), "processor time for a reading at a peer: 50 peers to 12");
-        section = "growth";
-        atMost(1.5, "", ratio("cpu of a member", "12 peers", "3 peers"), "... in a flood: 12 peers to 3");
-    }
-
-    private void devices() {
-        section = "devices";
-        add(new Goal("answers to 100 devices that post single readings", get("single, own time", "over HTTP"), 2_000, false, "/s", ""));
-        add(new Goal("... without their own time", get("single, no time", "over HTTP"), 2_000, false, "/s", ""));
-        atLeast(0.5, get("batches, CSV", "ratio"), "batches over HTTP: ratio to stdin, CSV");
-        atLeast(0.5, get("batches, InfluxDB", "ratio"), "... InfluxDB's lines");
     }
 
     private void longLogbook() {
@@ -198,8 +183,5 @@ final class Goals {
     private void longHistory() {
         section = "history";
         atMost(5, "s", get("10,000,000 rows", "restart"), "a start with 10,000,000 rows and --keep-data in -Xmx128m");
-        section = "join";
-        atMost(3, "s", get("1,000,000 rows", "join"), "a peer joins and gets 1,000,000 rows");
-        atLeast(0.5, get("1,000,000 rows", "slowest"), "... slowest speed of the stream meanwhile: ratio to before");
     }
 }

@@ -121,12 +121,6 @@ final class Node {
         }
     }
 
-    int openFiles() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("/proc/" + process.pid() + "/fd"))) {
-            return (int) files.count();
-        }
-    }
-
     /** What is reachable, after a full collection. */
     double liveHeapMiB() throws Exception {
         jcmd("GC.run");

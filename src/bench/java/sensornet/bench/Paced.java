@@ -1,13 +1,11 @@
 package sensornet.bench;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 
 /**
  * Feeds one process readings at a fixed rate, each written when its time has come whether or not the one before was
- * shown (open loop), on a thread of its own. The readings are of sensor {@link #SENSOR}. Where single readings are not
- * looked at, several go in one write, which costs less.
+ * shown (open loop), on a thread of its own. The readings are of sensor {@link #SENSOR}.
  */
 final class Paced extends Thread {
     /** One for all sources: then there is one CSV file to watch at each process. */
@@ -17,7 +15,6 @@ final class Paced extends Thread {
     private final Node node;
     private final int source;
     private final long every;
-    private final int batch;
     private final long first;
     private long[] sentAt = new long[1 << 16];
     private long lagMax;
@@ -26,15 +23,9 @@ final class Paced extends Thread {
 
     /** @param offset of a period, between 0 and 1: when it starts */
     Paced(Node node, int source, int perSecond, double offset) {
-        this(node, source, perSecond, offset, 1);
-    }
-
-    /** @param batch so many readings in one write */
-    Paced(Node node, int source, int perSecond, double offset, int batch) {
         super("paced-" + node.id);
         this.node = node;
         this.source = source;
-        this.batch = batch;
         every = 1_000_000_000L / perSecond;
         first = System.nanoTime() + (long) (every * offset);
         setDaemon(true);
@@ -45,17 +36,14 @@ final class Paced extends Thread {
     public void run() {
         Clockwork.exact();
         try {
-            for (int i = 0; !stopping && i < MAX; i += batch) {
-                ByteArrayOutputStream lines = new ByteArrayOutputStream();
-                for (int j = i; j < i + batch; j++) {
-                    lines.writeBytes(MadeReadings.line(SENSOR, source, j));
-                }
+            for (int i = 0; !stopping && i < MAX; i++) {
+                byte[] line = MadeReadings.line(SENSOR, source, i);
                 long due = first + i * every;
                 Clockwork.sleepUntil(due);
                 note(i, due, System.nanoTime());
-                lines.writeTo(node.stdin);
+                node.stdin.write(line);
                 node.stdin.flush();
-                fed = i + batch;
+                fed = i + 1;
             }
         } catch (IOException e) {
             stopping = true; // it was killed
@@ -63,10 +51,10 @@ final class Paced extends Thread {
     }
 
     private synchronized void note(int index, long due, long now) {
-        if (index + batch > sentAt.length) {
-            sentAt = Arrays.copyOf(sentAt, 2 * (index + batch));
+        if (index >= sentAt.length) {
+            sentAt = Arrays.copyOf(sentAt, 2 * index);
         }
-        Arrays.fill(sentAt, index, index + batch, now);
+        sentAt[index] = now;
         lagMax = Math.max(lagMax, now - due);
     }
 

@@ -18,7 +18,7 @@ final class Progress {
     /** The pause between two looks at all files, for each of a process's files, and at most. */
     private static final long PAUSE_FOR_A_FILE = 500_000;
     private static final long MOST_PAUSE = 1_000_000_000;
-    private static final long RSS_EVERY = 250_000_000;
+    private static final long CHECK_EVERY = 250_000_000;
 
     private final List<Node> nodes;
     private final List<List<File>> files = new ArrayList<>();
@@ -38,13 +38,8 @@ final class Progress {
     double warmShare;
     /** The longest that any process's files did not grow, since their first rows; milliseconds. */
     double longestStillMs;
-    /** The same without the cold part. */
-    double longestWarmStillMs;
     /** The longest that this very thread did not run: of a machine that stood still, no figure is worth much. */
     double longestBlindMs;
-    double firstHalfRssMiB;
-    double secondHalfRssMiB;
-    int openFiles;
     /** Of one core, in the warm part, for each process. */
     final double[] warmCpuSeconds;
     /** The same for the whole run and this process: feeding and looking. */
@@ -83,7 +78,7 @@ final class Progress {
         long nextCount = start;
         double grewAt = 0;
         long before = start;
-        long nextRss = start;
+        long nextCheck = start;
         while (doneAt == 0) {
             LockSupport.parkNanos(LOOK);
             long now = System.nanoTime();
@@ -107,16 +102,16 @@ final class Progress {
                     cpuAtWarm[i] = nodes.get(i).cpuSeconds();
                 }
             }
-            if (now > nextRss) {
-                nextRss = now + RSS_EVERY;
-                system();
+            if (now > nextCheck) {
+                nextCheck = now + CHECK_EVERY;
+                checkAlive();
             }
             if (seconds > limitSeconds) {
                 throw new IllegalStateException("after " + limitSeconds + " s only " + slowest() + " of " + expected
                         + " bytes");
             }
         }
-        system();
+        checkAlive();
         for (int i = 0; i < nodes.size(); i++) {
             warmCpuSeconds[i] = nodes.get(i).cpuSeconds() - cpuAtWarm[i];
         }
@@ -135,9 +130,6 @@ final class Progress {
                 continue;
             }
             longestStillMs = Math.max(longestStillMs, still[i] / 1e6);
-            if (warmAt > 0) {
-                longestWarmStillMs = Math.max(longestWarmStillMs, still[i] / 1e6);
-            }
             sampleSize[i] = sum;
             still[i] = 0;
             flowing[i] = true;
@@ -162,16 +154,9 @@ final class Progress {
         return least;
     }
 
-    private void system() throws Exception {
+    private void checkAlive() throws Exception {
         for (Node node : nodes) {
             node.checkAlive();
-            openFiles = Math.max(openFiles, node.openFiles());
-            double rss = node.rssMiB();
-            if (slowest() < expected / 2) {
-                firstHalfRssMiB = Math.max(firstHalfRssMiB, rss);
-            } else {
-                secondHalfRssMiB = Math.max(secondHalfRssMiB, rss);
-            }
         }
     }
 
