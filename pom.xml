@@ -51,6 +51,8 @@
       **/ScenarioLogbookDamageTest.java, **/PastAlarmsTest.java, **/PastStaysTest.java, **/RepairTest.java, **/WorkbookCellsTest.java,
       **/LookingCommandsTest.java, **/DeliverySeedsTest.java</longTests>
     <longTests.skip>true</longTests.skip>
+    <bridges.scope>provided</bridges.scope>
+    <peer.bom>${project.build.directory}/bom.json</peer.bom>
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <git.commit.time>unknown</git.commit.time>
   </properties>
@@ -132,13 +134,13 @@
       <groupId>com.hivemq</groupId>
       <artifactId>hivemq-mqtt-client</artifactId>
       <version>${hivemq.version}</version>
-      <scope>provided</scope>
+      <scope>${bridges.scope}</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
       <version>${kafka.version}</version>
-      <scope>provided</scope>
+      <scope>${bridges.scope}</scope>
       <!-- Compression in native code, for every platform. The bridge uses Java's own. -->
       <exclusions>
         <exclusion><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></exclusion>
@@ -510,7 +512,7 @@
               <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/sbom/application.cdx.json</resource>
-                  <file>${project.build.directory}/bom.json</file>
+                  <file>${peer.bom}</file>
                 </transformer>
               </transformers>
             </configuration>
@@ -825,6 +827,102 @@
             <configuration>
               <excludesFile>${quick.processTests}</excludesFile>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -Pjar package: only target/peer.jar, without its bill of materials and without any check. A step is taken out of its phase
+           and not skipped, because Maven downloads a skipped plugin too. This must stand below the profiles whose steps it takes out. -->
+      <id>jar</id>
+      <properties>
+        <!-- No step that is left asks for this scope, so the bridges' libraries are not downloaded. -->
+        <bridges.scope>test</bridges.scope>
+        <!-- No such file exists. The bill that an earlier build has left may be out of date. -->
+        <peer.bom>${project.build.directory}/no-bom</peer.bom>
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- With another set of sources, the next full build compiles all of them again, and so misses no warning. -->
+              <excludes><exclude>sensornet/bridge/**</exclude></excludes>
+              <!-- Of the usual arguments, only this one changes the classes. -->
+              <compilerArgs combine.self="override"><arg>-XDstringConcat=inline</arg></compilerArgs>
+            </configuration>
+            <executions>
+              <execution><id>default-testCompile</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution><id>what-this-build-is-made-with</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution><id>default-testResources</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution><id>default-test</id><phase>none</phase></execution>
+              <execution><id>long-tests</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution><id>default</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <executions>
+              <execution><id>default</id><phase>none</phase></execution>
+              <execution><id>fetch</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution><id>default</id><phase>none</phase></execution>
+              <execution><id>bridges</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-shade-plugin</artifactId>
+            <executions>
+              <execution><id>bridges</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution><id>package-texts</id><phase>none</phase></execution>
+              <execution><id>checkstyle-ahead</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <executions>
+              <execution><id>default</id><phase>none</phase></execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -6,8 +6,9 @@
 # not. 2: it cannot run here.
 set -eu
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-if [[ ! -f target/peer.jar || ! -d target/test-classes/sensornet/attack ||
-    -n $(find src/main src/test/java/sensornet/attack pom.xml -newer target/peer.jar -type f | head -1) ]]; then
+# The bridges' jar shows when the tests were last compiled, because -Pjar renews peer.jar without them.
+if [[ ! -f target/peer.jar || ! -f target/peer-bridges.jar || ! -d target/test-classes/sensornet/attack ||
+    -n $(find src/main src/test/java/sensornet/attack pom.xml -newer target/peer-bridges.jar -type f | head -1) ]]; then
     mkdir -p target
     mvn -q -B -DskipTests package >target/attack.build 2>&1 || {
         cat target/attack.build >&2

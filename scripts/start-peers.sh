@@ -148,7 +148,7 @@ done
 jar=$root/target/peer.jar
 if [[ ! -f $jar ]]; then
     say "building $jar"
-    (cd "$root" && mvn -q -B -DskipTests package) || {
+    (cd "$root" && mvn -q -B -Pjar package) || {
         say "the build failed; it needs JDK 17 and Maven" >&2
         exit 1
     }

@@ -171,7 +171,7 @@ for step in $steps; do
 done
 if [[ -z ${TRY_WINDOWS_INSIDE:-} ]]; then
     ((EUID == 0)) || fail "a network namespace needs root: use sudo"
-    [[ -f target/peer.jar ]] || fail "target/peer.jar is missing: run mvn -DskipTests package"
+    [[ -f target/peer.jar ]] || fail "target/peer.jar is missing: run mvn -Pjar package"
     command -v wine >/dev/null || fail "Wine is missing: apt-get install wine wine64"
     fetch
     TRY_WINDOWS_INSIDE=1 exec unshare --net scripts/try-windows.sh "$@" </dev/null
