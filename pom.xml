@@ -42,14 +42,6 @@
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
     <test.forks>3</test.forks>
-    <longTests>**/NewsTest.java, **/DefectsTest.java, **/ForgedWordsTest.java, **/FuzzTest.java, **/HeardModelTest.java,
-      **/HistoryCheckerTest.java, **/MakeCertsTest.java, **/PoisonTest.java, **/PolledModelTest.java, **/StoreCrashTest.java,
-      **/LabWeekTest.java, **/TlsLinksTest.java, **/CrowdedAlarmTest.java, **/OldImportsTest.java, **/HalfHostTest.java,
-      **/RealSeriesTest.java, **/SilenceLimitTest.java, **/OneJudgeTest.java, **/PastDecisionsTest.java,
-      **/UploadAlarmTest.java, **/ImportIntoPeerTest.java, **/DamagedRowsTest.java, **/FastPathsTest.java, **/KeptColumnsTest.java,
-      **/LinksTest.java, **/ScenarioPartialTest.java, **/ScenarioCatchUpTest.java, **/ScenarioDamageTest.java,
-      **/ScenarioLogbookDamageTest.java, **/PastAlarmsTest.java, **/PastStaysTest.java, **/RepairTest.java, **/WorkbookCellsTest.java,
-      **/LookingCommandsTest.java, **/DeliverySeedsTest.java</longTests>
     <longTests.skip>true</longTests.skip>
     <bridges.scope>provided</bridges.scope>
     <peer.bom>${project.build.directory}/bom.json</peer.bom>
@@ -359,10 +351,6 @@
         <configuration>
           <!-- Tests of links and of sensor programs mostly wait. -->
           <forkCount>${test.forks}</forkCount>
-          <excludes>
-            <!-- -Pfull runs these. -->
-            <exclude>${longTests}</exclude>
-          </excludes>
           <systemPropertyVariables>
             <!-- The tests write hundreds of keystores, whose passwords need not resist guessing. -->
             <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
@@ -736,7 +724,11 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
               <execution>
-                <!-- What -Pfull adds to the unit tests. -->
+                <id>default-test</id>
+                <configuration><excludedGroups>long</excludedGroups></configuration>
+              </execution>
+              <execution>
+                <!-- What -Pfull adds to the unit tests: the long ones, and further seeds of the simulation. -->
                 <id>long-tests</id>
                 <phase>integration-test</phase>
                 <goals><goal>test</goal></goals>
@@ -747,11 +739,7 @@
                   <runOrder>alphabetical</runOrder>
                   <!-- These do run long enough for the optimising compiler, if it inlines little. -->
                   <argLine>-XX:+UseParallelGC -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500</argLine>
-                  <excludes combine.self="override"/>
-                  <includes>
-                    <include>**/SimulationSweepTest.java</include>
-                    <include>${longTests}</include>
-                  </includes>
+                  <groups>long | sweep</groups>
                   <systemPropertyVariables>
                     <sim.from>201</sim.from>
                     <sim.seeds>600</sim.seeds>

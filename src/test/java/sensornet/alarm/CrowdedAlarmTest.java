@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookFullException;
 import sensornet.notify.delivery.ChannelSpec;
 
+@Tag("long")
 class CrowdedAlarmTest {
     private final AlarmGroup g = new AlarmGroup().start("c");
 

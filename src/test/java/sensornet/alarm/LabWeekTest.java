@@ -8,11 +8,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The promises A5 to A8. {@code -Dweek.first=N -Dweek.seeds=M} chooses other seeds. */
+@Tag("long")
 class LabWeekTest {
     static LongStream seeds() {
         long first = Long.getLong("week.first", 1);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Delivery;
 
 /** What people get of a trouble, beside a webhook that gets every state. */
+@Tag("long")
 class NewsTest {
     private static final long TICK = 15 * SECOND;
     private static final int SENSORS = 20;

@@ -9,12 +9,14 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** However rows arrive, and whoever asks, the same values give the same episodes. */
+@Tag("long")
 class OneJudgeTest extends FreezerScenario {
     private static final String RULE = "freezer above -15 for 20m";
     private static final int DOOR_SHUTS = 34;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.alarm.AlarmRecords.PastAlarm;
@@ -21,6 +22,7 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.store.logbook.MadeUpPast;
 
 /** The index gives the alarms that a reading of every event gives. */
+@Tag("long")
 class PastAlarmsTest {
     @Test
     void theIndexGivesTheAlarmsOfAFullScan(@TempDir Path dir) throws IOException {

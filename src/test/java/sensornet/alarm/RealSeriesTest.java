@@ -20,10 +20,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replays public series through a host's alarms. They keep their own licences, so {@code -Dseries.dir} says where they lie. */
+@Tag("long")
 class RealSeriesTest {
     private static final Path SERIES = Path.of(System.getProperty("series.dir", "../shared/data/series"));
 

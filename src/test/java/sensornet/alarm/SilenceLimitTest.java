@@ -10,6 +10,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import sensornet.internal.health.Finding;
 import sensornet.internal.health.Part;
 
 /** Each watched sensor has one silence limit, and the owner can see it. */
+@Tag("long")
 class SilenceLimitTest extends FreezerScenario {
     private long shown(String id) {
         assertEquals(g.board("a").silenceLimits(), g.board("b").silenceLimits());

@@ -16,12 +16,14 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A5 for a device that uploads 20 minutes of readings at a time, whatever its clock, its pace and its order. */
+@Tag("long")
 class UploadAlarmTest extends FreezerScenario {
     private static final long UPLOAD = 20 * MINUTE;
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.TestFactory;
  * The tests bite: each of these deliberate defects is found, by the sweep or by a named test. One that neither finds is a fault, an
  * invariant or a scenario that the simulation lacks. {@code scripts/bite.sh} looks for better seeds after the simulation has changed.
  */
+@Tag("long")
 class DefectsTest {
     static final Path DEFECTS = Path.of("src/test/resources/defects");
     /** A change of the protocol moves all noted seeds: how far to look in a build before it is left to the script. */

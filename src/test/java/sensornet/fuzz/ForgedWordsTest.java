@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sensornet.model.Member;
@@ -17,6 +18,7 @@ import sensornet.wire.Message;
  * changes a file or keeps the group from going on. Under a stolen name (which TLS prevents) it may do harm, but breaks no
  * invariant and does not end the group.
  */
+@Tag("long")
 class ForgedWordsTest {
     private static final Member EVIL = Script.PEERS.get(3);
     private static final int ROWS = 7;

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every target on all seeds and earlier findings, and some new inputs; {@code scripts/fuzz.sh} for more. */
+@Tag("long")
 class FuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 1_000);
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.group.Phase;
 import sensornet.model.Entries;
@@ -16,6 +17,7 @@ import sensornet.model.ViewMark;
 import sensornet.wire.Message;
 
 /** Words that are well-formed, and absurd: none of them spoils a group for ever, ends a peer or fills its memory. */
+@Tag("long")
 class PoisonTest {
     private static final Member EVIL = Script.PEERS.get(3);
     private static final long MAX = 100_000_000_000_000_000L;

@@ -21,6 +21,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import sensornet.client.ReadingProgress;
 import sensornet.process.Await;
 
 /** Imports into a whole peer. Mostly a fridge's file goes into a freezer's sensor, at the very times of its true readings. */
+@Tag("long")
 class ImportIntoPeerTest {
     private static final Instant START = Instant.parse("2025-03-01T00:00:00Z");
     private static final String EXPORT = "/export?sensor=freezer";

@@ -15,10 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.dhatim.fastexcel.Workbook;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Workbooks that the library cannot read by itself. */
+@Tag("long")
 class WorkbookCellsTest {
     private static final String TITLES = "<si><t>Time</t></si><si><r><t>Temp </t></r><r><t>(\u00b0F)</t></r><rPh><t>max</t></rPh></si>";
 

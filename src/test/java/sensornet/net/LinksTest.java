@@ -19,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.FreePorts;
 import sensornet.base.Counters;
@@ -28,6 +29,7 @@ import sensornet.model.Member;
 import sensornet.model.WireVersion;
 import sensornet.wire.Message;
 
+@Tag("long")
 class LinksTest {
     private final Loopback loopback = loopback();
     private final List<AutoCloseable> open = new ArrayList<>();

@@ -1,8 +1,10 @@
 package sensornet.net;
 
+import org.junit.jupiter.api.Tag;
 import sensornet.tls.TestCa;
 
 /** Everything that a link does in the clear, it does through TLS. */
+@Tag("long")
 class TlsLinksTest extends LinksTest {
     private static final TestCa CA = new TestCa("group");
 

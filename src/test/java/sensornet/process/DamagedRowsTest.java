@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import sensornet.store.csv.CsvFiles;
 import sensornet.store.csv.FileWatch;
 
 /** A CSV file is damaged under a whole peer, and keeps its length. */
+@Tag("long")
 class DamagedRowsTest {
     private static final String REFUSED =
             "503 the file freezer.csv differs from the record, and is being rebuilt from the journal: ask again in a moment\n";

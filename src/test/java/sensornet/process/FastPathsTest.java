@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Routes that may answer from the time index give what the rows say. The questions are drawn without regard to which path answers them, so
  * that the choice of the path is tested too.
  */
+@Tag("long")
 class FastPathsTest {
     private static final long SEED = Long.getLong("fast.seed", 1);
     /** The clocks of the first two change within the record: in Berlin at 03:00, in the Azores at 01:00, back to midnight. */

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
@@ -22,6 +23,7 @@ import sensornet.cli.PeerCommand;
 import sensornet.client.ChangeAccess;
 
 /** Commands that only look, beside a peer whose group and port are not the default. */
+@Tag("long")
 class LookingCommandsTest {
     @TempDir
     Path dir;

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.export.table.Intervals;
@@ -23,6 +24,7 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.store.logbook.MadeUpPast;
 
 /** The index gives a report the rules, checks and calibrations that a reading of every event gives. */
+@Tag("long")
 class PastDecisionsTest {
     private static final Set<String> KINDS = Set.of("rule", "name");
 

@@ -10,10 +10,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.shared.ModelGroup.ModelRow;
 
 /** Three receivers that each miss 30 % of the messages, and hear the others up to 200 ms apart. */
+@Tag("long")
 class HeardModelTest {
     private static final int SEEDS = 20;
     private static final int MESSAGES = 200;

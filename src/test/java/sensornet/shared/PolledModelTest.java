@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.shared.ModelGroup.ModelRow;
 
 /** Three hosts start at about the same time, and poll a device that answers one client at a time. */
+@Tag("long")
 class PolledModelTest {
     private static final int FAULT = 40;
     private static final int END = 250;

@@ -2,12 +2,14 @@ package sensornet.sim;
 
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import sensornet.alarm.RuleException;
 
 /** Runs {@link HalfHostRun} with each defect on each host. {@code -Dhalf.first=N -Dhalf.seeds=M} chooses other seeds. */
+@Tag("long")
 class HalfHostTest {
     static Stream<Arguments> cases() {
         long first = Long.getLong("half.first", 1);

@@ -3,6 +3,7 @@ package sensornet.sim;
 import static sensornet.sim.Flow.flow;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,7 @@ import sensornet.sim.ScenarioMessages.Held;
 import sensornet.wire.Message;
 
 /** Who may fetch the journal, how often it is asked for, and what a slow link or disk makes of that. */
+@Tag("long")
 class ScenarioCatchUpTest {
     private static final int ROWS = 20_000;
 

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sensornet.store.log.JournalLine;
 
 /** G12: the journals of several hosts are damaged at once, and every row that was shown is still there, once and in its place. */
+@Tag("long")
 class ScenarioDamageTest {
     private static final String[] ALL = {"A", "B", "C"};
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import sensornet.store.MemoryDisk;
 import sensornet.store.logbook.LogbookFile;
 
 /** Lines of a logbook rot while its peer runs, and come back without a restart or a new view. */
+@Tag("long")
 class ScenarioLogbookDamageTest {
     private ScenarioGroup group;
 

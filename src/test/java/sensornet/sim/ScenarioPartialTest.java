@@ -4,6 +4,7 @@ import static sensornet.sim.Flow.flow;
 
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,7 @@ import sensornet.wire.Message;
  * Networks in which not everybody reaches everybody, for as long as one likes. G11: while some peer reaches N others in
  * both directions, readings are ordered. Product times: election timeout 5 s, join timeout 2 s, heartbeat timeout 20 s.
  */
+@Tag("long")
 class ScenarioPartialTest {
     private static final long A_MINUTE = 60_000;
 

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every seed is another group with other options, another network and other faults; all guarantees are checked. */
+@Tag("sweep")
 class SimulationSweepTest {
 
     @BeforeAll

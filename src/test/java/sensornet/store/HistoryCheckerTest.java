@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.journal.StoreOp;
 import sensornet.store.log.SealedFiles;
 
 /** {@code scripts/check-history.py} reads what the store writes, and finds each kind of contradiction. */
+@Tag("long")
 class HistoryCheckerTest {
     private static final int READINGS = 120;
 

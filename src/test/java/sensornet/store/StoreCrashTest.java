@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.journal.JournalSnapshot;
@@ -27,6 +28,7 @@ import sensornet.model.ViewId;
  * before), and then everything that was stored has to be there. A failing seed is in the message; run that one alone
  * by giving it as {@code -Dstore.seed=N}.
  */
+@Tag("long")
 class StoreCrashTest {
     private static final int SEEDS = Integer.getInteger("store.seeds", 100);
 

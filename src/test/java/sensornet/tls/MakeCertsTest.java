@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code scripts/make-certs.sh}, with the real keytool. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
+@Tag("long")
 class MakeCertsTest {
     @TempDir
     Path temp;

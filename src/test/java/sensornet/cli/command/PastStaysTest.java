@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.catalog.CatalogDesk;
@@ -22,6 +23,7 @@ import sensornet.cli.UsageException;
 import sensornet.logbook.Edit;
 
 /** What is done later changes no figure of a past period. Only what a sensor is called may change. */
+@Tag("long")
 class PastStaysTest {
     private static final Duration STEP = Duration.ofHours(1);
     private static final Instant FIRST_ROW = Instant.parse("2025-11-23T00:00:00Z");

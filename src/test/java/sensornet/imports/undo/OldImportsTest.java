@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.imports.send.ImportSpan;
 import sensornet.imports.send.ImportedSpans;
@@ -17,6 +18,7 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 
+@Tag("long")
 class OldImportsTest {
     private static final long HOUR = 3_600_000;
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
@@ -21,6 +22,7 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendingGroup.Try;
 
 /** Random alarms, outages, deaths and restarts. A failure names its seed. */
+@Tag("long")
 class DeliverySeedsTest {
     private static final ChannelSpec[] CHANNELS = {ChannelSpec.of("hook", Kind.WEBHOOK, 0), ChannelSpec.of("phone", Kind.NTFY, 0),
         ChannelSpec.of("boss", Kind.MAIL, 20_000)};

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.catalog.LiveCatalog;
 import sensornet.feed.CommittedReading;
@@ -21,6 +22,7 @@ import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorOptions;
 
+@Tag("long")
 class KeptColumnsTest {
     private static final String UUID = "vessels.urn:mrn:signalk:uuid:c0d79334-4e25-4245-8892-54e8ccc8021";
     private static final String MMSI = "vessels.urn:mrn:imo:mmsi:23000000";

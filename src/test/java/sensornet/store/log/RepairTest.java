@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ import sensornet.store.MemoryDisk;
 import sensornet.store.StoreFixture;
 
 /** A start repairs a damaged journal from the CSV files of the same host. */
+@Tag("long")
 class RepairTest extends DamagedRecord {
     @ParameterizedTest
     @EnumSource(Harm.class)
