@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Of the harness and of JMH's processes; the measured peers log as they always do. -->
+<!-- Of the harness; the measured peers log as they always do. -->
 <configuration>
   <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
     <encoder><pattern>%-5level %msg%n</pattern></encoder>
