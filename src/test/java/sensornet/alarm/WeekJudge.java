@@ -1,129 +1,125 @@
 package sensornet.alarm;
 
+import static sensornet.alarm.WeekRecord.FLAPPING;
+import static sensornet.alarm.WeekRecord.HOUR;
+import static sensornet.alarm.WeekRecord.SLACK;
+
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongUnaryOperator;
+import sensornet.alarm.WeekFault.Label;
+import sensornet.alarm.WeekRecord.Course;
+import sensornet.alarm.WeekRecord.Device;
+import sensornet.alarm.WeekRecord.Heard;
+import sensornet.alarm.WeekRecord.Measured;
+import sensornet.alarm.WeekRecord.Tone;
 
 /**
- * Says from what really happened which messages must come and which must not: the promises A5 to A8 of docs/guarantees.md, for the one
- * rule {@link #RULE}. It is naive on purpose, and uses nothing of the code that it judges.
+ * Says from what really happened which messages must come and which must not: the promises A5 to A8 of docs/guarantees.md, for a freezer
+ * with one upper limit. It is naive on purpose, and uses nothing of the code that it judges. {@link WeekNewsJudge} adds what must follow
+ * a first message, and {@link WeekTextJudge} what a message may say.
  */
 final class WeekJudge {
-    static final String RULE = "* above -15 for 20m";
+    private final WeekRecord week;
+    private final Course course;
+    private final Device device;
+    private final List<Measured> rows;
+    private final List<Heard> rings;
+    private final List<WeekFault> faults = new ArrayList<>();
 
-    private static final long FOR = 20 * 60_000;
-    /** For a reboot, and for a burst to end. */
-    private static final long SLACK = 5 * 60_000;
-    private static final long FLAPPING = 10 * 60_000;
-
-    /** A usable temperature in the record. */
-    record Measured(long time, long arrived, double value) {
-        boolean isBad() {
-            return value > -15;
-        }
+    private WeekJudge(WeekRecord week, Course course) {
+        this.week = week;
+        this.course = course;
+        device = course.device();
+        rows = course.known(Long.MAX_VALUE);
+        rings = week.about(course).stream().filter(one -> one.rings() && one.isOfRule()).toList();
     }
 
-    /** @param about a sensor, a host, or nothing for the group */
-    record Heard(long time, String alarm, String about, boolean rings, boolean isAllClear, boolean isOfRule, long since, String text) {
+    static List<WeekFault> faults(WeekRecord week) {
+        List<WeekFault> all = new ArrayList<>();
+        for (Course course : week.courses()) {
+            all.addAll(new WeekJudge(week, course).judge());
+            all.addAll(new WeekNewsJudge(week, course).judge());
+            all.addAll(new WeekTextJudge(week, course).judge());
+        }
+        return all;
     }
 
-    record Interval(long from, long to) {
-        boolean has(long time) {
-            return from <= time && time <= to;
-        }
-
-        @Override
-        public String toString() {
-            return Instant.ofEpochMilli(from) + " to " + Instant.ofEpochMilli(to);
-        }
+    /** In a healthy week, every message is one. */
+    static List<WeekFault> faultsOfHealthy(WeekRecord week) {
+        return week.heard().stream().map(one -> new WeekFault(inVain(week, one), one.about(), one.time(), one.text())).toList();
     }
 
-    /**
-     * @param period how often it reports
-     * @param limits the silence limit that was shown after the row that arrived at that time
-     */
-    record Course(String sensor, String host, long period, List<Measured> rows, List<Long> acks, List<Interval> snoozes,
-                  Map<Long, Long> limits) {
-        long limit(long after) {
-            return Math.max(Math.max(FOR, 3 * period), limits.getOrDefault(after, 0L));
-        }
+    private static Label inVain(WeekRecord week, Heard one) {
+        return one.isOfRule() && week.courses().stream().map(Course::device)
+                .anyMatch(device -> device.sensor().equals(one.about()) && device.clockError() != 0)
+                ? Label.RINGS_TOO_EARLY : Label.FALSE_ALARM;
     }
 
-    final List<Heard> heard = new ArrayList<>();
-    /** A side of a cut knows nothing of the other's sensors, and may ring in vain. */
-    final List<Interval> cuts = new ArrayList<>();
-    /** No host runs, so no message can come. */
-    final List<Interval> outages = new ArrayList<>();
-    final List<String> faults = new ArrayList<>();
-
-    void judge(Course course) {
-        List<Measured> rows = course.rows().stream().sorted(Comparator.comparingLong(Measured::time)).toList();
-        List<Heard> own = heard.stream().filter(one -> one.about().equals(course.sensor())).toList();
-        List<Heard> rings = own.stream().filter(one -> one.rings() && one.isOfRule()).toList();
-        excursions(course, rows, rings);
-        silences(course);
-        for (long ack : course.acks()) {
-            double seen = newest(rows, ack).value();
-            rows.stream().filter(row -> row.time() > ack).takeWhile(row -> row.isBad() && row.arrived() - row.time() <= course.period())
-                    .filter(row -> row.value() >= seen + 5 && seen > -15 && !isSnoozed(course, row.arrived())).findFirst()
-                    .ifPresent(row -> check("A7: worse than acknowledged", course, row.time(),
-                            rings.stream().anyMatch(one -> one.time() >= ack && one.time() <= by(row.arrived()))));
-        }
-        own.stream().filter(one -> cuts.stream().noneMatch(cut -> cut.has(one.time()))).forEach(one -> justify(course, rows, own, one));
+    private List<WeekFault> judge() {
+        excursions();
+        silences();
+        week.about(course).stream().filter(one -> one.tone() != Tone.REMINDER && !week.isCut(one.time())).forEach(this::justify);
+        return faults;
     }
 
-    private void excursions(Course course, List<Measured> rows, List<Heard> rings) {
-        List<Long> ends = rings.stream().map(this::end).toList();
+    private void excursions() {
+        List<Long> ends = rings.stream().map(week::end).toList();
         long start = 0;
         for (int i = 1; i < rows.size(); i++) {
             Measured row = rows.get(i);
             start = rows.get(i - 1).isBad() ? start : row.time();
             // Time that an earlier alarm and its all-clear have told does not count again.
-            long window = !row.isBad() ? 0 : ends.stream().filter(end -> end < row.time()).reduce(row.time() - 3 * FOR, Math::max);
+            long window = !row.isBad() ? 0
+                    : ends.stream().filter(end -> end < row.time()).reduce(row.time() - 3 * device.delay(), Math::max);
             // What follows the silence limit is unknown, and is told as a silence.
-            boolean breaksRule = row.isBad()
-                    && (row.time() - start >= FOR || badTime(rows, window, row.time(), course::limit) >= 2.4 * FOR);
-            if (breaksRule && !isSnoozed(course, row.time()) && !isSnoozed(course, row.arrived())) {
-                check("A5: an excursion is not told", course, row.time(), rings.stream().anyMatch(one ->
-                        one.time() <= by(row.arrived() + FLAPPING) && one.since() <= row.arrived() && end(one) >= row.time()));
+            boolean breaksRule = row.isBad() && (row.time() - start >= device.delay()
+                    || badTime(rows, window, row.time(), course::silenceLimit) >= 2.4 * device.delay());
+            if (breaksRule && !week.isSnoozed(course, row.time()) && !week.isSnoozed(course, row.arrived())) {
+                boolean wasEdited = course.edits().stream().anyMatch(edit -> row.time() <= edit && edit <= row.arrived());
+                check(wasEdited ? Label.OLD_RULE_FORGOTTEN : Label.THAW_UNTOLD, row.time(), row.value() + " °C", rings.stream().anyMatch(
+                        one -> one.time() <= week.by(row.arrived() + FLAPPING) && one.since() <= row.arrived()
+                                && week.end(one) >= row.time()));
             }
         }
     }
 
-    private void silences(Course course) {
+    private void silences() {
         for (int i = 1; i < course.rows().size(); i++) {
             long last = course.rows().get(i - 1).arrived();
-            long due = last + course.limit(last);
-            check("A6: the limit is too long", course, last, course.limit(last) <= Math.min(4 * 60 * 60_000, 60 * course.period()));
-            if (course.rows().get(i).arrived() > due + SLACK && !isSnoozed(course, due)) {
-                String fault = "A6: a silence until " + Instant.ofEpochMilli(course.rows().get(i).arrived()) + " is not told";
-                check(fault, course, last, heard.stream().anyMatch(one -> one.rings() && !one.isOfRule()
-                        && List.of(course.sensor(), course.host(), "").contains(one.about())
-                        && one.time() <= by(due + FLAPPING) && end(one) > last));
+            long next = course.rows().get(i).arrived();
+            long limit = course.silenceLimit(last);
+            long due = last + limit;
+            check(limit > 4 * HOUR ? Label.SILENCE_LIMIT_UNBOUNDED : Label.SILENCE_LIMIT_LONG, last, limit / 60_000 + " min",
+                    next == last || limit <= Math.min(4 * HOUR, 60 * device.period()));
+            if (next > due + SLACK && !week.isSnoozed(course, due)) {
+                check(Label.SILENCE_UNTOLD, last, "until " + Instant.ofEpochMilli(next), week.heard().stream().anyMatch(one -> one.rings()
+                        && !one.isOfRule() && List.of(device.sensor(), device.host(), "").contains(one.about())
+                        && one.time() <= week.by(due + FLAPPING) && week.end(one) > last));
             }
         }
     }
 
-    private void justify(Course course, List<Measured> rows, List<Heard> own, Heard one) {
-        Measured newest = newest(rows, one.time());
-        boolean isAlive = one.time() - newest.arrived() <= course.limit(newest.arrived());
-        if (one.isAllClear()) {
-            check("A8: not true: " + one.text(), course, one.time(), isAlive && !newest.isBad());
-        } else if (!one.rings()) {
-            check("A8: no all-clear: " + one.text(), course, one.time(), !isAlive || newest.isBad());
+    private void justify(Heard one) {
+        Measured newest = course.newest(one.time());
+        long error = Math.abs(device.clockError());
+        boolean isWell = one.time() - newest.arrived() <= course.silenceLimit(newest.arrived()) && !newest.isBad();
+        if (one.tone() == Tone.ALL_CLEAR) {
+            check(Label.FALSE_ALL_CLEAR, one, isWell);
+        } else if (one.ends()) {
+            // Late rows can be a reason to replace an alarm while the present value is good.
+            check(Label.NO_ALL_CLEAR, one, !isWell || one.isOfRule() && rings.stream().anyMatch(next -> next.time() == one.time()));
         } else if (one.isOfRule()) {
-            List<Measured> known = rows.stream().filter(row -> row.arrived() <= one.time()).toList();
-            check("false alarm: " + one.text(), course, one.time(), badTime(known, one.since(), one.time()) >= FOR);
-            check("told twice: " + one.text(), course, one.time(), own.stream().noneMatch(other -> other.rings() && other.isOfRule()
-                    && other.time() < one.time() && other.since() == one.since() && badTime(known, end(other), one.time()) == 0
-                    && course.acks().stream().noneMatch(new Interval(other.time(), one.time())::has)));
+            List<Measured> known = course.known(one.time());
+            check(inVain(week, one), one, badTime(known, one.since() - error, one.time()) + error >= device.delay());
+            check(Label.TOLD_TWICE, one, rings.stream().noneMatch(other -> other.time() < one.time() && other.since() == one.since()
+                    && badTime(known, week.end(other), one.time()) == 0 && WeekText.highest(one) <= WeekText.highest(other)
+                    && course.acks().stream().noneMatch(new WeekRecord.Interval(other.time(), one.time())::has)));
         } else {
-            check("false alarm: " + one.text(), course, one.time(), one.time() - newest.time() >= Math.max(FOR, 2 * course.period()));
+            check(Label.FALSE_SILENCE, one, one.time() - newest.time() + error >= Math.max(device.delay(), 2 * device.period()));
         }
-        check("A8: never ends: " + one.text(), course, one.time(), end(one) < Long.MAX_VALUE);
+        check(Label.NEVER_ENDS, one, week.end(one) < Long.MAX_VALUE);
     }
 
     /** A reading stands until the next. */
@@ -144,27 +140,13 @@ final class WeekJudge {
         return sum;
     }
 
-    private static Measured newest(List<Measured> rows, long time) {
-        return rows.stream().filter(row -> row.arrived() <= time).reduce((a, b) -> b).orElseThrow();
+    private void check(Label label, Heard one, boolean holds) {
+        check(label, one.time(), one.text(), holds);
     }
 
-    private long end(Heard ring) {
-        return heard.stream().filter(one -> one.alarm().equals(ring.alarm()) && !one.rings()).mapToLong(Heard::time).max()
-                .orElse(Long.MAX_VALUE);
-    }
-
-    private long by(long time) {
-        return outages.stream().filter(outage -> outage.has(time) || outage.has(time + SLACK)).mapToLong(Interval::to).max().orElse(time)
-                + SLACK;
-    }
-
-    private boolean isSnoozed(Course course, long time) {
-        return course.snoozes().stream().anyMatch(snooze -> snooze.has(time) || snooze.has(by(time)));
-    }
-
-    private void check(String fault, Course course, long time, boolean holds) {
+    private void check(Label label, long time, String detail, boolean holds) {
         if (!holds) {
-            faults.add(fault + " (" + course.sensor() + ", " + Instant.ofEpochMilli(time) + ")");
+            faults.add(new WeekFault(label, device.sensor(), time, detail));
         }
     }
 }
