@@ -19,6 +19,9 @@ import sensornet.logbook.LogbookEvent;
  */
 public record Alarm(String id, Source source, long since, long lastedMs, Evidence evidence, String text) {
 
+    /** One rule gives one sensor at most one alarm and one all-clear in this time. */
+    static final long FLAPPING_MS = 10 * Spans.MINUTE;
+
     /** What is wrong. The first four come from rules, the others are built in. */
     public enum Kind {
         LIMIT, UNCHANGED, SILENT, MISSING, QUIET, HOST, DISK, QUORUM, IDLE;

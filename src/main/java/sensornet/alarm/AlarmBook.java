@@ -40,8 +40,8 @@ final class AlarmBook {
     /** By the id of a watched sensor. */
     final Register<SensorMemo> memos = new Register<>("alarm.sensor", SensorMemo::of);
     /** By host. */
-    final Register<OutageCheck.HostStart> starts = new Register<>("alarm.start", OutageCheck.HostStart::of);
-    /** One for each time that a {@link Grace} was given lately. */
+    final Register<HostStart> starts = new Register<>("alarm.start", HostStart::of);
+    /** One for each time that a sensor was given a grace lately. */
     final Register<String> graces = new Register<>("alarm.grace", e -> Optional.of(e.key()));
     /** The length, by the text of a selector or the id of an alarm. */
     final Register<Long> snoozes = new Register<>(SNOOZE, e -> Optional.of(Alarm.whole(e, "length")));
@@ -98,6 +98,16 @@ final class AlarmBook {
         return reminders.has(open.value().id()) ? reminders.get(open.value().id()) : open;
     }
 
+    /** Empty for a built-in alarm, and for one whose rule is gone. */
+    Optional<Rule> ruleOf(Alarm.Source source) {
+        return Optional.ofNullable(rules.get(source.rule())).filter(rule -> source.kind().hasRule()).map(Stamped::value);
+    }
+
+    /** In steady time. */
+    long addedAt(Rule rule, Now now) {
+        return rules.get(rule.text()).at(now);
+    }
+
     /** Differs when the same rule is added again, or in another group. */
     String identity(Rule rule) {
         return rules.get(rule.text()).event().id().toString();
@@ -105,13 +115,8 @@ final class AlarmBook {
 
     /** The steady time at which the last snooze for that sensor or host ends; it may have passed. */
     long snoozedUntil(Alarm.Source source, SensorNames names, Now now) {
-        long until = Now.LONG_AGO;
-        for (Stamped<Long> snooze : snoozes.all()) {
-            if (concerns(new Selector(snooze.event().key()), source, names)) {
-                until = Math.max(until, snooze.at(now) + snooze.value());
-            }
-        }
-        return until;
+        return snoozes.all().stream().filter(snooze -> concerns(new Selector(snooze.event().key()), source, names))
+                .mapToLong(snooze -> snooze.at(now) + snooze.value()).max().orElse(Now.LONG_AGO);
     }
 
     /** An alarm about the whole group answers to the word {@code group}. */

@@ -126,7 +126,7 @@ public final class AlarmDesk {
         double seen = DoubleStream.of(shown, Alarm.number(last.event(), "value"), open.value().evidence().value()).filter(Double::isFinite)
                 .findFirst().orElse(value);
         fields.putAll(Map.of("value", Double.toString(seen), Worsening.PRESENT, Double.toString(value)));
-        return !rule.value().isWorseBy(Renewals.steps(open), value, seen) ? "" : ". You were told that it is "
+        return !rule.value().isWorseBy(Worsening.steps(open), value, seen) ? "" : ". You were told that it is "
                 + Sentences.at(seen, rule.value().quantity(), watcher.scale()) + ", so a new alarm follows";
     }
 

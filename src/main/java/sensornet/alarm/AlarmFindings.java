@@ -16,7 +16,7 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.SilenceLimit;
 
 /** The open alarms, and where the rules protect less than they seem to. Every member reaches the same. */
-record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
+record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm z", Locale.ENGLISH);
     /** Anything warmer may be a garage in winter, with a limit for the summer. */
     private static final double FREEZER_CELSIUS = -10;
@@ -35,12 +35,12 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
         board.rules().stream().filter(listed -> listed.sensors() == 0).map(listed -> listed.rule().text())
                 .forEach(rule -> found.add(Finding.trouble("rule_without_sensor", rule, "the rule '" + rule + "' watches no sensor",
                         "connect the sensor, or correct the rule with peer alarm edit")));
-        tracker.sensors().stream().sorted(Comparator.comparing(sensor -> sensor.name)).forEach(sensor -> {
-            if (!sensor.hasLimits() && sensor.tracks().stream().anyMatch(t -> t.lastSign() != null && isThermometer.test(t.owner.id))) {
+        watched.sensors().stream().sorted(Comparator.comparing(sensor -> sensor.name)).forEach(sensor -> {
+            if (!sensor.hasLimits() && sensor.series().stream().anyMatch(t -> t.lastSign() != null && isThermometer.test(t.owner.id))) {
                 found.add(Finding.trouble("no_limit", sensor.name, sensor.name + " has rules, but no limit, so no temperature rings",
                         "add one with peer alarm add (peer alarm suggest has some)"));
             }
-            sensor.tracks().forEach(track -> farLimit(sensor.name, track).ifPresent(found::add));
+            sensor.series().forEach(series -> farLimit(sensor.name, series).ifPresent(found::add));
             longSilenceLimit(sensor).ifPresent(found::add);
         });
         // After the faults that nobody has chosen, since a view may show only the first few.
@@ -57,9 +57,9 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
 
     /** Learning keeps the phone quiet, at a price that the owner has to know. */
     private Optional<Finding> longSilenceLimit(WatchedSensor sensor) {
-        return sensor.tracks().stream().filter(track -> track.newest != null && !track.rules.onValues().isEmpty()
-                        && !ColumnMeaning.of(track.column).isHousekeeping() && track.silence(result.now).terms().setMs() == 0)
-                .map(Track::silence).max(Comparator.comparingLong(SilenceLimit::millis))
+        return sensor.series().stream().filter(series -> series.newest() != null && !series.rules().onValues().isEmpty()
+                        && !ColumnMeaning.of(series.column).isHousekeeping() && series.silence(result.now).terms().setMs() == 0)
+                .map(WatchedSeries::silence).max(Comparator.comparingLong(SilenceLimit::millis))
                 .filter(limit -> limit.millis() > SilenceLimit.LONG_MS)
                 .map(limit -> Finding.advice("silence_limit_long", sensor.name, sensor.name + " has long pauses, so it rings only after "
                         + Spans.words(DurationText.rounded(limit.millis())) + " of silence",
@@ -82,19 +82,19 @@ record AlarmFindings(Tracker tracker, Assessment result, AlarmBoard board) {
      * All limits of a column count together. One that is far away may be meant, as a frost limit in summer is, and so is only advice.
      * But a frozen sensor whose upper limit lets it thaw has most likely lost a minus.
      */
-    private Optional<Finding> farLimit(String name, Track track) {
-        List<Rule> rules = track.rules.onValues().stream().filter(rule -> rule.condition() instanceof Condition.Limits).toList();
-        if (track.newest == null || rules.isEmpty()) {
+    private Optional<Finding> farLimit(String name, WatchedSeries series) {
+        List<Rule> rules = series.rules().onValues().stream().filter(rule -> rule.condition() instanceof Condition.Limits).toList();
+        if (series.newest() == null || rules.isEmpty()) {
             return Optional.empty();
         }
         List<Condition.Limits> all = rules.stream().map(rule -> (Condition.Limits) rule.condition()).toList();
         double low = all.stream().mapToDouble(Condition.Limits::low).max().orElseThrow();
         double high = all.stream().mapToDouble(Condition.Limits::high).min().orElseThrow();
         Condition.Limits limits = new Condition.Limits(low, high, low, high);
-        double value = track.newest.value();
-        boolean isCelsius = ColumnMeaning.of(track.rules.quantity()).isCelsius();
-        boolean isFar = isCelsius && RuleAdvice.isFar(limits, value);
-        boolean isSlip = RuleAdvice.allowsEveryPercent(track.rules.quantity(), limits) || isCelsius && RuleAdvice.lacksMinus(limits, value)
+        double value = series.newest().value();
+        boolean isCelsius = ColumnMeaning.of(series.rules().quantity()).isCelsius();
+        boolean isFar = isCelsius && limits.areFarFrom(value);
+        boolean isSlip = limits.allowEveryPercent(series.rules().quantity()) || isCelsius && limits.lackMinus(value)
                 || isFar && value <= FREEZER_CELSIUS && high > 0 && !Double.isFinite(low);
         return limits.isBad(value) || !isSlip && !isFar ? Optional.empty() : Optional.of(new Finding("limit_far",
                 isSlip ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, name, name + " can hardly ring, since it is far from "

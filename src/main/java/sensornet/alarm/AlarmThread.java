@@ -47,7 +47,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
     private volatile String trouble;
     /** Of the feed's present pass; only its thread uses these two. */
     private Now passTime;
-    private long passWake = Long.MAX_VALUE;
+    private long passWake = Now.NEVER;
 
     public AlarmThread(AlarmWatcher watcher, Runnable afterStep) {
         this.watcher = watcher;
@@ -111,7 +111,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
     public void caughtUp() {
         wake(hearsSensors ? passWake : 0);
         passTime = null;
-        passWake = Long.MAX_VALUE;
+        passWake = Now.NEVER;
     }
 
     @Override
@@ -139,7 +139,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
             if (wait > 0) {
                 LockSupport.parkNanos(Math.min(wait, MOST_SLEEP_MS) * 1_000_000);
             } else {
-                wakeAt.set(Long.MAX_VALUE);
+                wakeAt.set(Now.NEVER);
                 wake(step());
                 afterStep.run();
                 Threads.sleep(Math.min(MOST_REST_MS, 1 + REST_FACTOR * (now().steady() - began)));

@@ -35,7 +35,7 @@ public final class AlarmWatcher {
     final Presence presence;
     final Logbook logbook;
     final Lookback lookback;
-    final Tracker tracker;
+    final WatchList watched;
     final Supplier<Set<String>> channels;
     final OwnHost own;
     final ZoneId zone;
@@ -44,7 +44,7 @@ public final class AlarmWatcher {
     private final RecordingCheck recording;
     private final Deputy deputy;
     private Roster roster;
-    private long expected = Long.MAX_VALUE;
+    private long expected = Now.NEVER;
     private volatile boolean isInformed;
     private volatile Set<String> snoozed = Set.of();
     private volatile String recordTrouble;
@@ -63,10 +63,10 @@ public final class AlarmWatcher {
         this.own = own;
         this.zone = zone;
         this.presence = new Presence(book, host -> logbook.get(AlarmBook.CHANNELS, host).isPresent());
-        this.tracker = new Tracker(lookback, book);
-        this.outage = new OutageCheck(tracker, lookback, presence, book);
+        this.watched = new WatchList(lookback, book);
+        this.outage = new OutageCheck(watched, presence, book);
         this.deputy = new Deputy(new Lapses(logbook));
-        this.recording = new RecordingCheck(presence, lookback, tracker);
+        this.recording = new RecordingCheck(presence, lookback, watched);
     }
 
     /**
@@ -76,18 +76,18 @@ public final class AlarmWatcher {
      */
     public long onReading(CommittedReading reading, Arrival arrival, Now now) {
         if (arrival.kind() == Arrival.Kind.IMPORTED) {
-            return Long.MAX_VALUE;
+            return Now.NEVER;
         }
         // By its own time, the first reading of a clock that is behind would have used up every timer.
         Arrival dated = arrival.kind() == Arrival.Kind.UNDATED ? new Arrival(Arrival.Kind.UNDATED, now.wall()) : arrival;
         boolean isAwaited = arrival.isPresent() && recording.take(reading.sensor(), reading.sequence(), now.toSteady(dated.heard()));
-        long next = tracker.take(reading, dated, presence.isCatchingUp(now), now);
+        long next = watched.take(reading, dated, presence.isCatchingUp(now), now);
         return isAwaited ? now.steady() : next;
     }
 
     /** A merge has replaced the record after that number. */
     public void onRewound(long sequence) {
-        tracker.rewoundTo(sequence);
+        watched.ids().forEach(id -> id.rewindTo(sequence));
     }
 
     /**
@@ -100,12 +100,12 @@ public final class AlarmWatcher {
         if (expected < now.steady() - PAUSE_MS) {
             presence.restart(now);
         }
-        expected = Long.MAX_VALUE;
+        expected = Now.NEVER;
         Checked checked = check(now);
         Assessment result = checked.result();
         if (limitsRenewed <= now.steady() - LONGEST_REST_MS || !rulesOfLimits.equals(book.rules.keys())) {
-            silenceLimits = new BoardBuilder(tracker, result).silenceLimits();
-            limitsRenewed = tracker.isLearning() ? Now.LONG_AGO : now.steady();
+            silenceLimits = new BoardBuilder(watched, result).silenceLimits();
+            limitsRenewed = watched.record.isLearning() ? Now.LONG_AGO : now.steady();
             rulesOfLimits = Set.copyOf(book.rules.keys());
         }
         List<Edit> edits = new ArrayList<>();
@@ -114,7 +114,7 @@ public final class AlarmWatcher {
             edits.addAll(outage.edits(roster.self(), now));
             result.lookAgainAt(own.nextLook(now));
         }
-        AllClear allClear = new AllClear(tracker, presence, result);
+        AllClear allClear = new AllClear(watched, presence, result);
         boolean decides = deputy.takesPart(roster);
         if (result.isDue(presence.informedFrom()) && roster.caughtUp()) {
             List<Assessment.Late> gaps = channels.get().isEmpty() ? List.of()
@@ -122,7 +122,7 @@ public final class AlarmWatcher {
             edits.addAll(gaps.isEmpty() && decides ? decide(checked, allClear) : new Decisions(result, allClear).make(gaps));
         }
         if (!decides && roster.caughtUp()) {
-            tracker.ids().forEach(id -> id.tracks.forEach(track -> track.doubts.expire(now.steady())));
+            watched.series().forEach(series -> series.spans.expire(now.steady()));
         }
         if (!edits.isEmpty()) {
             logbook.append("", edits, outcome -> { });
@@ -138,8 +138,8 @@ public final class AlarmWatcher {
         if (presence.isAway() || !result.isDue(presence.settledFrom())) {
             result.findings.values().removeIf(alarm -> !isOfThisView(alarm.source()));
         }
-        deputy.yieldSilences(tracker, result);
-        List<Edit> edits = RuleEdit.carryOver(tracker, result);
+        deputy.yieldSilences(watched, result);
+        List<Edit> edits = RuleEdit.carryOver(watched, result);
         boolean carriesOver = !edits.isEmpty();
         if (!carriesOver) {
             edits = new Decisions(result, allClear).make(presence, checked.missed());
@@ -151,18 +151,18 @@ public final class AlarmWatcher {
             }
             edits = List.of();
         } else if (!carriesOver) {
-            result.retiredTwins.forEach(sensor -> sensor.ids.forEach(id -> id.turns = 0));
+            result.retiredTwins.forEach(WatchedSensor::retireTwin);
         }
         if (edits.isEmpty()) {
-            edits = new Decisions(result, allClear).make(new LateCheck(tracker, lookback, logbook, result)
-                    .run((track, untold) -> isWatcher || deputy.isOverdue(track, untold, result.now)));
+            edits = new Decisions(result, allClear).make(new LateCheck(watched, logbook, result)
+                    .run((series, untold) -> isWatcher || deputy.isOverdue(series, untold, result.now)));
         }
-        return !isWatcher ? deputy.signed(edits) : edits.isEmpty() ? SensorMemo.edits(tracker, book, presence, result.now) : edits;
+        return !isWatcher ? deputy.signed(edits) : edits.isEmpty() ? watched.memoEdits(presence::isMember, result.now) : edits;
     }
 
     private boolean isOfThisView(Alarm.Source source) {
         return source.sensor().isEmpty() ? presence.isMember(source.host())
-                : tracker.tracks(source.sensor()).stream().anyMatch(track -> presence.isMember(track.owner.host()));
+                : watched.series(source.sensor()).stream().anyMatch(series -> presence.isMember(series.owner.host()));
     }
 
     private record Checked(Assessment result, List<String> missed) {
@@ -176,7 +176,7 @@ public final class AlarmWatcher {
         presence.see(roster, now);
         isInformed = presence.informedFrom() <= now.steady();
         outage.noteStart(now);
-        tracker.refresh(now);
+        watched.refresh(now);
     }
 
     /** In which people see temperatures. Any thread. */
@@ -188,30 +188,27 @@ public final class AlarmWatcher {
         refresh(now);
         boolean hasChannel = !channels.get().isEmpty();
         Assessment result = new Assessment(book, lookback.names(), zone, scale(), now);
-        Renewals renewals = new Renewals(tracker, lookback, result);
-        new ValueCheck(tracker, renewals, result).run();
-        renewals.finish();
-        if (tracker.isLearning()) {
+        new ValueCheck(watched, result, now).run();
+        if (watched.record.isLearning()) {
             result.lookAgainAt(now.steady() + LateCheck.REST_MS);
         }
-        SilenceCheck silence = new SilenceCheck(tracker, presence, result);
+        SilenceCheck silence = new SilenceCheck(watched, presence, result);
         silence.run();
-        HostCheck hosts = new HostCheck(presence, result, hasChannel);
-        hosts.run(silence.stranded());
-        recording.run(result, hasChannel, hosts.missed().stream().filter(host -> !book.retired.has(host))
+        List<String> missed = new HostCheck(presence, book, result, hasChannel).run(silence);
+        recording.run(result, hasChannel, missed.stream().filter(host -> !book.retired.has(host))
                 .mapToLong(host -> presence.went(host, now)).reduce(silence.lastHeard(), Math::max));
         Set<String> hushed = new HashSet<>();
         for (Stamped<Alarm> open : book.raised.all()) {
             endIfUnwatched(open, result);
-            if (result.isDue(result.snoozedUntil(open.value()))) {
+            if (result.isAwake(open.value())) {
                 renewAfterSnooze(open.value(), result);
             } else {
                 hushed.add(open.value().id());
             }
         }
         snoozed = hushed;
-        recordTrouble = tracker.trouble(now);
-        return new Checked(result, hosts.missed());
+        recordTrouble = watched.record.trouble(now);
+        return new Checked(result, missed);
     }
 
     /** A snooze promises a message at its end. An acknowledged alarm gets no reminder, so a new alarm takes its place. */
@@ -221,7 +218,7 @@ public final class AlarmWatcher {
         List<String> later = ack == null ? List.of() : book.snoozes(alarm, result.names).map(Stamped::event)
                 .filter(snooze -> snooze.clock() > ack.event().clock()).map(LogbookEvent::key).toList();
         result.owedSnoozes.addAll(later);
-        if (!later.isEmpty() && result.findings.containsKey(topic) && !result.endings.containsKey(alarm.id()) && result.isInForce(alarm)) {
+        if (!later.isEmpty() && result.isFound(alarm) && !result.isEnding(alarm) && result.isInForce(alarm)) {
             result.renew(result.findings.get(topic), "its snooze is over", 0);
         }
     }
@@ -257,8 +254,8 @@ public final class AlarmWatcher {
     public Map<String, List<Rule>> watched(Now now) {
         refresh(now);
         Map<String, List<Rule>> rules = new LinkedHashMap<>();
-        tracker.ids().forEach(id -> rules.put(id.id,
-                id.tracks.stream().flatMap(track -> track.rules.all().map(rule -> rule.onColumn(track.column))).toList()));
+        watched.ids().forEach(id -> rules.put(id.id,
+                id.series().stream().flatMap(series -> series.rules().all().map(rule -> rule.onColumn(series.column))).toList()));
         return rules;
     }
 
@@ -276,17 +273,17 @@ public final class AlarmWatcher {
     /** No API. The same state as findings of the group. */
     public List<Finding> groupFindings(Predicate<String> isThermometer, Now now) {
         Checked checked = check(now);
-        BoardBuilder builder = new BoardBuilder(tracker, checked.result());
+        BoardBuilder builder = new BoardBuilder(watched, checked.result());
         List<Finding> found = builder.troubles(channels.get());
         checked.missed().forEach(host -> found.add(Finding.hostMissing(host)));
-        found.addAll(new AlarmFindings(tracker, checked.result(), builder.build(roster.self(), channels.get())).all(isThermometer));
+        found.addAll(new AlarmFindings(watched, checked.result(), builder.build(roster.self(), channels.get())).all(isThermometer));
         return found;
     }
 
     /** The present state. It has alarms whose message is held back, and lacks those whose all-clear is. */
     public AlarmBoard board(Now now) {
         Assessment result = check(now).result();
-        return new BoardBuilder(tracker, result).build(roster.self(), channels.get());
+        return new BoardBuilder(watched, result).build(roster.self(), channels.get());
     }
 
     /** No API. At most a minute or two old; 0 for an id that is not watched. Any thread. */

@@ -2,6 +2,8 @@ package sensornet.alarm;
 
 import sensornet.feed.Arrival;
 import sensornet.feed.SensorClock;
+import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.SilenceLimit;
 
 /** What the files do not say about the readings of one id: where they come from, how wrong its clock is, and whether it sends batches. */
 final class Arrivals {
@@ -13,13 +15,12 @@ final class Arrivals {
     private static final int MOST_IN_FIRST_BATCH = 8;
 
     /** The start of the peer that took the last reading; empty until the feed has brought one. */
-    String origin = "";
+    private String origin = "";
     /** When one origin last followed another, in steady time. */
-    long originChanged = Now.LONG_AGO;
+    private long originChanged = Now.LONG_AGO;
     /** How far its clock is behind, if that is wrong. Without it, a rule that is added later would take a slow clock for a silence. */
-    long clockError;
-    /** Whether its newest reading is the last row of an old file or a merge. */
-    boolean endsInBacklog;
+    private long clockError;
+    private boolean endsInBacklog;
 
     private long rows;
     private long uploads;
@@ -107,13 +108,32 @@ final class Arrivals {
     }
 
     /** If a new sensor has begun with a small batch of evenly spaced readings, the time until the next such batch; else 0. */
-    long firstBatchMs() {
+    private long firstBatchMs() {
         boolean isFirst = batch != null && rows - batch.size <= 1 && batch.size <= MOST_IN_FIRST_BATCH && batch.longestStep <= Spans.HOUR;
         return isFirst && batch.longestStep <= 2 * batch.usualStep() ? covered() : 0;
     }
 
-    /** Empty if it is not known. */
-    String host() {
-        return origin.substring(0, Math.max(0, origin.indexOf('/')));
+    /** @param remembered as for {@link #uploadMs} */
+    SilenceLimit silence(Rhythm rhythm, long remembered) {
+        long uploadMs = uploadMs(remembered);
+        return rhythm.limit(uploadMs, uploadMs > 0 ? 0 : firstBatchMs());
+    }
+
+    /** @param remembered stands until the feed has brought a reading */
+    String host(String remembered) {
+        return origin.isEmpty() ? remembered : origin.substring(0, Math.max(0, origin.indexOf('/')));
+    }
+
+    boolean hasNewOriginSince(long steady) {
+        return originChanged > steady;
+    }
+
+    /** Whether its newest reading is the last row of an old file or a merge. */
+    boolean endsInBacklog() {
+        return endsInBacklog;
+    }
+
+    long toWall(long sensorTime) {
+        return sensorTime + clockError;
     }
 }

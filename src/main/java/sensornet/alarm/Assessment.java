@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.LogbookEvent;
 
@@ -20,15 +19,14 @@ final class Assessment {
     /** Open alarms live in the logbook's memory. One rule must not use up the room of the others. */
     static final int MAX_OPEN = 2_000;
     static final int MAX_OPEN_PER_RULE = 1_000;
-    static final long FLAPPING_MS = 10 * Spans.MINUTE;
 
 
     /**
      * An alarm that takes the place of the open ones of its topic.
      *
-     * @param step how much worse it must get to be renewed in turn, as {@link Renewals#steps} reads it; 0 for one step
+     * @param steps see {@link Worsening#steps}; 0 unless it is raised for being worse
      */
-    record Renewal(Alarm alarm, long step) {
+    record Renewal(Alarm alarm, long steps) {
     }
 
     /**
@@ -51,6 +49,7 @@ final class Assessment {
     final AlarmBook book;
     final SensorNames names;
     final TemperatureScale scale;
+    final ZoneId zone;
     final Map<Topic, Alarm> findings = new LinkedHashMap<>();
     /** By id: the open alarms that have a newer value, but no finding. */
     final Map<String, Alarm> unsettled = new HashMap<>();
@@ -61,17 +60,15 @@ final class Assessment {
     final Map<String, Ending> endings = new HashMap<>();
     /** The snoozes that have promised a message for an acknowledged alarm. */
     final Set<String> owedSnoozes = new HashSet<>();
-    /** See {@link Grace}. */
-    boolean hasGivenGrace;
-
-    final ZoneId zone;
+    /** Whether a sensor is waited for, so that the logbook has to count a {@link Grace}. */
+    private boolean hasGivenGrace;
     /** Both sides of a cut may have raised one. */
     private final Map<Topic, List<Stamped<Alarm>>> open = new HashMap<>();
     private final Map<Topic, List<Stamped<Alarm>>> cleared = new HashMap<>();
     private final Map<String, Integer> perRule = new HashMap<>();
     private int total;
     private int withoutRoom;
-    private long wake = Long.MAX_VALUE;
+    private long wake = Now.NEVER;
 
     Assessment(AlarmBook book, SensorNames names, ZoneId zone, TemperatureScale scale, Now now) {
         this.scale = scale;
@@ -137,6 +134,28 @@ final class Assessment {
         return withoutRoom;
     }
 
+    void noteGrace() {
+        hasGivenGrace = true;
+    }
+
+    boolean hasGivenGrace() {
+        return hasGivenGrace;
+    }
+
+    /** Whether the trouble of that alarm is there now. */
+    boolean isFound(Alarm alarm) {
+        return findings.containsKey(topic(alarm));
+    }
+
+    boolean isEnding(Alarm alarm) {
+        return endings.containsKey(alarm.id());
+    }
+
+    /** Whether no snooze holds it back. */
+    boolean isAwake(Alarm alarm) {
+        return isDue(snoozedUntil(alarm));
+    }
+
     /** Whether an ending of the topic already took that reading of that id into account. */
     boolean isOutdated(Topic topic, String id, Sample sample) {
         return cleared(topic).anyMatch(last -> last.value().source().sensor().equals(id)
@@ -186,9 +205,8 @@ final class Assessment {
 
     /** Whether its rule does not name its sensor any more. */
     boolean hasLeftItsRule(Alarm.Source source) {
-        Stamped<Rule> rule = book.rules.get(source.rule());
-        return source.kind().hasRule() && rule != null && !source.sensor().isEmpty()
-                && !names.selects(rule.value().subject(), source.sensor());
+        return !source.sensor().isEmpty()
+                && book.ruleOf(source).filter(rule -> !names.selects(rule.subject(), source.sensor())).isPresent();
     }
 
     /** An open alarm with its newest value and sentence. */
@@ -220,9 +238,9 @@ final class Assessment {
     }
 
     /** Ends the open alarms of its topic, with their acknowledgement, and raises this one at once. */
-    void renew(Alarm next, String why, long step) {
+    void renew(Alarm next, String why, long steps) {
         Topic topic = topic(next);
-        if (renewals.putIfAbsent(topic, new Renewal(next, step)) == null) {
+        if (renewals.putIfAbsent(topic, new Renewal(next, steps)) == null) {
             open(topic).forEach(old -> endWithoutAllClear(old, new Alarm.Evidence(next.evidence().value(), old.value().evidence().worst(),
                     old.value().evidence().from(), next.evidence().newest()), why + ", so a new alarm follows"));
         }
@@ -239,8 +257,7 @@ final class Assessment {
     private void end(Stamped<Alarm> open, long at, Alarm.Evidence evidence, String text, boolean isRecovery) {
         Alarm alarm = open.value();
         endings.put(alarm.id(), new Ending(new Alarm(alarm.id(), alarm.source(), alarm.since(), Math.max(0, at - since(open)), evidence,
-                text),
-                isRecovery));
+                text), isRecovery));
     }
 
     /** The steady time at which the last snooze of that alarm, or of its sensor or host, ends; it may have passed. */
@@ -251,55 +268,47 @@ final class Assessment {
     /** The steady time before which a new alarm is not announced: it is snoozed, or its sensor has only just had one like it. */
     long heldUntil(Alarm alarm) {
         return recoveries(topic(alarm)).filter(last -> !isMuchWorse(alarm.evidence(), last.value()))
-                .mapToLong(last -> last.at(now) - Alarm.whole(last.event(), "open") + FLAPPING_MS).reduce(snoozedUntil(alarm), Math::max);
+                .mapToLong(last -> last.at(now) - Alarm.whole(last.event(), "open") + Alarm.FLAPPING_MS)
+                .reduce(snoozedUntil(alarm), Math::max);
     }
 
     /** The same for an excursion that is over. Only one that was measured soon after the last is flapping. */
     long lateHeldUntil(Alarm.Source source, Alarm.Evidence evidence) {
         return recoveries(Topic.of(source, names)).filter(last -> isSoonAfter(evidence.from(), last.value().evidence().newest().time())
-                && !isMuchWorse(evidence, last.value())).mapToLong(last -> last.at(now) + FLAPPING_MS).max().orElse(Now.LONG_AGO);
+                && !isMuchWorse(evidence, last.value())).mapToLong(last -> last.at(now) + Alarm.FLAPPING_MS).max().orElse(Now.LONG_AGO);
     }
 
     static boolean isSoonAfter(long time, long before) {
-        return time >= before && time - before <= FLAPPING_MS;
+        return time >= before && time - before <= Alarm.FLAPPING_MS;
     }
 
     private boolean isMuchWorse(Alarm.Evidence evidence, Alarm before) {
-        Stamped<Rule> rule = book.rules.get(before.source().rule());
-        return rule != null && rule.value().isWorseBy(1, evidence.worst(), before.evidence().worst());
+        return book.ruleOf(before.source()).filter(rule -> rule.isWorseBy(1, evidence.worst(), before.evidence().worst())).isPresent();
     }
 
     /** The steady time before which the topic gets no further all-clear. */
     long allClearHeldUntil(Topic topic) {
-        return recoveries(topic).mapToLong(last -> last.at(now) + FLAPPING_MS).max().orElse(Now.LONG_AGO);
+        return recoveries(topic).mapToLong(last -> last.at(now) + Alarm.FLAPPING_MS).max().orElse(Now.LONG_AGO);
     }
 
     private Stream<Stamped<Alarm>> recoveries(Topic topic) {
         return cleared(topic).filter(last -> last.event().field("recovered").equals("true"));
     }
 
-    /** The steady time from which the rule has applied without a break, as seen at {@code time}; or when it next applies. */
-    long inForceFrom(Rule rule, long time) {
+    /** The steady time from which the rule has applied without a break, or when it next applies. */
+    long inForceFrom(Rule rule) {
         DailyWindow during = rule.during();
-        if (during == null) {
-            return Now.LONG_AGO;
-        }
-        long wall = now.toWall(time);
-        return now.toSteady(during.contains(wall) ? during.opening(wall) : during.nextOpening(wall));
+        long wall = now.wall();
+        return during == null ? Now.LONG_AGO : now.toSteady(during.contains(wall) ? during.opening(wall) : during.nextOpening(wall));
     }
 
     /** False outside the hours of its rule. */
     boolean isInForce(Alarm alarm) {
-        Stamped<Rule> rule = book.rules.get(alarm.source().rule());
-        return rule == null || isDue(inForceFrom(rule.value(), now.steady()));
+        return book.ruleOf(alarm.source()).map(rule -> isDue(inForceFrom(rule))).orElse(true);
     }
 
     /** The time of day for a steady time. */
     String clock(long time) {
         return Sentences.clock(now.toWall(time), now.wall(), zone);
-    }
-
-    String amount(double value, String quantity) {
-        return ColumnMeaning.of(quantity).reading(value, scale);
     }
 }

@@ -3,7 +3,7 @@ package sensornet.alarm;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** For how much of the last three times {@code for} a temperature was bad. Times are those of its {@link Judge}. */
+/** For how much of the last three times {@code for} a temperature was bad. Times are those of its judge. */
 final class BadShare {
     static final int WINDOWS = 3;
 
@@ -14,13 +14,13 @@ final class BadShare {
     }
 
     private final Deque<Stretch> stretches = new ArrayDeque<>(2);
-    private final Condition.Limits limits;
+    private final Rule rule;
     private final long windowMs;
     private long badMs;
 
-    BadShare(Condition.Limits limits, long forMs) {
-        this.limits = limits;
-        this.windowMs = WINDOWS * forMs;
+    BadShare(Rule rule) {
+        this.rule = rule;
+        this.windowMs = WINDOWS * rule.forMs();
     }
 
     /** That bad reading stood for this time. */
@@ -28,7 +28,7 @@ final class BadShare {
         Stretch last = stretches.peekLast();
         if (last != null && (last.to() == from || from - last.from() < windowMs / PARTS)) {
             stretches.removeLast();
-            stretches.add(new Stretch(last.first(), last.from(), to, last.badMs() + to - from, limits.worse(last.worst(), sample.value())));
+            stretches.add(new Stretch(last.first(), last.from(), to, last.badMs() + to - from, rule.worse(last.worst(), sample.value())));
         } else {
             stretches.add(new Stretch(sample, from, to, to - from, sample.value()));
         }
@@ -50,7 +50,7 @@ final class BadShare {
     }
 
     double worst() {
-        return stretches.stream().mapToDouble(Stretch::worst).reduce(Double.NaN, limits::worse);
+        return stretches.stream().mapToDouble(Stretch::worst).reduce(Double.NaN, rule::worse);
     }
 
     long longestGoodMs() {

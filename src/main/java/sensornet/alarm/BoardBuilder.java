@@ -17,19 +17,9 @@ import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.ColumnMeaning;
 
 /** Makes the {@link AlarmBoard} of an assessment. */
-final class BoardBuilder {
-    private final Tracker tracker;
-    private final Assessment result;
-    private final AlarmBook book;
-    private final SensorNames names;
-    private final Now now;
-
-    BoardBuilder(Tracker tracker, Assessment result) {
-        this.tracker = tracker;
-        this.result = result;
-        this.book = result.book;
-        this.names = result.names;
-        this.now = result.now;
+record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, SensorNames names, Now now) {
+    BoardBuilder(WatchList watched, Assessment result) {
+        this(watched, result, result.book, result.names, result.now);
     }
 
     AlarmBoard build(String self, Set<String> channels) {
@@ -37,26 +27,26 @@ final class BoardBuilder {
         Set<String> alarmed = alarms.stream().map(AlarmBoard.Open::name).collect(Collectors.toSet());
         List<AlarmBoard.QuietSensor> quiet = new ArrayList<>();
         Map<RuleSet, Integer> users = new IdentityHashMap<>();
-        Set<String> watched = new HashSet<>();
+        Set<String> shownNames = new HashSet<>();
         int withinLimits = 0;
-        for (WatchedSensor sensor : tracker.sensors()) {
-            List<Track> tracks = shown(sensor);
-            sensor.sets.stream().filter(set -> tracks.stream().anyMatch(track -> track.rules == set))
+        for (WatchedSensor sensor : watched.sensors()) {
+            List<WatchedSeries> shown = shown(sensor);
+            sensor.sets.stream().filter(set -> shown.stream().anyMatch(series -> series.rules() == set))
                     .forEach(set -> users.merge(set, 1, Integer::sum));
-            Optional<Track> missed = tracks.stream().filter(track -> SilenceCheck.isQuiet(track, now)).findFirst();
-            missed.ifPresent(track -> quiet.add(new AlarmBoard.QuietSensor(track.owner.id, sensor.name,
-                    now.toWall(track.lastSign().heard()))));
-            if (!tracks.isEmpty()) {
-                watched.add(sensor.name);
+            Optional<WatchedSeries> missed = shown.stream().filter(series -> series.isQuiet(now)).findFirst();
+            missed.ifPresent(series -> quiet.add(new AlarmBoard.QuietSensor(series.owner.id, sensor.name,
+                    now.toWall(series.lastSign().heard()))));
+            if (!shown.isEmpty()) {
+                shownNames.add(sensor.name);
             }
-            withinLimits += sensor.hasLimits() && !alarmed.contains(sensor.name) && tracks.stream()
-                    .allMatch(track -> SilenceCheck.isAlive(track, now) && track.brokenLimit(now).isEmpty()) ? 1 : 0;
+            withinLimits += sensor.hasLimits() && !alarmed.contains(sensor.name) && shown.stream()
+                    .allMatch(series -> series.isAlive(now) && series.brokenLimit(now).isEmpty()) ? 1 : 0;
         }
         Map<String, String> unwatched = new LinkedHashMap<>();
-        List<String> recorded = tracker.recorded(now);
+        List<String> recorded = watched.record.ids(now);
         Map<String, String> given = new LinkedHashMap<>();
         recorded.stream().filter(id -> !names.name(id).equals(id)).forEach(id -> given.put(id, names.name(id)));
-        recorded.stream().filter(id -> !watched.contains(names.name(id)) && !names.isHidden(id)).forEach(id -> unwatched
+        recorded.stream().filter(id -> !shownNames.contains(names.name(id)) && !names.isHidden(id)).forEach(id -> unwatched
                 .merge(names.name(id), id, (a, b) -> names.ids(id).indexOf(a) > names.ids(id).indexOf(b) ? a : b));
         return new AlarmBoard(rules(users), alarms, snoozes(), quiet, new TreeSet<>(book.retired.keys()), troubles(self, channels),
                 List.copyOf(unwatched.values()), withinLimits, silenceLimits(), given);
@@ -65,25 +55,25 @@ final class BoardBuilder {
     /** By id. */
     Map<String, Long> silenceLimits() {
         Map<String, Long> limits = new LinkedHashMap<>();
-        tracker.sensors().forEach(sensor -> shown(sensor).forEach(track -> limits.merge(track.owner.id, ringsAfter(track), Math::min)));
+        watched.sensors().forEach(sensor -> shown(sensor).forEach(series -> limits.merge(series.owner.id, ringsAfter(series), Math::min)));
         return limits;
     }
 
-    private static List<Track> shown(WatchedSensor sensor) {
-        return sensor.tracks().stream().filter(track -> track.lastSign() != null || track.isImportedOnly).toList();
+    private static List<WatchedSeries> shown(WatchedSensor sensor) {
+        return sensor.series().stream().filter(WatchedSeries::exists).toList();
     }
 
     /** Without rules about its values it rings only by its rules {@code silent}, be that in other hours. */
-    private long ringsAfter(Track track) {
-        return !track.rules.onValues().isEmpty() ? track.silence(now).millis() : track.rules.onSilence().stream()
-                .mapToLong(rule -> rule.forMs() > 0 ? rule.forMs() : track.silence().millis()).min().orElseThrow();
+    private long ringsAfter(WatchedSeries series) {
+        return !series.rules().onValues().isEmpty() ? series.silence(now).millis() : series.rules().onSilence().stream()
+                .mapToLong(rule -> rule.forMs() > 0 ? rule.forMs() : series.silence().millis()).min().orElseThrow();
     }
 
     private List<AlarmBoard.Open> alarms() {
         List<AlarmBoard.Open> alarms = new ArrayList<>();
         for (Stamped<Alarm> open : book.raised.all()) {
             Alarm alarm = open.value();
-            if (!result.endings.containsKey(alarm.id()) && !book.cleared.has(alarm.id())) {
+            if (!result.isEnding(alarm) && !book.cleared.has(alarm.id())) {
                 alarms.add(listed(result.present(open), Now.LONG_AGO));
             }
         }
@@ -101,14 +91,11 @@ final class BoardBuilder {
 
     /** Temperatures by how far out they are; then other limits, what has stopped, and at last batteries and disks. */
     private double weight(Alarm alarm) {
-        Stamped<Rule> rule = book.rules.get(alarm.source().rule());
         if (alarm.source().kind() == Alarm.Kind.DISK || ColumnMeaning.of(alarm.source().quantity()).isHousekeeping()) {
             return -3;
         }
-        if (rule != null && rule.value().condition() instanceof Condition.Limits limits) {
-            return rule.value().isAboutTemperature() ? Math.max(0, limits.excess(alarm.evidence().value())) : -1;
-        }
-        return -2;
+        return book.ruleOf(alarm.source()).filter(rule -> rule.condition() instanceof Condition.Limits)
+                .map(rule -> rule.isAboutTemperature() ? Math.max(0, rule.excess(alarm.evidence().value())) : -1).orElse(-2.0);
     }
 
     private AlarmBoard.Open listed(Alarm alarm, long flapping) {
@@ -139,13 +126,13 @@ final class BoardBuilder {
 
     private List<String> troubles(String self, Set<String> channels) {
         return Stream.concat(troubles(channels).stream().map(Finding::line),
-                Stream.ofNullable(tracker.trouble(now)).map(trouble -> "on " + self + ", " + trouble)).toList();
+                Stream.ofNullable(watched.record.trouble(now)).map(trouble -> "on " + self + ", " + trouble)).toList();
     }
 
     /** Those of the whole group. */
     List<Finding> troubles(Set<String> channels) {
         List<Finding> troubles = new ArrayList<>();
-        if (result.withoutRoom() > 0 || tracker.isFull()) {
+        if (result.withoutRoom() > 0 || watched.isFull()) {
             troubles.add(Finding.trouble("too_many_alarms", "", "more is wrong than can be raised, which is "
                     + Assessment.MAX_OPEN_PER_RULE + " alarms for a rule and " + Assessment.MAX_OPEN + " in all", "narrow the rules"));
         }

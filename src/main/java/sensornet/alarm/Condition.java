@@ -7,6 +7,9 @@ public sealed interface Condition {
      * nor clears an alarm. An open side is infinite.
      */
     record Limits(double low, double high, double goodLow, double goodHigh) implements Condition {
+        /** A limit that is more °C than this from every recent temperature is most likely a slip. */
+        private static final double FAR = 20;
+
         public boolean isBad(double value) {
             return value < low && !isAt(value, low) || value > high && !isAt(value, high);
         }
@@ -28,7 +31,19 @@ public sealed interface Condition {
 
         /** No API. Whether these are most likely a slip for a thermometer that shows so many °C. */
         public boolean canHardlyRing(double celsius) {
-            return !isBad(celsius) && (RuleAdvice.lacksMinus(this, celsius) || RuleAdvice.isFar(this, celsius));
+            return !isBad(celsius) && (lackMinus(celsius) || areFarFrom(celsius));
+        }
+
+        boolean allowEveryPercent(String quantity) {
+            return quantity.endsWith("_pct") && !isBad(0) && !isBad(100);
+        }
+
+        boolean lackMinus(double celsius) {
+            return Double.isFinite(high) && high >= FAR / 4 && celsius < -high;
+        }
+
+        boolean areFarFrom(double celsius) {
+            return -excess(celsius) > FAR;
         }
 
         double excess(double value) {

@@ -31,7 +31,7 @@ final class Decisions {
 
     Decisions(Assessment result, AllClear allClear) {
         this.allClear = allClear;
-        this.gathering = new Gathering(allClear.tracker, result);
+        this.gathering = new Gathering(allClear.watched(), result);
         this.result = result;
         this.book = result.book;
         this.now = result.now;
@@ -48,14 +48,14 @@ final class Decisions {
         book.gone.keys().stream().filter(presence::isMember).forEach(host -> edits.add(book.gone.remove(host,
                 "Host " + host + " is back")));
         book.raised.all().forEach(this::follow);
-        result.renewals.values().forEach(renewal -> raise(renewal.alarm(), renewal.step(), false));
+        result.renewals.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), false));
         result.findings.forEach((topic, alarm) -> {
             if (result.open(topic).isEmpty() && result.isDue(result.heldUntil(alarm))) {
                 raise(alarm, 0, false);
             }
         });
         recall();
-        if (result.hasGivenGrace) {
+        if (result.hasGivenGrace()) {
             edits.add(book.graces.put(Long.toString(now.wall()), Map.of()));
         }
         book.starts.keys().stream().filter(host -> !presence.isMember(host) && !book.permanent.has(host)
@@ -74,11 +74,11 @@ final class Decisions {
         return edits;
     }
 
-    private void raise(Alarm alarm, long step, boolean isLate) {
+    private void raise(Alarm alarm, long steps, boolean isLate) {
         tell(alarm, Notice.State.RAISED, 0, isLate, false);
         Map<String, String> fields = alarm.fields();
-        if (step > 0) {
-            fields.put("step", Long.toString(step));
+        if (steps > 0) {
+            fields.put("step", Long.toString(steps * Worsening.STEP));
         }
         edits.add(book.raised.put(alarm.id(), fields));
     }
@@ -91,8 +91,7 @@ final class Decisions {
         Map<String, String> fields = alarm.fields();
         fields.putAll(more);
         // Rows that come later can show that it went on most of the time. That alarm has the same first reading, and needs another id.
-        Stamped<Rule> rule = book.rules.get(alarm.source().rule());
-        boolean mayGoOn = rule != null && Judge.canBeIntermittent(rule.value());
+        boolean mayGoOn = book.ruleOf(alarm.source()).filter(Judge::canBeIntermittent).isPresent();
         if (!isRecovery || mayGoOn || isLate && alarm.source().sensor().isEmpty() || result.names.ids(alarm.source().sensor()).size() > 1) {
             edits.add(book.spent.put(alarm.id(), Map.of()));
         }
@@ -130,7 +129,7 @@ final class Decisions {
         if (result.isDue(snoozed > told.at(now) ? snoozed : told.at(now) + (wasDrowned ? 0 : REMINDER_MS))) {
             long number = last == null ? 1 : last.value() + 1;
             Alarm present = result.present(open);
-            String text = (result.findings.containsKey(result.topic(alarm)) ? "Reminder: "
+            String text = (result.isFound(alarm) ? "Reminder: "
                     : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ") + present.text();
             tell(present.withText(text), Notice.State.REMINDER, number, false, false);
             edits.add(book.reminders.put(alarm.id(), Map.of("number", Long.toString(number), Edit.SUMMARY, text,
@@ -144,8 +143,8 @@ final class Decisions {
         for (Stamped<Alarm> open : book.raised.all()) {
             Alarm alarm = open.value();
             Stamped<Alarm> ack = book.acks.get(alarm.id());
-            if (ack != null && !result.endings.containsKey(alarm.id()) && result.isInForce(alarm)
-                    && result.isDue(result.snoozedUntil(alarm))) {
+            if (ack != null && !result.isEnding(alarm) && result.isInForce(alarm)
+                    && result.isAwake(alarm)) {
                 told.put(open, (book.lasting.has(alarm.id()) ? book.lasting.get(alarm.id()) : ack).at(now));
             }
         }
@@ -172,7 +171,7 @@ final class Decisions {
         result.findings.values().forEach(finding -> current.add(finding.id()));
         for (Register<?> register : List.of(book.cleared, book.reminders, book.acks, book.lasting)) {
             for (Stamped<?> value : register.all()) {
-                if (!current.contains(value.event().key()) && result.isDue(value.at(now) + Assessment.FLAPPING_MS)) {
+                if (!current.contains(value.event().key()) && result.isDue(value.at(now) + Alarm.FLAPPING_MS)) {
                     edits.add(register.forget(value.event().key()));
                 }
             }

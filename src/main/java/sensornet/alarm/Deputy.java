@@ -19,8 +19,8 @@ import sensornet.logbook.Roster;
 final class Deputy {
     private final Lapses lapses;
     private final Overdue present = new Overdue();
-    /** Only for series with doubts. Weak, since a series that is no longer watched keeps its doubts. */
-    private final Map<Track, Overdue> late = new WeakHashMap<>();
+    /** Only for series with spans to recheck. Weak, since a series that is no longer watched keeps them. */
+    private final Map<WatchedSeries, Overdue> late = new WeakHashMap<>();
     private Roster roster;
 
     Deputy(Lapses lapses) {
@@ -30,7 +30,7 @@ final class Deputy {
     /** Call it first in each step. Returns whether this member decides at all, as the watcher or after it. */
     boolean takesPart(Roster next) {
         roster = next;
-        late.keySet().removeIf(track -> track.doubts.due() == Long.MAX_VALUE);
+        late.keySet().removeIf(series -> series.spans.isEmpty());
         // Without readings every sensor looks silent. That is told only if nobody knows better and would stand in.
         boolean isBlind = lapses.isStalled(roster.self(), Part.FEED)
                 && roster.deputies().stream().anyMatch(host -> !lapses.isStalled(host, Part.FEED) && !lapses.isStalled(host, Part.ALARM));
@@ -39,17 +39,17 @@ final class Deputy {
                 && roster.older().contains(watcher()) == roster.older().contains(roster.self());
         if (!takesPart || roster.isWatcher()) {
             present.clear();
-            late.keySet().forEach(track -> track.doubts.postpone(Now.LONG_AGO)); // a new watcher tells them at once
+            late.keySet().forEach(series -> series.spans.postpone(Now.LONG_AGO)); // a new watcher tells them at once
             late.clear();
         }
         return takesPart;
     }
 
     /** A watcher of 0.4.0 takes a gateway's repeat for a sign of life, and a contact's device for none. It would undo each such word. */
-    void yieldSilences(Tracker tracker, Assessment result) {
+    void yieldSilences(WatchList watched, Assessment result) {
         if (!roster.isWatcher() && !roster.deputies().contains(watcher())) {
-            Predicate<Alarm> isDisputed = alarm -> Gathering.isSilence(alarm) && tracker.tracks(alarm.source().sensor()).stream()
-                    .anyMatch(track -> track.state.isHeld() || track.owner.repeats.isRepeating());
+            Predicate<Alarm> isDisputed = alarm -> Gathering.isSilence(alarm) && watched.series(alarm.source().sensor()).stream()
+                    .anyMatch(WatchedSeries::isHeldOrRepeated);
             result.findings.values().removeIf(isDisputed);
             result.endings.values().removeIf(ending -> isDisputed.test(ending.alarm()));
         }
@@ -80,9 +80,9 @@ final class Deputy {
     }
 
     /** The same for what a pass of {@link LateCheck} has found in one series. The passes go on while they find anything. */
-    boolean isOverdue(Track track, List<Assessment.Late> untold, Now now) {
+    boolean isOverdue(WatchedSeries series, List<Assessment.Late> untold, Now now) {
         List<String> owed = untold.stream().map(each -> each.raised().id()).toList();
-        return late.computeIfAbsent(track, any -> new Overdue()).at(owed, waitMs(), now.steady()) <= now.steady();
+        return late.computeIfAbsent(series, any -> new Overdue()).at(owed, waitMs(), now.steady()) <= now.steady();
     }
 
     /** Adds who wrote them in whose place. */

@@ -6,12 +6,12 @@ import sensornet.internal.series.SilenceLimit;
  * Readings that break a rule if they go on for long enough. Times are steady.
  *
  * @param last the last bad one
- * @param end {@link Long#MAX_VALUE} while it goes on
+ * @param end {@link Now#NEVER} while it goes on
  * @param neededMs how long it must last within the rule's hours
  * @param isIntermittent good readings are among them
  */
 record Excursion(Sample first, Sample last, double worst, long since, long end, long neededMs, boolean isIntermittent) {
-    /** When it first breaks the rule, if it lasts; {@link Long#MAX_VALUE} if the rule's hours are too short. */
+    /** When it first breaks the rule, if it lasts; {@link Now#NEVER} if the rule's hours are too short. */
     long due(Rule rule, Now now) {
         return rule.due(since, neededMs, now);
     }

@@ -11,15 +11,15 @@ final class Gathering {
     /** Fewer further sensors may be chance, and must not delay the first word of a silence. */
     private static final int CROWD = 2;
 
-    private final Tracker tracker;
+    private final WatchList watched;
     private final Assessment result;
     private final Now now;
-    /** Both are made when they are first needed. The tracks have used up half of their silence limit. */
-    private List<Track> overdue;
+    /** Both are made when they are first needed. The series have used up half of their silence limit. */
+    private List<WatchedSeries> overdue;
     private List<Stamped<Alarm>> silent;
 
-    Gathering(Tracker tracker, Assessment result) {
-        this.tracker = tracker;
+    Gathering(WatchList watched, Assessment result) {
+        this.watched = watched;
         this.result = result;
         this.now = result.now;
     }
@@ -30,13 +30,13 @@ final class Gathering {
             return 0;
         }
         if (overdue == null) {
-            overdue = tracker.sensors().stream().flatMap(sensor -> sensor.tracks().stream())
-                    .filter(track -> isAlive(track, 0) && !isAlive(track, now.steady() - track.newest.heard())).toList();
+            overdue = watched.counting().stream()
+                    .filter(series -> isAlive(series, 0) && !isAlive(series, now.steady() - series.newest().heard())).toList();
         }
         boolean follows = silent().stream().anyMatch(open -> now.steady() - open.at(now) < LONGEST_MS);
         long waitMs = follows ? LONGEST_MS : share(alarm);
         int needed = follows ? 1 : CROWD;
-        return overdue.stream().filter(track -> !isAlive(track, waitMs)).map(track -> track.owner.sensor).distinct().limit(needed)
+        return overdue.stream().filter(series -> !isAlive(series, waitMs)).map(series -> series.owner.sensor()).distinct().limit(needed)
                 .count() == needed ? waitMs : 0;
     }
 
@@ -52,14 +52,14 @@ final class Gathering {
         return Math.min(LONGEST_MS, raised.lastedMs() / 2);
     }
 
-    private boolean isAlive(Track track, long inMs) {
-        return SilenceCheck.isAlive(track, new Now(now.steady() + inMs, now.wall() + inMs));
+    private boolean isAlive(WatchedSeries series, long inMs) {
+        return series.isAlive(new Now(now.steady() + inMs, now.wall() + inMs));
     }
 
     private List<Stamped<Alarm>> silent() {
         if (silent == null) {
             silent = result.book.raised.all().stream()
-                    .filter(open -> isSilence(open.value()) && !result.endings.containsKey(open.value().id())).toList();
+                    .filter(open -> isSilence(open.value()) && !result.isEnding(open.value())).toList();
         }
         return silent;
     }

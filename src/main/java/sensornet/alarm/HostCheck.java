@@ -1,35 +1,12 @@
 package sensornet.alarm;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Finds hosts that are missing, and disks that are filling up. */
-final class HostCheck {
-    private final Presence presence;
-    private final Assessment result;
-    private final AlarmBook book;
-    private final boolean hasChannel;
-    private final List<String> missed = new ArrayList<>();
-
-    HostCheck(Presence presence, Assessment result, boolean hasChannel) {
-        this.presence = presence;
-        this.result = result;
-        this.book = result.book;
-        this.hasChannel = hasChannel;
-    }
-
-    static String sentence(String host, String since, List<String> sensors, List<String> travellers) {
-        return "Host " + host + " has been missing since " + since + (sensors.isEmpty() ? ""
-                : ", and with it " + (sensors.size() == 1 ? "the sensor " : sensors.size() + " sensors: ") + Sentences.some(sensors))
-                + (travellers.isEmpty() ? "" : " (as seen from " + Sentences.some(travellers) + ", which may have been away)");
-    }
-
-    /** @param stranded the watched sensors of each host that is gone */
-    void run(Map<String, SilenceCheck.Stranded> stranded) {
-        for (String host : presence.absent()) {
-            judge(host, stranded.getOrDefault(host, new SilenceCheck.Stranded()));
-        }
+record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean hasChannel) {
+    /** Returns the absent hosts whose going the logbook has to remember. {@code silence} has run, and knows their watched sensors. */
+    List<String> run(SilenceCheck silence) {
+        List<String> missed = presence.absent().stream().filter(host -> judge(host, silence)).toList();
         for (Stamped<String> disk : book.disks.all()) {
             String host = disk.event().key();
             if (hasChannel && !book.retired.has(host)) {
@@ -39,27 +16,24 @@ final class HostCheck {
             }
         }
         book.raised.all().stream().filter(alarm -> !alarm.value().source().host().isEmpty()).forEach(this::review);
-    }
-
-    /** The absent hosts whose going the logbook has to remember. */
-    List<String> missed() {
         return missed;
     }
 
-    private void judge(String host, SilenceCheck.Stranded stranded) {
-        List<String> sensors = stranded.sensors.stream().map(sensor -> sensor.name).toList();
+    /** Returns whether it is missed. */
+    private boolean judge(String host, SilenceCheck silence) {
+        List<String> sensors = silence.strandedOn(host);
         List<Rule> rules = book.ruleList().stream().filter(rule -> rule.isAboutHosts() && rule.subject().matches(host)).toList();
         if (book.retired.has(host) || rules.isEmpty() && sensors.isEmpty() && !(hasChannel && book.permanent.has(host))) {
-            return;
+            return false;
         }
-        missed.add(host);
         rules.forEach(rule -> judge(rule.source("", host), book.identity(rule), rule.forMs(), sensors));
         boolean isToldAlready = result.findings.values().stream().map(Alarm::source)
                 .anyMatch(source -> source.host().equals(host) && source.channel().isEmpty());
         // A rule sets the time for the host, and not for the freezers that it takes along.
-        if ((rules.isEmpty() || stranded.isOverdue) && !isToldAlready) {
+        if ((rules.isEmpty() || silence.hasOverdueOn(host)) && !isToldAlready) {
             judge(Alarm.Source.builtIn(Alarm.Kind.HOST, "host " + host + " missing", host), "", RuleParser.MISSING_MS, sensors);
         }
+        return true;
     }
 
     private void judge(Alarm.Source source, String salt, long forMs, List<String> sensors) {
@@ -67,7 +41,7 @@ final class HostCheck {
         if (gone != null && result.isDue(presence.missingFor(source.host(), forMs, result.now))) {
             long since = presence.went(source.host(), result.now);
             result.found(result.alarm(source, salt + " " + gone.event().id(), since, Alarm.Evidence.NONE,
-                    sentence(source.host(), result.clock(since), sensors, presence.travellers())));
+                    Sentences.missing(source.host(), result.clock(since), sensors, presence.travellers())));
         }
     }
 

@@ -65,12 +65,17 @@ final class Judge {
         this.rule = rule;
         this.epoch = epoch;
         this.ended = ended;
-        share = canBeIntermittent(rule) ? new BadShare((Condition.Limits) rule.condition(), rule.forMs()) : null;
+        share = canBeIntermittent(rule) ? new BadShare(rule) : null;
     }
 
     /** For a caller that looks only at the present, and at what {@link #take} returns. */
     Judge(Rule rule, Now epoch) {
         this(rule, epoch, any -> { });
+    }
+
+    /** How far back readings can decide whether the present one breaks that rule. */
+    static long memoryMs(Rule rule) {
+        return (BadShare.WINDOWS + 1) * rule.forMs() + Spans.MINUTE;
     }
 
     static boolean canBeIntermittent(Rule rule) {
@@ -98,11 +103,11 @@ final class Judge {
         }
         elapsed += step;
         previous = sample;
-        if (rule.condition() instanceof Condition.Limits limits && limits.isBad(sample.value())) {
+        if (rule.isBad(sample.value())) {
             beforeRelapse = hasRecovered ? before : beforeRelapse;
             firstGood = null;
             bad(sample, elapsed, before != null);
-            weigh(limits, sample.value());
+            weigh(sample.value());
             return over;
         }
         if (rule.condition() instanceof Condition.Unchanged && before != null && Double.compare(before.value(), sample.value()) == 0) {
@@ -140,8 +145,8 @@ final class Judge {
      * keep a slower pace, as in a logger's backlog, have no holes between them: a short limit must not hide a thaw.
      */
     private void stand(long ms, long limitMs, long until) {
-        long silent = ms > limitMs ? rule.due(previous.heard(), limitMs, epoch) : Long.MAX_VALUE;
-        if (silent != Long.MAX_VALUE && silent < previous.heard() + ms) {
+        long silent = ms > limitMs ? rule.due(previous.heard(), limitMs, epoch) : Now.NEVER;
+        if (silent != Now.NEVER && silent < previous.heard() + ms) {
             ended.accept(new Episode(Episode.Kind.UNKNOWN, previous.heard(), silent, until, Double.NaN));
         }
         if (firstBad != null) {
@@ -160,9 +165,9 @@ final class Judge {
             brokenFrom = brokenTo + respite;
         }
         brokenTo = badTo;
-        if (episode == null || episode.due() == Long.MAX_VALUE) {
+        if (episode == null || episode.due() == Now.NEVER) {
             long due = present.due(rule, epoch);
-            episode = new Episode(Episode.Kind.BAD, present.since(), due <= steady(badTo) ? due : Long.MAX_VALUE, Long.MAX_VALUE,
+            episode = new Episode(Episode.Kind.BAD, present.since(), due <= steady(badTo) ? due : Now.NEVER, Now.NEVER,
                     present.worst());
         }
     }
@@ -180,7 +185,7 @@ final class Judge {
     }
 
     private void close(long until) {
-        if (episode.due() != Long.MAX_VALUE) {
+        if (episode.due() != Now.NEVER) {
             ended.accept(new Episode(Episode.Kind.BAD, episode.since(), episode.due(), until, episode.worst()));
         }
         episode = null;
@@ -200,21 +205,21 @@ final class Judge {
         }
         badTo = elapsed;
         lastBad = previous;
-        worst = rule.condition() instanceof Condition.Limits limits ? limits.worse(worst, previous.value()) : previous.value();
+        worst = rule.worse(worst, previous.value());
     }
 
     /** Takes a bad value into the share of bad time, and into the worst values. */
-    private void weigh(Condition.Limits limits, double value) {
+    private void weigh(double value) {
         if (share != null && intermittent == null && !isLongEnough(elapsed) && share.at(elapsed) >= MOSTLY) {
             BadShare.Stretch oldest = share.oldest();
             intermittent = new Intermittent(oldest.first(), oldest.from(),
                     Math.min(elapsed - oldest.from(), BadShare.WINDOWS * rule.forMs()), share.longestGoodMs() * 3 / 2);
             worstOfIntermittent = share.worst();
         }
-        worstOfIntermittent = limits.worse(worstOfIntermittent, value);
-        worstOfAlarm = hasAlarm ? limits.worse(worstOfAlarm, value) : intermittent != null ? worstOfIntermittent : worst;
+        worstOfIntermittent = rule.worse(worstOfIntermittent, value);
+        worstOfAlarm = hasAlarm ? rule.worse(worstOfAlarm, value) : intermittent != null ? worstOfIntermittent : worst;
         if (episode != null) {
-            episode = new Episode(Episode.Kind.BAD, episode.since(), episode.due(), Long.MAX_VALUE, limits.worse(episode.worst(), value));
+            episode = new Episode(Episode.Kind.BAD, episode.since(), episode.due(), Now.NEVER, rule.worse(episode.worst(), value));
         }
     }
 
@@ -241,9 +246,9 @@ final class Judge {
     /** The excursion that goes on, long enough or not; null if there is none. */
     Excursion present() {
         if (firstBad != null && (intermittent == null || isLongEnough(elapsed))) {
-            return run(Long.MAX_VALUE);
+            return run(Now.NEVER);
         }
-        return intermittent == null ? null : intermittent(Long.MAX_VALUE);
+        return intermittent == null ? null : intermittent(Now.NEVER);
     }
 
     /** Whether good readings are part of its excursion. Only further ones can end that, and no timer. */
@@ -311,9 +316,9 @@ final class Judge {
     /** The earliest steady time at which the newest reading can raise or clear an alarm. */
     long nextDecision() {
         if (hasAlarm) {
-            return firstGood == null ? Long.MAX_VALUE : clearsAt();
+            return firstGood == null ? Now.NEVER : clearsAt();
         }
-        return intermittent != null ? previous.heard() : firstBad == null ? Long.MAX_VALUE : steady(badFrom) + rule.forMs() + unknownMs;
+        return intermittent != null ? previous.heard() : firstBad == null ? Now.NEVER : steady(badFrom) + rule.forMs() + unknownMs;
     }
 
     /** Whether it holds nothing that the next reading could not tell. */

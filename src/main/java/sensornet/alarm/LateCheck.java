@@ -23,75 +23,68 @@ final class LateCheck {
     /** More than these of one sensor and rule are one message. */
     private static final int MOST_APART = 3;
 
-    private final Tracker tracker;
-    private final Lookback lookback;
+    private final WatchList watched;
     private final Assessment result;
     private final ToldSpans told;
     private final Now now;
     private final List<Assessment.Late> found = new ArrayList<>();
     private int values;
 
-    LateCheck(Tracker tracker, Lookback lookback, Logbook logbook, Assessment result) {
-        this.tracker = tracker;
-        this.lookback = lookback;
+    LateCheck(WatchList watched, Logbook logbook, Assessment result) {
+        this.watched = watched;
         this.result = result;
         this.told = new ToldSpans(logbook, result);
         this.now = result.now;
     }
 
     /** @param isToTell whether this member tells now what a pass has found in one series; if not, the next pass finds it again */
-    List<Assessment.Late> run(BiPredicate<Track, List<Assessment.Late>> isToTell) {
-        for (WatchedId id : tracker.ids()) {
-            for (Track track : id.tracks) {
-                if (track.newest == null || !result.isDue(track.doubts.due())) {
-                    continue;
+    List<Assessment.Late> run(BiPredicate<WatchedSeries, List<Assessment.Late>> isToTell) {
+        watched.series().filter(series -> series.newest() != null && result.isDue(series.spans.due())).forEach(series -> {
+            if (values < VALUES_A_STEP && found.size() < ALARMS_A_STEP) {
+                int before = found.size();
+                series.spans.postpone(watched.record.orElse(() -> judge(series), () -> now.steady() + Spans.MINUTE, now));
+                List<Assessment.Late> untold = found.subList(before, found.size());
+                if (!isToTell.test(series, untold)) {
+                    untold.clear();
                 }
-                if (values < VALUES_A_STEP && found.size() < ALARMS_A_STEP) {
-                    int before = found.size();
-                    track.doubts.postpone(tracker.orElse(() -> judge(track), () -> now.steady() + Spans.MINUTE, now));
-                    List<Assessment.Late> untold = found.subList(before, found.size());
-                    if (!isToTell.test(track, untold)) {
-                        untold.clear();
-                    }
-                }
-                result.lookAgainAt(Math.max(track.doubts.due(), now.steady() + REST_MS));
             }
-        }
+            result.lookAgainAt(Math.max(series.spans.due(), now.steady() + REST_MS));
+        });
         return found;
     }
 
-    /** A doubt stays until a pass finds nothing to tell, so a failed append loses nothing. Returns the earliest time of the next pass. */
-    private long judge(Track track) {
-        List<Rule> rules = track.rules.onValues();
+    /** A span stays until a pass finds nothing to tell, so a failed append loses nothing. Returns the earliest time of the next pass. */
+    private long judge(WatchedSeries series) {
+        List<Rule> rules = series.rules().onValues();
         if (rules.isEmpty()) {
-            track.doubts.resolveBefore(Long.MAX_VALUE);
+            series.spans.resolveBefore(Now.NEVER);
             return now.steady();
         }
-        long snoozed = result.book.snoozedUntil(rules.get(0).source(track.owner.id, ""), result.names, now);
+        long snoozed = result.book.snoozedUntil(rules.get(0).source(series.owner.id, ""), result.names, now);
         if (snoozed > now.steady()) {
             return Math.min(snoozed, now.steady() + Spans.MINUTE);
         }
-        Pass pass = new Pass(track, rules);
-        boolean reachedNewest = pass.from <= pass.to && lookback.replay(track, pass.from - pass.marginMs, pass);
-        long next = Long.MAX_VALUE;
+        Pass pass = new Pass(series, rules);
+        boolean reachedNewest = pass.from <= pass.to && watched.record.replay(series, pass.from - pass.marginMs, pass);
+        long next = Now.NEVER;
         for (Map.Entry<Judge, List<Excursion>> each : pass.ended.entrySet()) {
-            next = Math.min(next, tell(track, each.getKey().rule, each.getValue()));
+            next = Math.min(next, tell(series, each.getKey().rule, each.getValue()));
             if (reachedNewest) {
-                adopt(track, each.getKey());
+                adopt(series, each.getKey());
             }
         }
-        if (next != Long.MAX_VALUE) {
+        if (next != Now.NEVER) {
             return Math.min(next, now.steady() + Spans.MINUTE);
         }
         // A sensor so fast that one pass does not cover ten minutes would keep the watcher reading for ever.
-        track.doubts.resolveBefore(!reachedNewest && pass.reached > pass.from + 10 * Spans.MINUTE ? pass.reached : Long.MAX_VALUE);
+        series.spans.resolveBefore(!reachedNewest && pass.reached > pass.from + 10 * Spans.MINUTE ? pass.reached : Now.NEVER);
         return now.steady() + Sample.SETTLE_MS;
     }
 
-    /** Runs the rules over the doubtful rows, and on until no excursion is under way. */
+    /** Runs the rules over the spans to recheck, and on until no excursion is under way. */
     private final class Pass implements Predicate<Sample> {
         private final Map<Judge, List<Excursion>> ended = new LinkedHashMap<>();
-        private final Track track;
+        private final WatchedSeries series;
         private final long from;
         private final long to;
         private final long marginMs;
@@ -99,18 +92,17 @@ final class LateCheck {
         private long reached = Long.MIN_VALUE;
         private int count;
 
-        Pass(Track track, List<Rule> rules) {
-            this.track = track;
+        Pass(WatchedSeries series, List<Rule> rules) {
+            this.series = series;
             rules.forEach(rule -> ended.put(new Judge(rule, now), new ArrayList<>()));
-            long watched = rules.stream().mapToLong(this::watchedFrom).min().orElseThrow();
-            from = Math.max(track.doubts.from(), watched + track.newest.time() - track.newest.heard());
-            to = track.doubts.to();
-            standsMs = track.standsMs(now);
-            marginMs = rules.stream().mapToLong(Rule::memoryMs).max().orElseThrow() + track.silence().millis();
+            from = Math.max(series.spans.from(), series.toSensorTime(rules.stream().mapToLong(this::watchedFrom).min().orElseThrow()));
+            to = series.spans.to();
+            standsMs = series.standsMs(now);
+            marginMs = rules.stream().mapToLong(Judge::memoryMs).max().orElseThrow() + series.silence().millis();
         }
 
         private long watchedFrom(Rule rule) {
-            return Math.max(track.owner.watchedAfter(now), result.book.rules.get(rule.text()).at(now));
+            return Math.max(series.owner.watchedAfter(now), result.book.addedAt(rule, now));
         }
 
         @Override
@@ -131,20 +123,20 @@ final class LateCheck {
     }
 
     /** Late rows can show that the present excursion began earlier or later than it seemed. */
-    private void adopt(Track track, Judge replayed) {
-        Judge live = track.judge(replayed.rule);
-        if (live == null ? replayed.present() != null && !tracker.isFull() : live.isDoubted() && !live.hasAlarm()) {
-            tracker.put(track, live == null ? replayed : live.or(replayed));
+    private void adopt(WatchedSeries series, Judge replayed) {
+        Judge live = series.judges.of(replayed.rule);
+        if (live == null ? replayed.present() != null && !watched.isFull() : live.isDoubted() && !live.hasAlarm()) {
+            series.judges.put(live == null ? replayed : live.or(replayed));
             result.lookAgainAt(now.steady());
         }
     }
 
-    /** @return when to look again; {@link Long#MAX_VALUE} if nothing is left to tell */
-    private long tell(Track track, Rule rule, List<Excursion> excursions) {
-        Alarm.Source source = rule.source(track.owner.id, "");
+    /** @return when to look again; {@link Now#NEVER} if nothing is left to tell */
+    private long tell(WatchedSeries series, Rule rule, List<Excursion> excursions) {
+        Alarm.Source source = rule.source(series.owner.id, "");
         List<Excursion> open = told.notLately(rule, source, excursions);
         long held = open.stream().mapToLong(excursion -> Math.max(result.lateHeldUntil(source, excursion.evidence()),
-                excursion.believedFrom(rule, excursion.end(), track.doubts.since(), track.silence().paceMs()))).min().orElse(Now.LONG_AGO);
+                excursion.believedFrom(rule, excursion.end(), series.spans.since(), series.silence().paceMs()))).min().orElse(Now.LONG_AGO);
         if (held > now.steady()) {
             return held;
         }
@@ -152,30 +144,29 @@ final class LateCheck {
         long end = Now.LONG_AGO;
         List<Excursion> untold = result.hasLeftItsRule(source) ? List.of() : told.never(rule, source, open);
         for (Excursion excursion : untold) {
-            if (excursion.since() - end >= Assessment.FLAPPING_MS) {
+            if (excursion.since() - end >= Alarm.FLAPPING_MS) {
                 groups.add(new ArrayList<>());
             }
             groups.get(groups.size() - 1).add(excursion);
             end = excursion.end();
         }
-        (groups.size() > MOST_APART ? List.of(untold) : groups).forEach(group -> found.add(late(track, rule, group)));
-        return untold.isEmpty() ? Long.MAX_VALUE : now.steady() + Sample.SETTLE_MS;
+        (groups.size() > MOST_APART ? List.of(untold) : groups).forEach(group -> found.add(late(series, rule, group)));
+        return untold.isEmpty() ? Now.NEVER : now.steady() + Sample.SETTLE_MS;
     }
 
-    private Assessment.Late late(Track track, Rule rule, List<Excursion> group) {
+    private Assessment.Late late(WatchedSeries series, Rule rule, List<Excursion> group) {
         Excursion first = Collections.min(group, Comparator.comparingLong(Excursion::since));
         Excursion last = group.get(group.size() - 1);
-        double worst = rule.condition() instanceof Condition.Limits limits
-                ? group.stream().mapToDouble(Excursion::worst).reduce(Double.NaN, limits::worse) : last.last().value();
+        double worst = group.stream().mapToDouble(Excursion::worst).reduce(Double.NaN, rule::worse);
         String often = group.size() > 1 ? " " + group.size() + " times" : first.isIntermittent() ? Sentences.MOSTLY : "";
-        String text = track.subject() + Sentences.past(rule, worst, often + " from " + result.clock(first.since()) + " to "
+        String text = series.subject() + Sentences.past(rule, worst, often + " from " + result.clock(first.since()) + " to "
                 + result.clock(last.end()), result.scale);
-        Alarm.Source source = rule.source(track.owner.id, "");
+        Alarm.Source source = rule.source(series.owner.id, "");
         Alarm alarm = result.alarm(source, result.book.identity(rule) + " late " + first.first().time(), first.since(),
                 new Alarm.Evidence(worst, worst, first.first().time(), last.last().mark()), text);
         Alarm ending = new Alarm(alarm.id(), source, alarm.since(), last.end() - first.since(),
-                new Alarm.Evidence(track.newest.value(), worst, first.first().time(), last.last().mark()),
-                text + "; now it is " + Sentences.at(track.newest.value(), rule.quantity(), result.scale));
+                new Alarm.Evidence(series.newest().value(), worst, first.first().time(), last.last().mark()),
+                text + "; now it is " + Sentences.at(series.newest().value(), rule.quantity(), result.scale));
         return new Assessment.Late(alarm, ending, told.follows(source, first));
     }
 }

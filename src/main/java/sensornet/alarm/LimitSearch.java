@@ -68,8 +68,7 @@ final class LimitSearch {
         long end = Math.min(now.wall(), ids.stream().flatMap(each -> lookback.lately(each, 1, now).stream())
                 .mapToLong(CommittedReading::millis).reduce(0, Math::max));
         for (Stint each : lookback.names().stints(id)) {
-            for (String column : WatchedId.watched(each.id(), Rule.TEMPERATURE, lookback.columns(each.id(), Lookback.depth(1), now),
-                    lookback.names())) {
+            for (String column : lookback.watched(each.id(), Rule.TEMPERATURE, lookback.columns(each.id(), Lookback.depth(1), now))) {
                 List<Slot> slots = new ArrayList<>();
                 lookback.inTimeOrder(each.id(), Math.max(each.from(), end - PAST_MS), Math.min(each.to(), end + 1), row -> {
                     add(slots, row.millis(), meaning.shown(lookback.value(row, Rule.TEMPERATURE, column), scale));

@@ -4,22 +4,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.ImportedRows;
 import sensornet.feed.PastReadings;
-import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.WatchedColumns;
-import sensornet.internal.series.HeldState;
-import sensornet.internal.series.Rhythm;
 
 /**
  * Finds in the record what a member would know had it watched all along. That is why timers need no place in the logbook. Each method
@@ -30,11 +26,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
     static final int LEAST_DEPTH = 32;
     private static final int MOST_DEPTH = 512;
     private static final int ALL_ROWS = 50_000;
-    /** The start of an excursion is looked for in ever longer spans, until one holds this many readings. */
-    private static final int ENOUGH = 2_000;
-    private static final int WIDENINGS = 5;
-    private static final int WIDER = 8;
-    private static final int MOST_REPLAYED = 500_000;
+    private static final int NARROWER = 8;
     private static final int SORTED = 10_000;
 
     List<String> sensors() {
@@ -73,6 +65,11 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Which of an id's columns a rule about that quantity watches. */
+    List<String> watched(String id, String quantity, Set<String> columns) {
+        return Stream.concat(WatchedColumns.of(quantity, columns).stream(), names.rivals(id, quantity).stream()).distinct().toList();
+    }
+
     boolean isMeasured(CommittedReading row) {
         long time = row.millis();
         return time != CommittedReading.NO_TIME && !imported.contains(row.sensor(), time);
@@ -106,7 +103,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
             List<Map.Entry<Long, CommittedReading>> rows = new ArrayList<>();
             boolean fits = between(id, start, end, row -> rows.add(Map.entry(row.millis(), row)) && rows.size() < SORTED);
             if (!fits && span > Spans.MINUTE) {
-                span /= WIDER;
+                span /= NARROWER;
                 continue;
             }
             rows.sort(Map.Entry.comparingByKey());
@@ -114,7 +111,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
             if (!(fits ? rows.stream().map(Map.Entry::getValue).allMatch(sink) : between(id, start, end, sink))) {
                 return false;
             }
-            span = rows.size() < SORTED / WIDER ? Math.min(2 * span, to - from) : span;
+            span = rows.size() < SORTED / NARROWER ? Math.min(2 * span, to - from) : span;
             start = end;
         }
         return true;
@@ -124,69 +121,5 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
     double value(CommittedReading reading, String quantity, String column) {
         double value = column.isEmpty() ? 0 : names.value(reading, column);
         return Double.isFinite(value) ? WatchedColumns.value(quantity, column, value) : Double.NaN;
-    }
-
-    /**
-     * Hands over a track's measured values from that time of the sensor's clock up to its newest, until the sink returns false.
-     *
-     * @return false if it stopped early, which it also does in a span so full that it would hold up all other alarms
-     */
-    boolean replay(Track track, long from, Predicate<Sample> sink) {
-        Sample newest = track.newest;
-        AtomicInteger rows = new AtomicInteger();
-        HeldState state = new HeldState(ColumnMeaning.of(track.column));
-        return inTimeOrder(track.owner.id, from, newest.time() + 1, row -> {
-            long time = row.millis();
-            double value = state.next(time, value(row, track.rules.quantity(), track.column));
-            boolean counts = !Double.isNaN(value) && !imported.contains(row.sensor(), time)
-                    && (time < newest.time() || row.sequence() < newest.sequence());
-            return rows.incrementAndGet() <= MOST_REPLAYED && (!counts || sink.test(new Sample(row.sequence(), time, value,
-                    newest.heard() - (newest.time() - time), newest.arrived(), false)));
-        }) && sink.test(newest);
-    }
-
-    /** What a track would have learned in that time before its newest value. */
-    Rhythm rhythm(Track track, long spanMs) {
-        Rhythm rhythm = new Rhythm();
-        return replay(track, track.newest.time() - spanMs, sample -> {
-            rhythm.take(sample.time());
-            return true;
-        }) ? rhythm : track.rhythm;
-    }
-
-    /**
-     * The judge that ends with the track's newest value.
-     *
-     * @param alarmFrom on the sensor's clock, when an alarm began that is still open; {@link Long#MAX_VALUE} if none is
-     */
-    Judge judge(Track track, Rule rule, long alarmFrom, Now now) {
-        Sample newest = track.newest;
-        long standsMs = track.standsMs(now);
-        long span = Math.max(rule.memoryMs(), alarmFrom <= newest.time() ? newest.time() - alarmFrom + Judge.RELAPSE_MS : 0);
-        boolean mayWiden = true;
-        for (int i = 0; span > 0; i++) {
-            Judge judge = new Judge(rule, now);
-            LongSummaryStatistics times = new LongSummaryStatistics();
-            boolean isWhole = replay(track, newest.time() - span, sample -> {
-                times.accept(sample.time());
-                judge.hasAlarm(sample.time() >= alarmFrom);
-                judge.take(sample, standsMs);
-                return true;
-            });
-            boolean mayBeLonger = times.getCount() == 1 || judge.present() != null && judge.present().first().time() == times.getMin();
-            if (isWhole && (!mayBeLonger || !mayWiden || times.getCount() >= ENOUGH || i == WIDENINGS)) {
-                return judge;
-            }
-            mayWiden = isWhole;
-            span = isWhole ? span * WIDER : span / (WIDER * WIDER);
-        }
-        return judgeNewest(track, rule, now);
-    }
-
-    /** One that knows nothing before the track's newest value. */
-    static Judge judgeNewest(Track track, Rule rule, Now now) {
-        Judge judge = new Judge(rule, now);
-        judge.take(track.newest, Long.MAX_VALUE);
-        return judge;
     }
 }

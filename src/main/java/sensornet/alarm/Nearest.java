@@ -13,9 +13,4 @@ public final class Nearest {
     public static Optional<String> of(String typed, Collection<String> names) {
         return NearestWord.of(typed, names);
     }
-
-    /** The end of a refusal, if a word is a slip of the finger away; otherwise empty. */
-    static String hint(String typed, Collection<String> words) {
-        return NearestWord.hint(typed, words);
-    }
 }

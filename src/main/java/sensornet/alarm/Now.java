@@ -10,6 +10,8 @@ public record Now(long steady, long wall) {
     /** Long before any steady time, and far enough from overflow for sums. */
     static final long LONG_AGO = Long.MIN_VALUE / 4;
 
+    /** The time, on any clock, of what is not going to happen. No sum may have it. */
+    static final long NEVER = Long.MAX_VALUE;
     /** For rows of the past, whose steady time is their wall time. */
     static final Now SAME = new Now(0, 0);
 

@@ -10,7 +10,6 @@ import sensornet.feed.CommittedReading;
 import sensornet.internal.series.SilenceLimit;
 import sensornet.internal.series.UsualInterval;
 import sensornet.logbook.Edit;
-import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
 /**
@@ -28,19 +27,7 @@ final class OutageCheck {
     private static final int LAST_ROWS = 8;
     private static final Set<Alarm.Kind> NO_SILENCES = Set.of(Alarm.Kind.LIMIT, Alarm.Kind.UNCHANGED, Alarm.Kind.DISK);
 
-    /**
-     * @param sensor of the newest row that the host had
-     * @param time of that row, on the sensor's clock; 0 without one
-     * @param upMs for how long the host had run when it wrote this
-     */
-    record HostStart(String sensor, long time, long upMs) {
-        static Optional<HostStart> of(LogbookEvent event) {
-            return Optional.of(new HostStart(event.field("sensor"), Alarm.whole(event, "time"), Alarm.whole(event, "up")));
-        }
-    }
-
-    private final Tracker tracker;
-    private final Lookback lookback;
+    private final WatchList watched;
     private final Presence presence;
     private final AlarmBook book;
     private long started = Now.LONG_AGO;
@@ -50,9 +37,8 @@ final class OutageCheck {
     private Assessment.Late untold;
     private long tellBy;
 
-    OutageCheck(Tracker tracker, Lookback lookback, Presence presence, AlarmBook book) {
-        this.tracker = tracker;
-        this.lookback = lookback;
+    OutageCheck(WatchList watched, Presence presence, AlarmBook book) {
+        this.watched = watched;
         this.presence = presence;
         this.book = book;
     }
@@ -64,7 +50,7 @@ final class OutageCheck {
             long latest = now.wall() + (started == Now.LONG_AGO ? CLOCK_SET_MS : -CATCH_UP_MS);
             started = presence.started();
             judgedWall = Now.LONG_AGO;
-            List<String> ids = book.permanent.keys().isEmpty() ? List.of() : tracker.recorded(now);
+            List<String> ids = book.permanent.keys().isEmpty() ? List.of() : watched.record.ids(now);
             unwritten = ids.stream().flatMap(id -> rows(id, LAST_ROWS, now).stream())
                     .map(row -> new HostStart(row.sensor(), row.millis(), 0)).filter(row -> row.time() < latest)
                     .max(Comparator.comparingLong(HostStart::time)).orElse(new HostStart("", 0, 0));
@@ -72,7 +58,7 @@ final class OutageCheck {
     }
 
     private List<CommittedReading> rows(String id, int depth, Now now) {
-        return tracker.orElse(() -> lookback.lately(id, depth, now).stream().filter(lookback::isMeasured).toList(), List::of, now);
+        return watched.record.lately(id, depth, now).stream().filter(watched.record.lookback::isMeasured).toList();
     }
 
     /** This host's entry, once. */
@@ -110,7 +96,7 @@ final class OutageCheck {
                 .map(book.starts::get).toList();
         HostStart last = members.stream().map(book.starts::get).map(Stamped::value)
                 .max(Comparator.comparingLong(HostStart::time)).orElseThrow();
-        long from = now.toSteady(last.time() + tracker.arrivals(last.sensor()).clockError);
+        long from = now.toSteady(watched.arrivals(last.sensor()).toWall(last.time()));
         long to = starts.stream().mapToLong(start -> start.at(now) - start.value().upMs()).min().orElseThrow();
         if (to - from <= RecordingCheck.LEAST_MS || to < started - CLOCK_SET_MS || endedAnAlarmJustBefore(to, now)
                 || !hasCostReadings(witnesses(from, to, result), last.time(), to - from, now)) {
@@ -133,18 +119,19 @@ final class OutageCheck {
         Now now = result.now;
         if (book.raised.all().stream().noneMatch(open -> !NO_SILENCES.contains(open.value().source().kind())
                 && open.at(now) > from + SilenceLimit.LEAST_MS / 2 && open.at(now) < to)) {
-            return tracker.recorded(now);
+            return watched.record.ids(now);
         }
         List<Alarm.Source> told = Stream.concat(book.raised.all().stream(), book.cleared.all().stream().filter(over -> over.at(now) > from))
                 .map(alarm -> alarm.value().source()).filter(source -> !NO_SILENCES.contains(source.kind())).toList();
-        return tracker.ids().stream().filter(id -> wouldRing(id, result) && told.stream().noneMatch(source -> source.sensor().isEmpty()
+        return watched.ids().stream().filter(id -> wouldRing(id, result) && told.stream().noneMatch(source -> source.sensor().isEmpty()
                 ? source.host().isEmpty() || source.host().equals(id.host()) : result.names.ids(source.sensor()).contains(id.id)))
                 .map(id -> id.id).toList();
     }
 
     private boolean wouldRing(WatchedId id, Assessment result) {
-        return !book.retired.has(id.host()) && id.tracks.stream().anyMatch(track -> track.newest != null && track.rules.onValues().stream()
-                .anyMatch(rule -> book.snoozedUntil(rule.source(id.id, ""), result.names, result.now) <= result.now.steady()));
+        return !book.retired.has(id.host()) && id.series().stream().filter(series -> series.newest() != null)
+                .flatMap(series -> series.rules().onValues().stream())
+                .anyMatch(rule -> book.snoozedUntil(rule.source(id.id, ""), result.names, result.now) <= result.now.steady());
     }
 
     /** Whether a sensor that was alive would have rung. Between two readings of slow sensors, a reboot looks like a long gap. */
@@ -153,7 +140,7 @@ final class OutageCheck {
             List<CommittedReading> rows = rows(id, Lookback.depth(ids.size()), now);
             // The gap itself must not teach what is usual.
             List<CommittedReading> before = rows.stream().filter(row -> row.millis() <= last).toList();
-            long allowed = tracker.allowedSilenceMs(id, before.size() > 1 ? before : rows);
+            long allowed = watched.allowedSilenceMs(id, before.size() > 1 ? before : rows);
             // It was due before the others. More than one interval may be a clock that is behind.
             long waited = before.isEmpty() ? 0 : Math.min(allowed / UsualInterval.MISSED, last - before.get(before.size() - 1).millis());
             return !rows.isEmpty() && waited + gapMs > allowed && rows.get(rows.size() - 1).millis() >= last - allowed;

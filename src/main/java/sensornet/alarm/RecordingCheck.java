@@ -7,7 +7,7 @@ final class RecordingCheck {
 
     private final Presence presence;
     private final Lookback lookback;
-    private final Tracker tracker;
+    private final WatchList watched;
     private String lastSensor;
     /** Steady time. */
     private long lastHeard = Now.LONG_AGO;
@@ -16,8 +16,8 @@ final class RecordingCheck {
     private long usualMs;
     private boolean isAwaited;
 
-    RecordingCheck(Presence presence, Lookback lookback, Tracker tracker) {
-        this.tracker = tracker;
+    RecordingCheck(Presence presence, Lookback lookback, WatchList watched) {
+        this.watched = watched;
         this.presence = presence;
         this.lookback = lookback;
     }
@@ -70,8 +70,9 @@ final class RecordingCheck {
 
     private long usualMs(Now now) {
         if (usualMs == 0 && lastSensor != null) {
-            usualMs = tracker.orElse(() -> tracker.allowedSilenceMs(lastSensor, lookback.lately(lastSensor, Lookback.depth(1), now).stream()
-                    .filter(lookback::isMeasured).toList()), () -> LEAST_MS, now); // better a message too early than none
+            usualMs = watched.record.orElse(() -> watched.allowedSilenceMs(lastSensor,
+                    lookback.lately(lastSensor, Lookback.depth(1), now).stream().filter(lookback::isMeasured).toList()),
+                    () -> LEAST_MS, now); // better a message too early than none
         }
         return usualMs;
     }

@@ -37,9 +37,27 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return ColumnMeaning.of(quantity).isTemperature();
     }
 
-    /** How far back readings can decide whether the present one breaks it. */
-    long memoryMs() {
-        return (BadShare.WINDOWS + 1) * forMs + Spans.MINUTE;
+    boolean isBad(double value) {
+        return condition instanceof Condition.Limits limits && limits.isBad(value);
+    }
+
+    /** Whether that value can begin an excursion. */
+    boolean needsJudge(double value) {
+        return isBad(value) || !(condition instanceof Condition.Limits);
+    }
+
+    /** The one of two values that is further out. Without limits it is the later one. */
+    double worse(double earlier, double later) {
+        return condition instanceof Condition.Limits limits ? limits.worse(earlier, later) : later;
+    }
+
+    /** How far a value is beyond its limits; 0 if it has none. */
+    double excess(double value) {
+        return condition instanceof Condition.Limits limits ? limits.excess(value) : 0;
+    }
+
+    boolean appliesAt(long wallTime) {
+        return during == null || during.contains(wallTime);
     }
 
     /** The first steady time from {@code since} on at which it has applied for that long without a break, or {@link Long#MAX_VALUE}. */
@@ -50,7 +68,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
 
     /** Whether this rule {@code silent} applies at that wall time, and tells all whom the sensor's rules about values tell. */
     boolean setsSilenceLimit(List<Rule> onValues, long time) {
-        return (during == null || during.contains(time)) && (channel == null
+        return appliesAt(time) && (channel == null
                 || onValues.stream().allMatch(other -> other.channel != null && channels().containsAll(other.channels())));
     }
 

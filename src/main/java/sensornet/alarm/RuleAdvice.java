@@ -19,24 +19,10 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 
 /** Says where a rule that looks like protection is less than that. Each sentence comes after a line feed. */
-final class RuleAdvice {
-    /** A limit that is more °C than this from every recent temperature is most likely a slip. */
-    private static final double FAR = 20;
+record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, Now now) {
     private static final long WEEK_MS = 7 * Spans.DAY;
 
     private record Probe(String sensor, String column) {
-    }
-
-    private final AlarmWatcher watcher;
-    private final Lookback lookback;
-    private final SensorNames names;
-    private final Now now;
-
-    RuleAdvice(AlarmWatcher watcher, Now now) {
-        this.watcher = watcher;
-        this.lookback = watcher.lookback;
-        this.names = lookback.names();
-        this.now = now;
     }
 
     /** Which of those ids it watches, and which it does not. The owner can hold the values against the sensor's display. */
@@ -49,9 +35,9 @@ final class RuleAdvice {
         Set<String> broken = new LinkedHashSet<>();
         DoubleSummaryStatistics values = new DoubleSummaryStatistics();
         for (String id : ids) {
-            List<CommittedReading> rows = watcher.tracker.orElse(() -> lookback.lately(id, Lookback.depth(ids.size()), now), List::of, now);
+            List<CommittedReading> rows = watcher.watched.record.lately(id, Lookback.depth(ids.size()), now);
             Set<String> given = rows.stream().flatMap(row -> names.quantities(row).stream()).collect(Collectors.toSet());
-            List<String> columns = WatchedId.watched(id, rule.quantity(), given, names);
+            List<String> columns = lookback.watched(id, rule.quantity(), given);
             List<String> recorded = columns.stream().map(column -> names.column(id, column)).toList();
             boolean isBroken = !WatchedId.measures(given) && WatchedId.measures(List.of(rule.quantity()));
             (!columns.isEmpty() ? watched : isBroken ? broken : lacking).add(names.name(id));
@@ -101,27 +87,15 @@ final class RuleAdvice {
         if (!(rule.condition() instanceof Condition.Limits limits) || values.getCount() == 0) {
             return "";
         }
-        if (allowsEveryPercent(rule.quantity(), limits)) {
+        if (limits.allowEveryPercent(rule.quantity())) {
             return "\nWarning: it can hardly ring, since all from 0 to 100 % is within its limits.";
         }
         double nearest = limits.worse(values.getMin(), values.getMax());
-        boolean lacksMinus = lacksMinus(limits, values.getMin());
-        return !meaning.isCelsius() || !lacksMinus && !isFar(limits, nearest) ? ""
+        boolean lacksMinus = limits.lackMinus(values.getMin());
+        return !meaning.isCelsius() || !lacksMinus && !limits.areFarFrom(nearest) ? ""
                 : "\nWarning: it can hardly ring, since the limit is far from the present "
                         + meaning.amount(lacksMinus ? values.getMin() : nearest, watcher.scale()) + ". "
                         + (lacksMinus ? "Did you mean " + meaning.amount(-limits.high(), watcher.scale()) + "?" : "Check sign and unit.");
-    }
-
-    static boolean allowsEveryPercent(String quantity, Condition.Limits limits) {
-        return quantity.endsWith("_pct") && !limits.isBad(0) && !limits.isBad(100);
-    }
-
-    static boolean lacksMinus(Condition.Limits limits, double celsius) {
-        return Double.isFinite(limits.high()) && limits.high() >= FAR / 4 && celsius < -limits.high();
-    }
-
-    static boolean isFar(Condition.Limits limits, double celsius) {
-        return -limits.excess(celsius) > FAR;
     }
 
     /** What keeps the rule itself from ringing, or from being heard. */

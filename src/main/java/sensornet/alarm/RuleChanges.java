@@ -8,20 +8,11 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Edit;
 
 /** Checks a request to add, edit or remove a rule, and turns it into edits of the logbook. */
-final class RuleChanges {
-    private final AlarmWatcher watcher;
-    private final AlarmBook book;
-    private final RuleSubjects subjects;
-    private final RuleAdvice advice;
-    private final Now now;
-
+record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, RuleAdvice advice, Now now) {
     RuleChanges(AlarmWatcher watcher, Now now) {
+        this(watcher, watcher.book, new RuleSubjects(watcher.lookback),
+                new RuleAdvice(watcher, watcher.lookback, watcher.lookback.names(), now), now);
         watcher.refresh(now);
-        this.watcher = watcher;
-        this.book = watcher.book;
-        this.subjects = new RuleSubjects(watcher.lookback);
-        this.advice = new RuleAdvice(watcher, now);
-        this.now = now;
     }
 
     /** See {@link AlarmDesk#put}. */

@@ -29,7 +29,7 @@ final class RuleEdit {
     }
 
     /** Moves open alarms to their rule's successor. They keep their id, and so their acknowledgement. */
-    static List<Edit> carryOver(Tracker tracker, Assessment result) {
+    static List<Edit> carryOver(WatchList watched, Assessment result) {
         AlarmBook book = result.book;
         List<Edit> edits = new ArrayList<>();
         List<Stamped<Rule>> edited = book.rules.all().stream().filter(rule -> !rule.event().field(WAS).isEmpty()).toList();
@@ -41,7 +41,7 @@ final class RuleEdit {
         }
         for (Stamped<Alarm> open : edited.isEmpty() ? List.<Stamped<Alarm>>of() : book.raised.all()) {
             Alarm alarm = open.value();
-            successor(book, open).filter(rule -> stillBreaks(rule, alarm.source(), tracker, result)).ifPresent(rule -> {
+            successor(book, open).filter(rule -> stillBreaks(rule, alarm.source(), watched, result)).ifPresent(rule -> {
                 Map<String, String> fields = new HashMap<>(open.event().fields());
                 fields.putAll(Map.of("rule", rule.text(), "lasted", Long.toString(result.now.steady() - result.since(open))));
                 edits.add(book.raised.put(alarm.id(), fields));
@@ -51,10 +51,10 @@ final class RuleEdit {
     }
 
     /** Other channels have not been told, so for them it is a new alarm. */
-    private static boolean stillBreaks(Rule rule, Alarm.Source old, Tracker tracker, Assessment result) {
+    private static boolean stillBreaks(Rule rule, Alarm.Source old, WatchList watched, Assessment result) {
         Alarm.Source source = rule.source(old.sensor(), old.host());
         return source.kind() == old.kind() && source.quantity().equals(old.quantity()) && source.channel().equals(old.channel())
-                && (result.findings.containsKey(Topic.of(source, result.names)) || tracker.tracks(old.sensor()).stream()
-                        .map(track -> track.judge(rule)).anyMatch(judge -> judge != null && judge.present() != null));
+                && (result.findings.containsKey(Topic.of(source, result.names)) || watched.series(old.sensor()).stream()
+                        .map(series -> series.judges.of(rule)).anyMatch(judge -> judge != null && judge.present() != null));
     }
 }

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.base.text.DurationText;
+import sensornet.base.text.NearestWord;
 import sensornet.base.text.Weekdays;
 import sensornet.base.text.ZoneNames;
 import sensornet.internal.quantity.ColumnMeaning;
@@ -175,14 +177,14 @@ public final class RuleParser {
     /** It may have several words, as messages print it: {@code 1 h 30 min}. */
     private long duration() throws RuleException {
         StringBuilder text = new StringBuilder(words.take("a duration, such as 20m"));
-        while (Spans.continues(words.peek(0))) {
+        while (DurationText.continues(words.peek(0))) {
             text.append(' ').append(words.take(""));
         }
         return Spans.parse(text.toString());
     }
 
     private RuleException noCondition(String word) {
-        String hint = Nearest.hint(word, CONDITIONS) + Nearest.hint(words.peek(0), CONDITIONS);
+        String hint = NearestWord.hint(word, CONDITIONS) + NearestWord.hint(words.peek(0), CONDITIONS);
         return new RuleException("the rule has no condition at \"" + word + "\": write " + CONDITION_FORMS
                 + (hint.isEmpty() ? ", and put a name with blanks in quotes" : hint));
     }
@@ -240,7 +242,7 @@ public final class RuleParser {
             case "during" -> during = window();
             case "to" -> channel = words.takeList("the name of a channel");
             default -> throw new RuleException("\"" + clause + "\" does not belong there: after the condition come for D, until N, "
-                    + "during HH:MM-HH:MM ZONE and to CHANNEL" + Nearest.hint(clause, CLAUSES));
+                    + "during HH:MM-HH:MM ZONE and to CHANNEL" + NearestWord.hint(clause, CLAUSES));
         }
     }
 
@@ -285,7 +287,7 @@ public final class RuleParser {
             return ZoneId.of(text);
         } catch (DateTimeException e) {
             return ZoneNames.parse(text).orElseThrow(() -> new RuleException("\"" + text
-                    + "\" is no time zone: write one such as Europe/Berlin or UTC" + Nearest.hint(text, ZoneId.getAvailableZoneIds())));
+                    + "\" is no time zone: write one such as Europe/Berlin or UTC" + NearestWord.hint(text, ZoneId.getAvailableZoneIds())));
         }
     }
 }

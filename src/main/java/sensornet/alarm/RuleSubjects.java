@@ -8,15 +8,7 @@ import java.util.TreeSet;
 import sensornet.internal.quantity.WatchedColumns;
 
 /** Finds the sensors that a new rule would watch. A slip of the finger must not make a rule that looks like protection and is none. */
-final class RuleSubjects {
-    private final Lookback lookback;
-    private final SensorNames names;
-
-    RuleSubjects(Lookback lookback) {
-        this.lookback = lookback;
-        this.names = lookback.names();
-    }
-
+record RuleSubjects(Lookback lookback) {
     static RuleException unknown(String what, Selector selector, Collection<String> known) {
         return new RuleException("no " + what + " matches " + selector + ": "
                 + Nearest.of(selector.text(), known).map(name -> "did you mean " + new Selector(name) + "?").orElse("there is none yet"));
@@ -27,7 +19,7 @@ final class RuleSubjects {
         String name = rule.subject().text();
         int end = rule.text().startsWith(name + " ") && !rule.isAboutHosts() ? rule.text().indexOf(' ', name.length() + 1) : -1;
         Selector whole = new Selector(rule.text().substring(0, Math.max(0, end)));
-        boolean isName = whole.text().equalsIgnoreCase(name + " " + rule.quantity()) && names.isName(whole.text());
+        boolean isName = whole.text().equalsIgnoreCase(name + " " + rule.quantity()) && lookback.names().isName(whole.text());
         return isName ? RuleParser.parse(whole + rule.text().substring(end)) : rule;
     }
 
@@ -43,10 +35,10 @@ final class RuleSubjects {
      */
     List<String> of(Rule rule, Now now) throws RuleException {
         List<String> all = lookback.sensors();
-        List<String> ids = all.stream().filter(id -> names.selects(rule.subject(), id)).toList();
+        List<String> ids = all.stream().filter(id -> lookback.names().selects(rule.subject(), id)).toList();
         if (ids.isEmpty()) {
             List<String> known = new ArrayList<>();
-            all.stream().filter(id -> !names.isHidden(id)).forEach(id -> known.addAll(List.of(id, names.name(id))));
+            all.stream().filter(id -> !lookback.names().isHidden(id)).forEach(id -> known.addAll(List.of(id, lookback.names().name(id))));
             throw unknown("sensor", rule.subject(), known);
         }
         Set<String> quantities = new TreeSet<>();

@@ -18,6 +18,15 @@ record Sample(long sequence, long time, double value, long heard, long arrived, 
         return new Sample(0, time, value, time, time, false);
     }
 
+    /** False for a reading without this column. */
+    boolean hasValue() {
+        return !Double.isNaN(value);
+    }
+
+    Sample withValue(double other) {
+        return new Sample(sequence, time, other, heard, arrived, isLive);
+    }
+
     long countsFrom() {
         return isLive ? Now.LONG_AGO : arrived + SETTLE_MS;
     }

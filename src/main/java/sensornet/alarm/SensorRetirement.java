@@ -12,23 +12,13 @@ import sensornet.logbook.Edit;
  * Takes a sensor out of service: it is hidden, which ends the rules with a pattern for it, and its own rules go. Every release knows
  * both steps. The hiding remembers the rules, so that an undo leaves no freezer unwatched.
  */
-final class SensorRetirement {
+record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names, String id, String name) {
     /** The catalog's kind of event. */
     private static final String HIDE = "hide";
     private static final String RULES = "rules";
 
-    private final AlarmWatcher watcher;
-    private final AlarmBook book;
-    private final SensorNames names;
-    private final String id;
-    private final String name;
-
     SensorRetirement(AlarmWatcher watcher, String id) {
-        this.watcher = watcher;
-        this.book = watcher.book;
-        this.names = watcher.lookback.names();
-        this.id = id;
-        this.name = names.name(id);
+        this(watcher, watcher.book, watcher.lookback.names(), id, watcher.lookback.names().name(id));
     }
 
     /** The rules go last, so that after a crash in between they can still be found. */

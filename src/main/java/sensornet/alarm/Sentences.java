@@ -97,10 +97,10 @@ public final class Sentences {
     }
 
     /** What stands between the sensor and "since 03:12". */
-    static String breach(Rule rule, Excursion excursion, double newest, TemperatureScale scale) {
-        String passed = passed(rule, excursion.last().value(), scale);
+    static String breach(Rule rule, double lastBad, boolean isIntermittent, double newest, TemperatureScale scale) {
+        String passed = passed(rule, lastBad, scale);
         return badState(rule).isPresent() ? " has been " + passed
-                : " is " + at(newest, rule, scale) + ", " + passed + (excursion.isIntermittent() ? MOSTLY : "");
+                : " is " + at(newest, rule, scale) + ", " + passed + (isIntermittent ? MOSTLY : "");
     }
 
     /** Such as ", rising 4 °C an hour"; empty for NaN, and for anything but a temperature. */
@@ -143,6 +143,12 @@ public final class Sentences {
         String label = meaning.states().map(words -> meaning.label().replaceFirst("(?i)(^| )" + words.one() + "$", ""))
                 .orElse(meaning.label());
         return quantity.equals(Rule.TEMPERATURE) || label.isEmpty() ? name : name + " (" + label + ")";
+    }
+
+    static String missing(String host, String since, List<String> sensors, List<String> travellers) {
+        return "Host " + host + " has been missing since " + since + (sensors.isEmpty() ? ""
+                : ", and with it " + (sensors.size() == 1 ? "the sensor " : sensors.size() + " sensors: ") + some(sensors))
+                + (travellers.isEmpty() ? "" : " (as seen from " + some(travellers) + ", which may have been away)");
     }
 
     /** With its unit, such as "-12.5 °C". */

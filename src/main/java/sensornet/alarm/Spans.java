@@ -12,11 +12,6 @@ public final class Spans {
     private Spans() {
     }
 
-    /** Whether the word may belong to a duration that has begun. */
-    static boolean continues(String word) {
-        return DurationText.continues(word);
-    }
-
     /** Reads {@code 1h30m} or {@code 20 min}. A bare number other than 0 is refused: {@code for 20} could mean seconds or minutes. */
     public static long parse(String text) throws RuleException {
         Duration length = DurationText.withUnit(text.equals("0") ? "0s" : text).orElseThrow(

@@ -87,7 +87,7 @@ final class ToldSpans {
 
     /** What a flapping sensor did while its message was held back is told by that message. */
     private boolean isBetweenTwo(Alarm.Source source, Excursion excursion) {
-        return excursion.end() - excursion.since() <= Assessment.FLAPPING_MS && follows(source, excursion)
+        return excursion.end() - excursion.since() <= Alarm.FLAPPING_MS && follows(source, excursion)
                 && spans(source).stream().anyMatch(span -> Assessment.isSoonAfter(span.from(), excursion.last().time()));
     }
 

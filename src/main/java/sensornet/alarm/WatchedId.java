@@ -5,9 +5,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import sensornet.feed.Arrival;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.SensorClock;
 import sensornet.internal.quantity.ColumnMeaning;
-import sensornet.internal.quantity.WatchedColumns;
 import sensornet.internal.series.Rhythm;
 import sensornet.internal.series.SilenceLimit;
 
@@ -15,29 +18,133 @@ import sensornet.internal.series.SilenceLimit;
 final class WatchedId {
     /** An id that has reported so often after another one of its name runs beside it, and has not just replaced it. */
     private static final int TURNS_OF_A_TWIN = 3;
-    private static final int MOST_TRACKS = 64;
+    private static final int MOST_SERIES = 64;
 
     final String id;
     final Arrivals arrivals;
-    final RepeatedRows repeats = new RepeatedRows();
-    final List<Track> tracks = new ArrayList<>(1);
-    WatchedSensor sensor;
-    /** The number of the last reading taken, so that one which was read from the files does not count again. */
-    long sequence;
-    /** When it was last heard, with whatever quantity, in steady time. */
-    long heard = Now.LONG_AGO;
-    int turns;
+    private final Lookback lookback;
+    private final AtomicInteger allJudges;
+    private final RepeatedRows repeats = new RepeatedRows();
+    private List<WatchedSeries> series = List.of();
+    private WatchedSensor sensor;
+    private long sequence;
+    private long heard = Now.LONG_AGO;
+    private int turns;
     /** Whether it has given more than the state of its battery and radio. Known only while a watched column is lacking. */
-    boolean measures;
+    private boolean measures;
     /** The steady time of its newest reading when it was found in the files, and when a new name last gave it another rule. */
-    long foundAfter = Now.LONG_AGO;
-    long renamedAfter = Now.LONG_AGO;
+    private long foundAfter = Now.LONG_AGO;
+    private long renamedAfter = Now.LONG_AGO;
     /** Null if the logbook has none. */
-    Stamped<SensorMemo> memo;
+    private Stamped<SensorMemo> memo;
 
-    WatchedId(String id, Arrivals arrivals) {
+    WatchedId(String id, Arrivals arrivals, Lookback lookback, AtomicInteger allJudges) {
         this.id = id;
         this.arrivals = arrivals;
+        this.lookback = lookback;
+        this.allJudges = allJudges;
+    }
+
+    void join(WatchedSensor next) {
+        sensor = next;
+        next.add(this);
+    }
+
+    /** After a change of rules or names. {@code was} is its sensor until then; null if it was not watched. */
+    void noteWatched(WatchedSensor was, boolean hasRuleByNewName) {
+        if (was == null) {
+            foundAfter = heard;
+        } else if (lookback.names().ids(id).size() < was.idCount()) {
+            turns = 0;
+        }
+        renamedAfter = hasRuleByNewName ? heard : renamedAfter;
+    }
+
+    WatchedSensor sensor() {
+        return sensor;
+    }
+
+    List<WatchedSeries> series() {
+        return series;
+    }
+
+    /** The number of the last reading taken, so that one which was read from the files does not count again. */
+    long sequence() {
+        return sequence;
+    }
+
+    /** A merge gives the readings after that number new ones. */
+    void rewindTo(long last) {
+        sequence = Math.min(sequence, last);
+    }
+
+    /** When it was last heard, with whatever quantity, in steady time. */
+    long heard() {
+        return heard;
+    }
+
+    boolean wasHeard() {
+        return heard != Now.LONG_AGO;
+    }
+
+    boolean isRepeating() {
+        return repeats.isRepeating();
+    }
+
+    /** NaN if the reading lacks it. */
+    double value(CommittedReading reading, WatchedSeries of) {
+        return lookback.value(reading, of.rules().quantity(), of.column);
+    }
+
+    /** Gives one of its series these measured rows from the files, as having arrived at that steady time. */
+    void recall(WatchedSeries own, List<CommittedReading> rows, long arrived, Now now) {
+        for (CommittedReading row : rows) {
+            long wall = Math.min(now.wall(), arrivals.toWall(row.millis()));
+            sequence = Math.max(sequence, row.sequence());
+            heard = Math.max(heard, now.toSteady(wall));
+            own.recall(new Sample(row.sequence(), row.millis(), value(row, own), now.toSteady(wall), arrived,
+                    now.wall() - wall <= SensorClock.PUNCTUAL_MS), now);
+        }
+        if (!rows.isEmpty()) {
+            repeats.take(rows.get(rows.size() - 1), rows.get(rows.size() - 1).millis());
+        } else if (hasMemo()) { // its rows have expired, or lie behind an import
+            own.recall(new Sample(0, memo.event().timeMs(), Double.NaN, now.steady(), arrived, false), now);
+        }
+    }
+
+    /** On the sensor's clock, if the reading says it. */
+    static long time(long millis, Arrival arrival) {
+        return millis == CommittedReading.NO_TIME ? arrival.heard() : millis;
+    }
+
+    /** See {@link WatchList#take}. */
+    long take(CommittedReading reading, Arrival arrival, boolean isCatchingUp, Now now) {
+        long millis = reading.millis();
+        long time = time(millis, arrival);
+        arrivals.take(reading.origin(), time, arrival, isCatchingUp && hasMemo(), now);
+        boolean followsSkip = reading.origin().isEmpty();
+        long measured = now.toSteady(arrival.heard());
+        // After a flood the feed hands over a present value that it had skipped.
+        boolean isNew = reading.sequence() > sequence || followsSkip && arrival.isPresent() && measured > heard
+                && series.stream().allMatch(own -> own.newest() == null || millis > own.newest().time());
+        if (!isNew || arrival.isPresent() && repeats.take(reading, millis) && !followsSkip) {
+            return Now.NEVER;
+        }
+        if (!isCovered()) {
+            cover(lookback.names().quantities(reading));
+        }
+        sequence = Math.max(sequence, reading.sequence());
+        if (arrival.isPresent()) {
+            heard = measured;
+            turns += sensor.noteReportFrom(this) && !isTwin() ? 1 : 0;
+        }
+        long next = Now.NEVER;
+        for (WatchedSeries own : series) {
+            Sample sample = new Sample(reading.sequence(), time, value(reading, own), measured, now.steady(),
+                    arrival.kind() == Arrival.Kind.LIVE);
+            next = Math.min(next, own.take(sample, arrival.isPresent(), followsSkip, isCatchingUp && foundAfter != Now.LONG_AGO, now));
+        }
+        return next;
     }
 
     void recall(Stamped<SensorMemo> known) {
@@ -47,30 +154,44 @@ final class WatchedId {
         memo = known;
     }
 
-    SensorMemo remembered() {
-        return memo == null ? SensorMemo.NONE : memo.value();
+    boolean hasMemo() {
+        return memo != null;
+    }
+
+    private SensorMemo remembered() {
+        return hasMemo() ? memo.value() : SensorMemo.NONE;
+    }
+
+    SensorMemo newMemo(Now now) {
+        return new SensorMemo(host(), arrivals.uploadMs(remembered().uploadMs()), givenColumns(), isTwin(),
+                now.steady() - watchedAfter(now));
+    }
+
+    boolean isMemoOutdated(Predicate<String> isInService, Now now) {
+        return memo.value().isOutdatedBy(newMemo(now), now.steady() - memo.seen(), isInService)
+                || renamedAfter > memo.seen() - memo.value().watchedMs();
     }
 
     /** Readings up to this steady time were not watched when they came, or were judged by a release that told no late excursions. */
     long watchedAfter(Now now) {
-        return Math.max(renamedAfter, memo == null ? foundAfter : memo.at(now) - memo.value().watchedMs());
+        return Math.max(renamedAfter, hasMemo() ? memo.at(now) - memo.value().watchedMs() : foundAfter);
     }
 
     /** Empty if it is not known. It is never guessed, since a host that is gone excuses the silence of its sensors. */
     String host() {
-        return arrivals.origin.isEmpty() ? remembered().host() : arrivals.host();
-    }
-
-    long uploadMs() {
-        return arrivals.uploadMs(remembered().uploadMs());
+        return arrivals.host(remembered().host());
     }
 
     SilenceLimit silence(Rhythm rhythm) {
-        return rhythm.limit(uploadMs(), uploadMs() > 0 ? 0 : arrivals.firstBatchMs());
+        return arrivals.silence(rhythm, remembered().uploadMs());
     }
 
     boolean isTwin() {
-        return turns >= TURNS_OF_A_TWIN && sensor.ids.size() > 1;
+        return turns >= TURNS_OF_A_TWIN && sensor.idCount() > 1;
+    }
+
+    void ceaseToBeTwin() {
+        turns = 0;
     }
 
     String name() {
@@ -78,8 +199,8 @@ final class WatchedId {
     }
 
     /** Whether a column without any value is a broken probe, and not one that this kind of sensor does not have. */
-    boolean owes(Track track) {
-        return remembered().columns().contains(track.column) || !measures && !ColumnMeaning.of(track.column).isHousekeeping();
+    boolean owes(String column) {
+        return remembered().columns().contains(column) || !measures && !ColumnMeaning.of(column).isHousekeeping();
     }
 
     /** Beside a battery, a voltage is that battery's, as Zigbee devices send it. */
@@ -89,43 +210,39 @@ final class WatchedId {
                 .anyMatch(meaning -> !meaning.isHousekeeping() && !(hasBattery && meaning.label().equals("voltage")));
     }
 
-    /** Which of an id's columns a rule about that quantity watches. */
-    static List<String> watched(String id, String quantity, Set<String> columns, SensorNames names) {
-        return Stream.concat(WatchedColumns.of(quantity, columns).stream(), names.rivals(id, quantity).stream()).distinct().toList();
-    }
-
-    /** Gives each set of rules a track for each column that it watches, now that the sensor is known to have these. */
-    void cover(Collection<String> more, SensorNames names) {
+    /** Gives each set of rules a series for each column that it watches, now that the sensor is known to have these. */
+    void cover(Collection<String> more) {
         Set<String> columns = new TreeSet<>(more);
         columns.addAll(givenColumns());
         measures |= measures(columns);
-        List<Track> before = List.copyOf(tracks);
-        tracks.clear();
+        List<WatchedSeries> next = new ArrayList<>(1);
         for (RuleSet set : sensor.sets) {
-            List<String> watched = watched(id, set.quantity(), columns, names);
-            for (String column : watched.isEmpty() ? List.of(set.quantity()) : watched.subList(0, Math.min(MOST_TRACKS, watched.size()))) {
-                Track track = before.stream().filter(known -> known.column.equals(column) && known.rules.quantity().equals(set.quantity()))
-                        .findAny().orElseGet(() -> new Track(this, column, set));
-                track.rules = set;
-                tracks.add(track);
+            List<String> watched = lookback.watched(id, set.quantity(), columns);
+            for (String column : watched.isEmpty() ? List.of(set.quantity()) : watched.subList(0, Math.min(MOST_SERIES, watched.size()))) {
+                WatchedSeries own = series.stream()
+                        .filter(old -> old.column.equals(column) && old.rules().quantity().equals(set.quantity())).findAny()
+                        .orElseGet(() -> new WatchedSeries(this, column, new SeriesJudges(allJudges)));
+                own.putUnder(set);
+                next.add(own);
             }
         }
+        series = List.copyOf(next);
     }
 
-    /** Whether each set of rules has found its own column, so that no reading can change the tracks. */
-    boolean isCovered() {
-        for (Track track : tracks) {
-            if (track.newest == null || !track.column.equals(track.rules.quantity())) {
+    /** Whether each set of rules has found its own column, so that no reading can change the series. */
+    private boolean isCovered() {
+        for (WatchedSeries own : series) {
+            if (own.newest() == null || !own.column.equals(own.rules().quantity())) {
                 return false;
             }
         }
-        return true;
+        return !series.isEmpty();
     }
 
     /** The watched columns in which it has ever given a value. */
-    Set<String> givenColumns() {
+    private Set<String> givenColumns() {
         Set<String> columns = new TreeSet<>(remembered().columns());
-        tracks.stream().filter(track -> track.newest != null && !track.column.isEmpty()).forEach(track -> columns.add(track.column));
+        series.stream().filter(own -> own.newest() != null && !own.column.isEmpty()).forEach(own -> columns.add(own.column));
         return columns;
     }
 }

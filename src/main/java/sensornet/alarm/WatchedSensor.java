@@ -10,44 +10,63 @@ final class WatchedSensor {
     final String name;
     /** One for each quantity. */
     final List<RuleSet> sets;
-    final List<WatchedId> ids = new ArrayList<>(1);
+    private final List<WatchedId> ids = new ArrayList<>(1);
     /** The id that reported last; null until one has. */
-    WatchedId speaker;
+    private WatchedId speaker;
 
     WatchedSensor(String name, List<RuleSet> sets) {
         this.name = name;
         this.sets = sets;
     }
 
+    void add(WatchedId id) {
+        ids.add(id);
+    }
+
+    int idCount() {
+        return ids.size();
+    }
+
+    /** Returns whether another of its ids had reported last. */
+    boolean noteReportFrom(WatchedId id) {
+        boolean takesTurn = speaker != null && speaker != id;
+        speaker = id;
+        return takesTurn;
+    }
+
+    /** It has lost one of two live probes, and its owner knows it. */
+    void retireTwin() {
+        ids.forEach(WatchedId::ceaseToBeTwin);
+    }
+
     /** Those that count: not those of an id that another one has replaced. */
-    List<Track> tracks() {
+    List<WatchedSeries> series() {
         if (ids.size() == 1) {
-            return ids.get(0).tracks;
+            return ids.get(0).series();
         }
-        List<Track> all = ids.stream().flatMap(id -> id.tracks.stream()).toList();
-        return all.stream().filter(track -> track.owner.isTwin() || all.stream().noneMatch(other -> replaces(other, track))).toList();
+        List<WatchedSeries> all = ids.stream().flatMap(id -> id.series().stream()).toList();
+        return all.stream().filter(series -> series.owner.isTwin() || all.stream().noneMatch(other -> replaces(other, series))).toList();
     }
 
-    private static boolean replaces(Track next, Track track) {
-        return follows(next, track) && (track.newest == null
-                || next.newest.heard() - track.newest.heard() > (track.silence().isKnown() ? track : next).silence().missedMs());
+    private static boolean replaces(WatchedSeries next, WatchedSeries series) {
+        return follows(next, series) && (series.newest() == null
+                || next.newest().heard() - series.newest().heard() > (series.silence().isKnown() ? series : next).silence().missedMs());
     }
 
-    private static boolean follows(Track next, Track track) {
-        return next.owner != track.owner && next.rules == track.rules && next.newest != null
-                && (track.newest == null || next.newest.heard() > track.newest.heard());
+    private static boolean follows(WatchedSeries next, WatchedSeries series) {
+        return next.owner != series.owner && next.rules() == series.rules() && next.newest() != null
+                && (series.newest() == null || next.newest().heard() > series.newest().heard());
     }
 
     /** Whether another id has given that quantity since. */
-    boolean continues(Track track) {
-        return ids.size() > 1 && ids.stream().flatMap(id -> id.tracks.stream()).anyMatch(other -> follows(other, track));
+    boolean continues(WatchedSeries series) {
+        return ids.size() > 1 && ids.stream().flatMap(id -> id.series().stream()).anyMatch(other -> follows(other, series));
     }
 
     /** A rule about its battery or its silence does not say that a fridge is cold. */
     boolean hasLimits() {
-        return tracks().stream().anyMatch(track -> (track.lastSign() != null || track.isImportedOnly)
-                && !ColumnMeaning.of(track.column).isHousekeeping()
-                && track.rules.onValues().stream().anyMatch(rule -> rule.condition() instanceof Condition.Limits));
+        return series().stream().anyMatch(series -> series.exists() && !ColumnMeaning.of(series.column).isHousekeeping()
+                && series.rules().onValues().stream().anyMatch(rule -> rule.condition() instanceof Condition.Limits));
     }
 
     Stream<Rule> rules() {

@@ -1,5 +1,8 @@
 package sensornet.alarm;
 
+import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.quantity.TemperatureScale;
+
 /**
  * Follows one probe from an acknowledgement on, and says when it has got worse. Beyond the value that the person saw, that is at once.
  * From a better value in between it has to last for the rule's {@code for}, since the owner has said that a shorter peak is no news.
@@ -7,11 +10,14 @@ package sensornet.alarm;
 final class Worsening {
     /** The field of an acknowledgement with the value at that moment, which may be better than the one that the person saw. */
     static final String PRESENT = "present";
+    /** The logbook counts the steps of an alarm in this unit, because release 0.4.0 reads them as °C. */
+    static final long STEP = 5;
+    private static final long MOST_STEPS = 1_024;
 
     /** A run of readings that are worse, and count if they last. */
     private static final class Spell {
         private final long neededMs;
-        private long due = Long.MAX_VALUE;
+        private long due = Now.NEVER;
 
         Spell(long neededMs) {
             this.neededMs = neededMs;
@@ -22,14 +28,13 @@ final class Worsening {
             if (isWorse) {
                 due = Math.min(due, sample.heard() + neededMs);
             } else if (due > sample.heard() && neededMs > 0) {
-                due = Long.MAX_VALUE;
+                due = Now.NEVER;
             }
         }
     }
 
     private final Stamped<Alarm> ack;
     private final Rule rule;
-    private final Condition.Limits limits;
     private final long steps;
     private final double seen;
     private final Spell beyondSeen = new Spell(0);
@@ -41,17 +46,20 @@ final class Worsening {
     /** The worst value since {@link #best}. */
     private double peak = Double.NaN;
 
-    /** @param steps see {@link Renewals#steps} */
     Worsening(Stamped<Alarm> ack, Rule rule, long steps) {
         this.ack = ack;
         this.rule = rule;
         this.steps = steps;
-        limits = (Condition.Limits) rule.condition();
         seen = ack.value().evidence().value();
         beyondBest = new Spell(rule.forMs());
         lasting = new Spell(Math.max(rule.forMs(), Math.min(Spans.DAY, steps * Spans.HOUR)));
         best = seen;
         improve(Alarm.number(ack.event(), PRESENT));
+    }
+
+    /** By how many of its rule's steps the alarm must get worse to ring anew. They double each time, so that no peak rings for ever. */
+    static long steps(Stamped<Alarm> open) {
+        return Math.max(1, Math.min(MOST_STEPS, Alarm.whole(open.event(), "step") / STEP));
     }
 
     boolean isOf(Stamped<Alarm> other, Rule itsRule) {
@@ -64,30 +72,31 @@ final class Worsening {
         beyondSeen.take(rule.isWorseBy(steps, newest, seen), sample);
         beyondBest.take(rule.isWorseBy(steps, newest, best), sample);
         lasting.take(rule.isWorseBy(1, newest, best), sample);
-        peak = limits.worse(peak, newest);
-        if (due() == Long.MAX_VALUE) {
+        peak = rule.worse(peak, newest);
+        if (due() == Now.NEVER) {
             improve(newest);
         }
         return true;
     }
 
     private void improve(double value) {
-        if (limits.excess(value) < limits.excess(best)) {
+        if (rule.excess(value) < rule.excess(best)) {
             best = value;
             peak = value;
         }
     }
 
-    /** The steady time from which it is worse, unless a reading says otherwise before; {@link Long#MAX_VALUE} if it is not. */
+    /** The steady time from which it is worse, unless a reading says otherwise before; {@link Now#NEVER} if it is not. */
     long due() {
         return Math.min(beyondSeen.due, Math.min(beyondBest.due, lasting.due));
     }
 
     /** What the new alarm adds to its sentence. */
-    String remark(Assessment result) {
-        return "; it was acknowledged at " + result.amount(seen, rule.quantity())
-                + (rule.isWorseBy(1, seen, best) ? ", and had been back at " + result.amount(best, rule.quantity()) : "")
+    String remark(TemperatureScale scale) {
+        ColumnMeaning meaning = ColumnMeaning.of(rule.quantity());
+        return "; it was acknowledged at " + meaning.reading(seen, scale)
+                + (rule.isWorseBy(1, seen, best) ? ", and had been back at " + meaning.reading(best, scale) : "")
                 + (rule.isWorseBy(steps, newest, best) || !rule.isWorseBy(steps, peak, best) ? ""
-                        : ", and has reached " + result.amount(peak, rule.quantity()));
+                        : ", and has reached " + meaning.reading(peak, scale));
     }
 }

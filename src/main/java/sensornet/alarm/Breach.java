@@ -1,0 +1,27 @@
+package sensornet.alarm;
+
+/**
+ * One probe that is bad now.
+ *
+ * @param isDue whether that has lasted long enough to ring
+ */
+record Breach(WatchedSeries series, Judge judge, Excursion excursion, boolean isDue) {
+    Rule rule() {
+        return judge.rule;
+    }
+
+    /** The last bad one. */
+    double value() {
+        return excursion.last().value();
+    }
+
+    /** For a trouble that began at that steady time. */
+    Alarm alarm(long since, Assessment result) {
+        Sample first = excursion.first();
+        String text = series.subject()
+                + Sentences.breach(rule(), value(), excursion.isIntermittent(), series.newest().value(), result.scale)
+                + " since " + result.clock(since) + Sentences.trend(rule(), series.changePerHour(), result.scale);
+        return result.alarm(rule().source(series.owner.id, ""), result.book.identity(rule()) + " " + first.time() + " " + first.sequence(),
+                since, excursion.evidence(), text);
+    }
+}

@@ -1,0 +1,74 @@
+package sensornet.alarm;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+
+/** The judges of one series. A rule has one only while something is going on under it. */
+final class SeriesJudges {
+    /** Of all series together. It bounds memory when many rules meet many bad sensors. */
+    static final int MOST = 50_000;
+
+    private final List<Judge> judges = new ArrayList<>(0);
+    private final AtomicInteger ofAllSeries;
+
+    SeriesJudges(AtomicInteger ofAllSeries) {
+        this.ofAllSeries = ofAllSeries;
+    }
+
+    List<Judge> all() {
+        return List.copyOf(judges);
+    }
+
+    boolean isEmpty() {
+        return judges.isEmpty();
+    }
+
+    boolean hasRoom() {
+        return ofAllSeries.get() < MOST;
+    }
+
+    /** Null if nothing is going on under that rule. */
+    Judge of(Rule rule) {
+        for (Judge judge : judges) {
+            if (judge.rule.text().equals(rule.text())) {
+                return judge;
+            }
+        }
+        return null;
+    }
+
+    /** In place of the one for the same rule. */
+    Judge put(Judge judge) {
+        ofAllSeries.addAndGet(judges.remove(of(judge.rule)) ? 0 : 1);
+        judges.add(judge);
+        return judge;
+    }
+
+    void removeIf(Predicate<Judge> isNeedless) {
+        int before = judges.size();
+        if (judges.removeIf(isNeedless)) {
+            ofAllSeries.addAndGet(judges.size() - before);
+        }
+    }
+
+    /** Takes the newest value, and returns the earliest steady time at which that can raise or clear an alarm. */
+    long take(Sample sample, RuleSet rules, long standsMs, SpansToRecheck spans, Now now) {
+        if (!rules.isCalm(sample.value())) {
+            rules.onValues().stream().filter(rule -> hasRoom() && rule.needsJudge(sample.value()) && of(rule) == null)
+                    .forEach(rule -> put(new Judge(rule, now)));
+        }
+        long next = Now.NEVER;
+        for (Judge judge : judges) {
+            Excursion ended = judge.take(sample, standsMs);
+            if (ended != null) { // it may have been too brief for a step, or held back, or the watcher may have just died
+                spans.add(Math.min(ended.first().time(), sample.time()), sample.time(), sample.arrived(),
+                        sample.isLive() ? 0 : Sample.SETTLE_MS);
+            }
+            next = Math.min(next, judge.nextDecision());
+        }
+        removeIf(Judge::isIdle);
+        return next;
+    }
+}

@@ -1,0 +1,209 @@
+package sensornet.alarm;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import sensornet.feed.Arrival;
+import sensornet.feed.CommittedReading;
+import sensornet.internal.series.Rhythm;
+import sensornet.logbook.Edit;
+
+/** The sensors that rules name, each with its ids and their series. Every member follows their readings, so that each can take over. */
+final class WatchList {
+    private static final int MAX_ARRIVALS = 20_000;
+
+    final SeriesReader record;
+    private final SensorNames names;
+    private final AlarmBook book;
+    /** Of unwatched sensors too, for a rule that is added later. */
+    private final Map<String, Arrivals> arrivals = new HashMap<>();
+    private final Set<String> unwatched = new HashSet<>();
+    /** By the places of their rules in {@link #rules}. */
+    private final Map<BitSet, List<RuleSet>> sharedSets = new HashMap<>();
+    private final Map<String, WatchedSensor> byName = new LinkedHashMap<>();
+    private final AtomicInteger judges = new AtomicInteger();
+    private Map<String, WatchedId> byId = new LinkedHashMap<>();
+    private List<Rule> rules = List.of();
+    private long namesVersion;
+    /** Rows from the files count as having arrived then: only after a start may newer ones be just behind them. */
+    private long started = Now.LONG_AGO;
+
+    WatchList(Lookback lookback, AlarmBook book) {
+        this.record = new SeriesReader(lookback);
+        this.names = lookback.names();
+        this.book = book;
+    }
+
+    /** Takes over the logbook's rules and the present names. Running timers go on; what is new is looked up in the record. */
+    void refresh(Now now) {
+        started = started == Now.LONG_AGO ? now.steady() : started;
+        List<Rule> next = book.ruleList().stream().filter(rule -> !rule.isAboutHosts()).toList();
+        long version = names.version();
+        if (!next.equals(rules) || version != namesVersion) {
+            namesVersion = version;
+            watch(next, now);
+        }
+        book.memos.keys().stream().map(byId::get).filter(Objects::nonNull).forEach(id -> id.recall(book.memos.get(id.id)));
+        record.learn(byId, now);
+    }
+
+    private void watch(List<Rule> next, Now now) {
+        Set<String> ids = new TreeSet<>(next.isEmpty() ? List.of() : record.ids(now));
+        ids.addAll(byId.keySet());
+        ids.addAll(book.memos.keys());
+        Map<String, WatchedId> before = byId;
+        Set<String> unwatchedBefore = Set.copyOf(unwatched);
+        Set<Rule> older = Set.copyOf(rules);
+        rules = next;
+        byId = new LinkedHashMap<>();
+        byName.clear();
+        unwatched.clear();
+        sharedSets.clear();
+        for (String id : ids) {
+            WatchedId known = before.get(id);
+            WatchedSensor was = known == null ? null : known.sensor();
+            WatchedId watched = resolve(id, known);
+            if (watched != null) {
+                equip(watched, known == null ? Long.MAX_VALUE : known.sequence(), Lookback.depth(ids.size()), now);
+                watched.noteWatched(was, watched.sensor().rules().filter(older::contains)
+                        .anyMatch(rule -> was == null ? unwatchedBefore.contains(id) : was.rules().noneMatch(rule::equals)));
+            }
+        }
+        judges.set(series().mapToInt(series -> series.judges.all().size()).sum());
+    }
+
+    /** Null if no rule names it. */
+    private WatchedId resolve(String id, WatchedId known) {
+        String name = names.name(id);
+        if (!byName.containsKey(name)) {
+            BitSet own = new BitSet();
+            for (int i = 0; i < rules.size(); i++) {
+                own.set(i, names.selects(rules.get(i).subject(), id));
+            }
+            if (own.isEmpty()) {
+                unwatched.add(id);
+                return null;
+            }
+            byName.put(name, new WatchedSensor(name,
+                    sharedSets.computeIfAbsent(own, chosen -> RuleSet.byQuantity(chosen.stream().mapToObj(rules::get)))));
+        }
+        WatchedId watched = known != null ? known : new WatchedId(id, arrivals(id), record.lookback, judges);
+        watched.join(byName.get(name));
+        watched.recall(book.memos.get(id));
+        byId.put(id, watched);
+        return watched;
+    }
+
+    Arrivals arrivals(String id) {
+        Arrivals known = arrivals.computeIfAbsent(id, any -> arrivals.size() < MAX_ARRIVALS ? new Arrivals() : null);
+        return known != null ? known : new Arrivals();
+    }
+
+    /** Gives an id the series and judges that its rules need. The record is read up to the number {@code upTo}. */
+    private void equip(WatchedId id, long upTo, int depth, Now now) {
+        List<WatchedSeries> known = id.series();
+        id.cover(List.of());
+        List<CommittedReading> rows = known.containsAll(id.series()) ? List.of() : record.lately(id.id, depth, now);
+        id.cover(rows.stream().flatMap(row -> names.quantities(row).stream()).collect(Collectors.toSet()));
+        for (WatchedSeries series : id.series()) {
+            series.judges.removeIf(judge -> !series.isUnder(judge.rule));
+            if (!known.contains(series)) {
+                record.fill(series, rows.stream().filter(row -> row.sequence() <= upTo).toList(), started, now);
+            }
+            Sample newest = series.newest();
+            for (Rule rule : newest == null ? List.<Rule>of() : series.rules().onValues()) {
+                boolean wasBadLately = series.spans.reachPast(newest.time() - BadShare.WINDOWS * rule.forMs());
+                if (!isFull() && (rule.needsJudge(newest.value()) || wasBadLately) && series.judges.of(rule) == null) {
+                    series.judges.put(record.judge(series, rule, Now.NEVER, now));
+                }
+            }
+        }
+    }
+
+    /**
+     * @param isCatchingUp whether the reading may have waited on another host, so that its arrival is no sign of life
+     * @return the earliest steady time at which this reading can lead to a decision
+     */
+    long take(CommittedReading reading, Arrival arrival, boolean isCatchingUp, Now now) {
+        WatchedId id = byId.get(reading.sensor());
+        if (id == null && !rules.isEmpty() && !unwatched.contains(reading.sensor())) {
+            id = resolve(reading.sensor(), null);
+        }
+        if (id == null) {
+            arrivals(reading.sensor()).take(reading.origin(), WatchedId.time(reading.millis(), arrival), arrival, false, now);
+            return Now.NEVER;
+        }
+        boolean needsMemo = id.series().isEmpty() && book.memos.keys().size() < SensorMemo.MOST;
+        return Math.min(id.take(reading, arrival, isCatchingUp, now), needsMemo ? now.steady() : Now.NEVER);
+    }
+
+    /** Brings the memos up to date. */
+    List<Edit> memoEdits(Predicate<String> isMember, Now now) {
+        List<Edit> edits = new ArrayList<>();
+        book.memos.keys().stream().filter(id -> !byId.containsKey(id)).forEach(id -> edits.add(book.memos.forget(id)));
+        int room = SensorMemo.MOST - book.memos.keys().size();
+        for (WatchedId id : ids()) {
+            if (id.hasMemo() ? id.isMemoOutdated(isMember.and(host -> !book.retired.has(host)), now) : id.wasHeard() && room-- > 0) {
+                edits.add(book.memos.put(id.id, id.newMemo(now).fields()));
+            }
+        }
+        return edits;
+    }
+
+    Collection<WatchedSensor> sensors() {
+        return byName.values();
+    }
+
+    Collection<WatchedId> ids() {
+        return byId.values();
+    }
+
+    /** Null if no rule names it, or it has no readings. */
+    WatchedId id(String id) {
+        return byId.get(id);
+    }
+
+    /** Also those of ids that were replaced. */
+    Stream<WatchedSeries> series() {
+        return ids().stream().flatMap(id -> id.series().stream());
+    }
+
+    /** The series that count of the sensor with that id. */
+    List<WatchedSeries> series(String id) {
+        WatchedSensor sensor = byName.get(names.name(id));
+        return sensor == null ? List.of() : sensor.series();
+    }
+
+    /** The series that count of all sensors. */
+    List<WatchedSeries> counting() {
+        return sensors().stream().flatMap(sensor -> sensor.series().stream()).toList();
+    }
+
+    /** How long any sensor, watched or not, may be silent after these readings, unless a rule {@code silent} allows more. */
+    long allowedSilenceMs(String id, List<CommittedReading> rows) {
+        Rhythm rhythm = new Rhythm();
+        rows.forEach(row -> rhythm.take(row.millis()));
+        WatchedId watched = byId.get(id);
+        return watched == null ? arrivals(id).silence(rhythm, 0).millis() : watched.sensor().sets.stream()
+                .flatMapToLong(set -> LongStream.concat(set.onSilence().stream().mapToLong(Rule::forMs),
+                        LongStream.of(watched.silence(rhythm).under(set.learning(watched.sensor().sets)).millis())))
+                .max().orElseThrow();
+    }
+
+    boolean isFull() {
+        return judges.get() >= SeriesJudges.MOST;
+    }
+}

@@ -1,0 +1,276 @@
+package sensornet.alarm;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.series.HeldState;
+import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.SilenceLimit;
+
+/** One watched column of one id: its newest value, its pace, and what is going on under each of its rules. */
+final class WatchedSeries {
+    /** Below it, readings with one timestamp are parts of one measurement. */
+    private static final long LEAST_WAIT_MS = 250;
+    /** The rows of one upload follow each other within this time. */
+    private static final long UPLOAD_MS = 1_000;
+    /** How far back rows are looked for that the feed has skipped, if their times are not known. */
+    private static final long SKIPPED_MS = 31 * Spans.DAY;
+
+    final WatchedId owner;
+    /** The quantity of its rules, or one that stands in for it. */
+    final String column;
+    final SeriesJudges judges;
+    final SpansToRecheck spans = new SpansToRecheck();
+    private final Trend trend = new Trend();
+    private final HeldState state;
+    /** By the id of an acknowledged alarm. */
+    private final Map<String, Worsening> worsenings = new HashMap<>(0);
+    private RuleSet rules;
+    private Rhythm rhythm = new Rhythm();
+    private Sample newest;
+    /** Until there is a value: the first reading that is known to lack one, or null. */
+    private Sample lacking;
+    /** Whether the newest value has the time of the one before it. */
+    private boolean repeatsTime;
+    /** When the sensor last handed in a value, in steady time. The value may be much older. */
+    private long delivered = Now.LONG_AGO;
+    private boolean isAwaited;
+    /** Its file has values, but none that was measured live. */
+    private boolean isImportedOnly;
+    /** The last rows of an upload each pass for live, but lag. */
+    private long uploadEnds = Now.LONG_AGO;
+
+    WatchedSeries(WatchedId owner, String column, SeriesJudges judges) {
+        this.owner = owner;
+        this.column = column;
+        this.judges = judges;
+        state = new HeldState(ColumnMeaning.of(column));
+    }
+
+    void putUnder(RuleSet next) {
+        rules = next;
+    }
+
+    RuleSet rules() {
+        return rules;
+    }
+
+    /** Null until the sensor gives a value. */
+    Sample newest() {
+        return newest;
+    }
+
+    boolean isUnder(Rule rule) {
+        return newest != null && rules.onValues().contains(rule);
+    }
+
+    /** The time on the sensor's clock at that steady time. It needs a value, as does {@link #toSteady}. */
+    long toSensorTime(long steady) {
+        return steady + newest.time() - newest.heard();
+    }
+
+    long toSteady(long sensorTime) {
+        return sensorTime - newest.time() + newest.heard();
+    }
+
+    /** Takes a row from the files. All hosts may have died before they had judged it, so a bad one is checked again. */
+    void recall(Sample row, Now now) {
+        Sample sample = row.withValue(state.next(row.time(), row.value()));
+        note(sample);
+        if (sample.hasValue() && !rules.isCalm(sample.value())) {
+            spans.add(sample.time(), sample.time(), now.steady(), Sample.SETTLE_MS);
+        }
+    }
+
+    void noteImportedOnly() {
+        isImportedOnly = true;
+    }
+
+    void learn(Rhythm fromRecord) {
+        rhythm = fromRecord;
+    }
+
+    /**
+     * Takes a reading from the feed.
+     *
+     * @param isPresent false if the sensor has a newer one, perhaps of another quantity
+     * @param followsSkip whether the feed has left out rows before it
+     * @param mayHaveWaited on another host, so that its arrival is no sign of life
+     * @return the earliest steady time at which it can lead to a decision
+     */
+    long take(Sample reading, boolean isPresent, boolean followsSkip, boolean mayHaveWaited, Now now) {
+        Sample sample = isPresent ? reading.withValue(state.next(reading.time(), reading.value())) : reading;
+        recheckIfLate(sample, followsSkip);
+        // A device may report its battery now, and then hand in the temperatures of the last hour.
+        boolean isNewest = isPresent || (newest == null ? owner.heard() - sample.heard() < Spans.DAY : sample.time() > newest.time());
+        return Math.min(isNewest ? advance(sample, mayHaveWaited, now) : Now.NEVER, spans.due());
+    }
+
+    /** A row in order only extends what the judges have found. After any other, they read the record again once all have come. */
+    private void recheckIfLate(Sample sample, boolean followsSkip) {
+        long known = newest == null ? sample.time() : newest.time();
+        if (followsSkip && !rules.onValues().isEmpty()) {
+            judges.all().forEach(Judge::doubt);
+            spans.add(newest != null && known <= sample.time() ? known : sample.time() - SKIPPED_MS, Math.max(known, sample.time()),
+                    sample.arrived(), 2 * Sample.SETTLE_MS);
+        } else if (sample.hasValue() && (sample.time() < known || !sample.isLive())
+                && (!rules.isCalm(sample.value()) || !judges.isEmpty() || !spans.isEmpty())) {
+            judges.all().stream().filter(judge -> sample.time() < known).forEach(Judge::doubt);
+            spans.add(sample.time(), sample.time(), sample.arrived(), Sample.SETTLE_MS);
+        }
+    }
+
+    private long advance(Sample sample, boolean mayHaveWaited, Now now) {
+        long standsMs = judges.isEmpty() ? Long.MAX_VALUE : standsMs(now);
+        note(sample);
+        if (!sample.hasValue()) {
+            return sample.arrived() + rules.leastSilenceMs();
+        }
+        delivered = mayHaveWaited ? delivered : sample.arrived();
+        long next = isAwaited ? sample.arrived() : sample.heard() + rules.leastSilenceMs();
+        isAwaited = false;
+        return Math.min(next, judges.take(sample, rules, standsMs, spans, now));
+    }
+
+    /** Makes it the newest, if it has a value. */
+    private void note(Sample sample) {
+        if (!sample.hasValue()) {
+            if (newest == null) {
+                lacking = lacking == null || state.isHeld() ? sample : lacking;
+                rhythm.take(sample.time());
+            }
+            return;
+        }
+        if (newest == null) {
+            rhythm = new Rhythm();
+        } else {
+            long step = sample.time() - newest.time();
+            long waited = newest.isLive() && sample.isLive() ? sample.heard() - newest.heard() : 0;
+            rhythm.pause(waited / 2 > Math.max(step, LEAST_WAIT_MS) ? waited : step, sample.time()); // its clock may crawl
+        }
+        if (!sample.lags()) {
+            uploadEnds = Now.LONG_AGO;
+        } else if (newest == null || !newest.lags() || sample.arrived() - newest.arrived() > Sample.SETTLE_MS) {
+            uploadEnds = sample.arrived() + UPLOAD_MS; // only once: a clock that is a little behind lags for ever
+        }
+        repeatsTime = newest != null && sample.time() == newest.time();
+        newest = sample;
+        trend.take(sample);
+        worsenings.values().forEach(course -> course.take(sample));
+    }
+
+    /** Its next value leads to a step at once, since it may end a silence or be news. */
+    void awaitNextValue() {
+        isAwaited = true;
+    }
+
+    /** How that alarm has gone on since. The series feeds it from now on. */
+    Worsening worsening(Stamped<Alarm> seen, Rule rule, Supplier<Worsening> fromRecord) {
+        return worsenings.compute(seen.value().id(), (id, known) -> known != null && known.isOf(seen, rule) ? known : fromRecord.get());
+    }
+
+    void keepWorseningsOf(Set<String> alarms) {
+        worsenings.keySet().retainAll(alarms);
+    }
+
+    double changePerHour() {
+        return trend.perHour(newest);
+    }
+
+    /** From when its silence counts; null if no value is expected of it. */
+    Sample lastSign() {
+        return newest != null || !owner.owes(column) ? newest : lacking;
+    }
+
+    /** Whether it gives readings, but this column is none of its kind. */
+    boolean measuresSomethingElse() {
+        return lastSign() == null && lacking != null;
+    }
+
+    /** Whether the sensor has this column, if only from an import. */
+    boolean exists() {
+        return lastSign() != null || isImportedOnly;
+    }
+
+    /** Whether its sign of life may be another than an earlier release sees. */
+    boolean isHeldOrRepeated() {
+        return state.isHeld() || owner.isRepeating();
+    }
+
+    /**
+     * Whether its newest value is another reading than that. A merge gives a reading a new number, and the other side may take it for
+     * live. So one of the same time is another only if this host has seen the clock stand still.
+     */
+    boolean hasOtherThan(Alarm.Mark last) {
+        return newest != null && (newest.time() != last.time() || newest.isLive() && repeatsTime);
+    }
+
+    /** What it has learned, and what the {@code for} of its rules adds. */
+    SilenceLimit silence() {
+        return owner.silence(rhythm).under(rules.learning(owner.sensor().sets));
+    }
+
+    /** Its limit at present, which a rule {@code silent} may set. */
+    SilenceLimit silence(Now now) {
+        return owner.silence(rhythm).under(rules.terms(settingSets(), now.wall()));
+    }
+
+    /** A rule about the silence of the whole sensor does not excuse a single column that stops. */
+    List<RuleSet> settingSets() {
+        return isPartial() ? List.of(rules) : owner.sensor().sets;
+    }
+
+    /** For how long a value stands if no other comes. */
+    long standsMs(Now now) {
+        return owner.silence(rhythm).under(rules.terms(owner.sensor().sets, now.wall())).millis();
+    }
+
+    /** When a silence from that steady time on is too long. The last value may have come late, or from a clock that is behind. */
+    long overdueAt(long from, long limitMs) {
+        return Math.max(from + limitMs, delivered + Math.min(limitMs, silence().paceMs()));
+    }
+
+    boolean isExpected() {
+        return lastSign() != null && (owner.isTwin() || !owner.sensor().continues(this));
+    }
+
+    boolean isQuiet(Now now) {
+        return isExpected() && now.steady() - lastSign().heard() > silence(now).quietMs();
+    }
+
+    /** Whether it has missed three readings, though its limit may allow more. */
+    boolean isOffPace(Now now) {
+        SilenceLimit limit = silence(now);
+        return isExpected() && limit.terms().setMs() == 0 && now.steady() - lastSign().heard() > limit.paceMs();
+    }
+
+    /** Whether its newest value still says how the sensor is. */
+    boolean isAlive(Now now) {
+        return newest != null && now.steady() - newest.heard() < silence(now).millis();
+    }
+
+    /** The steady time until which newer readings may be just behind the newest. */
+    long settlesAt() {
+        return Math.max(newest.countsFrom(), uploadEnds);
+    }
+
+    /** Whether the sensor has gone on without this column. */
+    boolean isPartial() {
+        return newest == null || owner.heard() - newest.heard() >= silence().paceMs() / 2;
+    }
+
+    /** Its sensor's name, and what tells it from that sensor's other probes. */
+    String subject() {
+        return Sentences.subject(owner.name(), rules.quantity().equals(Rule.TEMPERATURE) ? column : rules.quantity());
+    }
+
+    /** A rule that applies now, and whose limit the newest value has passed. */
+    Optional<Rule> brokenLimit(Now now) {
+        return newest == null || rules.isCalm(newest.value()) ? Optional.empty() : rules.onValues().stream()
+                .filter(rule -> rule.isBad(newest.value()) && rule.appliesAt(now.wall())).findFirst();
+    }
+}
