@@ -93,9 +93,15 @@ final class AlarmBook {
                         names));
     }
 
-    /** The event of an open alarm's newest message. Its field {@code value} is what that said; release 0.4.0 gave a reminder none. */
+    /** The event of an open alarm's newest message. Its field {@code value} is what people know; release 0.4.0 gave a reminder none. */
     Stamped<?> lastMessage(Stamped<Alarm> open) {
         return reminders.has(open.value().id()) ? reminders.get(open.value().id()) : open;
+    }
+
+    /** An open alarm as people know it at least. The reminders of earlier releases do not say that. */
+    Stamped<Alarm> lastTold(Stamped<Alarm> open) {
+        Stamped<?> last = lastMessage(open);
+        return Alarm.of(last.event()).map(told -> new Stamped<>(told, last.event(), last.seen(), last.wasWitnessed())).orElse(open);
     }
 
     /** Empty for a built-in alarm, and for one whose rule is gone. */

@@ -25,8 +25,9 @@ final class Assessment {
      * An alarm that takes the place of the open ones of its topic.
      *
      * @param steps see {@link Worsening#steps}; 0 unless it is raised for being worse
+     * @param unansweredMs see {@link Notice#unansweredMs}
      */
-    record Renewal(Alarm alarm, long steps) {
+    record Renewal(Alarm alarm, long steps, long unansweredMs) {
     }
 
     /**
@@ -240,7 +241,9 @@ final class Assessment {
     /** Ends the open alarms of its topic, with their acknowledgement, and raises this one at once. */
     void renew(Alarm next, String why, long steps) {
         Topic topic = topic(next);
-        if (renewals.putIfAbsent(topic, new Renewal(next, steps)) == null) {
+        long unansweredMs = acknowledgement(topic) != null ? 0 : open(topic).stream()
+                .mapToLong(old -> now.steady() - old.at(now) + Alarm.whole(old.event(), Notice.UNANSWERED)).max().orElse(0);
+        if (renewals.putIfAbsent(topic, new Renewal(next, steps, unansweredMs)) == null) {
             open(topic).forEach(old -> endWithoutAllClear(old, new Alarm.Evidence(next.evidence().value(), old.value().evidence().worst(),
                     old.value().evidence().from(), next.evidence().newest()), why + ", so a new alarm follows"));
         }

@@ -48,10 +48,10 @@ final class Decisions {
         book.gone.keys().stream().filter(presence::isMember).forEach(host -> edits.add(book.gone.remove(host,
                 "Host " + host + " is back")));
         book.raised.all().forEach(this::follow);
-        result.renewals.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), false));
+        result.renewals.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), renewal.unansweredMs(), false));
         result.findings.forEach((topic, alarm) -> {
             if (result.open(topic).isEmpty() && result.isDue(result.heldUntil(alarm))) {
-                raise(alarm, 0, false);
+                raise(alarm, 0, 0, false);
             }
         });
         recall();
@@ -68,18 +68,16 @@ final class Decisions {
     /** Raises and clears each at once. */
     List<Edit> make(List<Assessment.Late> all) {
         for (Assessment.Late late : all) {
-            raise(late.raised(), 0, true);
+            raise(late.raised(), 0, 0, true);
             clear(late.ending(), true, Map.of("open", "0", "recovered", Boolean.toString(late.isFlapping()), "late", "true"));
         }
         return edits;
     }
 
-    private void raise(Alarm alarm, long steps, boolean isLate) {
-        tell(alarm, Notice.State.RAISED, 0, isLate, false);
+    private void raise(Alarm alarm, long steps, long unansweredMs, boolean isLate) {
+        tell(alarm, Notice.State.RAISED, 0, isLate, false, unansweredMs);
         Map<String, String> fields = alarm.fields();
-        if (steps > 0) {
-            fields.put("step", Long.toString(steps * Worsening.STEP));
-        }
+        fields.putAll(Map.of("step", Long.toString(steps * Worsening.STEP), Notice.UNANSWERED, Long.toString(unansweredMs)));
         edits.add(book.raised.put(alarm.id(), fields));
     }
 
@@ -87,7 +85,7 @@ final class Decisions {
         String objection = isRecovery ? allClear.objection(ending.source()) : "";
         Alarm alarm = ending.withText(ending.text() + objection);
         boolean isLate = more.containsKey("late");
-        tell(alarm, Notice.State.CLEARED, 0, isLate, !isRecovery || !objection.isEmpty());
+        tell(alarm, Notice.State.CLEARED, 0, isLate, !isRecovery || !objection.isEmpty(), 0);
         Map<String, String> fields = alarm.fields();
         fields.putAll(more);
         // Rows that come later can show that it went on most of the time. That alarm has the same first reading, and needs another id.
@@ -131,9 +129,14 @@ final class Decisions {
             Alarm present = result.present(open);
             String text = (result.isFound(alarm) ? "Reminder: "
                     : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ") + present.text();
-            tell(present.withText(text), Notice.State.REMINDER, number, false, false);
-            edits.add(book.reminders.put(alarm.id(), Map.of("number", Long.toString(number), Edit.SUMMARY, text,
-                    "value", Double.toString(present.evidence().value()))));
+            tell(present.withText(text), Notice.State.REMINDER, number, false, false, 0);
+            // People may not get this one. Then a worse value in it is still news for them.
+            Alarm before = book.lastTold(open).value();
+            boolean isKnown = number <= Notice.HOURLY_REMINDERS || book.ruleOf(alarm.source())
+                    .filter(rule -> rule.excess(present.evidence().value()) > rule.excess(before.evidence().value())).isEmpty();
+            Map<String, String> fields = (isKnown ? present : before).withText(text).fields();
+            fields.put("number", Long.toString(number));
+            edits.add(book.reminders.put(alarm.id(), fields));
         }
     }
 
@@ -155,14 +158,14 @@ final class Decisions {
         }
     }
 
-    private void tell(Alarm alarm, Notice.State state, long number, boolean isLate, boolean isUnresolved) {
+    private void tell(Alarm alarm, Notice.State state, long number, boolean isLate, boolean isUnresolved, long unansweredMs) {
         Alarm.Source source = alarm.source();
         double value = alarm.evidence().value();
         long waitMs = isLate || isUnresolved || state == Notice.State.REMINDER ? 0
                 : state == Notice.State.RAISED ? gathering.forAlarm(alarm) : gathering.forAllClear(alarm);
         edits.add(new Notice(alarm.id(), state, number, source.rule(), source.sensor(), source.host(),
                 Double.isNaN(value) ? null : BigDecimal.valueOf(value), alarm.since(), alarm.text(), source.channel(), isLate,
-                isUnresolved, waitMs).edit());
+                isUnresolved, waitMs, unansweredMs).edit());
     }
 
     /** The logbook keeps in memory whatever is not removed. */

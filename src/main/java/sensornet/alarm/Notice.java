@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import sensornet.base.Internal;
 import sensornet.base.text.MessageText;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
@@ -27,13 +28,18 @@ import sensornet.logbook.LogbookEvent;
  * @param late the trouble was over when it was found: it is raised and cleared at once
  * @param unresolved it clears although the sensor is not known to be alive and within its limits, so it must not look like an all-clear
  * @param waitMs no API: for so long a message to people may wait for further ones of the same trouble
+ * @param unansweredMs for how long nobody had acknowledged the alarms whose place this one takes. An escalation does not wait anew
  */
 public record Notice(String alarm, State state, long number, String rule, String sensor, String host, BigDecimal value, long since,
-        String text, String to, boolean late, boolean unresolved, long waitMs) {
+        String text, String to, boolean late, boolean unresolved, long waitMs, @Internal long unansweredMs) {
     /** Its kind in the logbook. */
     public static final String KIND = "message";
     /** Longer sentences are cut, so that no message is too large for the logbook. */
     public static final int MAX_TEXT = 900;
+    /** People get so many reminders of an alarm, and then only some. */
+    @Internal
+    public static final long HOURLY_REMINDERS = 12;
+    static final String UNANSWERED = "unanswered";
 
     /** In the order in which the messages of one alarm follow each other. */
     public enum State {
@@ -45,6 +51,7 @@ public record Notice(String alarm, State state, long number, String rule, String
         }
     }
 
+    @Internal
     public Notice {
         Objects.requireNonNull(alarm);
         Objects.requireNonNull(state);
@@ -63,6 +70,11 @@ public record Notice(String alarm, State state, long number, String rule, String
     public Notice(String alarm, State state, long number, String rule, String sensor, String host, BigDecimal value, long since,
             String text, String to, boolean late, boolean unresolved) {
         this(alarm, state, number, rule, sensor, host, value, since, text, to, late, unresolved, 0);
+    }
+
+    public Notice(String alarm, State state, long number, String rule, String sensor, String host, BigDecimal value, long since,
+            String text, String to, boolean late, boolean unresolved, long waitMs) {
+        this(alarm, state, number, rule, sensor, host, value, since, text, to, late, unresolved, waitMs, 0);
     }
 
     /** The message of {@code alarm test}. Every channel gets it at once, escalations too. Each test needs a new {@code id}. */
@@ -84,6 +96,9 @@ public record Notice(String alarm, State state, long number, String rule, String
         if (waitMs > 0) {
             fields.put("wait", Long.toString(waitMs));
         }
+        if (unansweredMs > 0) {
+            fields.put(UNANSWERED, Long.toString(unansweredMs));
+        }
         return Edit.put(KIND, key(), fields);
     }
 
@@ -94,7 +109,8 @@ public record Notice(String alarm, State state, long number, String rule, String
             return Optional.of(new Notice(event.field("alarm"), State.valueOf(event.field("state").toUpperCase(Locale.ROOT)),
                     Long.parseLong(event.field("number")), event.field("rule"), event.field("sensor"), event.field("host"),
                     value.isEmpty() ? null : new BigDecimal(value), Long.parseLong(event.field("since")), event.field(Edit.SUMMARY),
-                    event.field("to"), !event.field("late").isEmpty(), !event.field("unresolved").isEmpty(), Alarm.whole(event, "wait")));
+                    event.field("to"), !event.field("late").isEmpty(), !event.field("unresolved").isEmpty(), Alarm.whole(event, "wait"),
+                    Alarm.whole(event, UNANSWERED)));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -3,7 +3,7 @@ package sensornet.alarm;
 import java.util.List;
 
 /**
- * An acknowledgement covers only what the person saw. This finds what is new in an open alarm about values, and raises it anew.
+ * News is whatever differs from what people were last told. This finds it in an open alarm about values, and raises that anew.
  *
  * @param all the probes of its sensor that are bad now
  */
@@ -16,7 +16,7 @@ record Renewals(SeriesReader record, Assessment result, Stamped<Alarm> open, Lis
 
     private void renewIfNew(Breach probe) {
         Stamped<Alarm> ack = result.acknowledgement(result.topic(open.value()));
-        Stamped<Alarm> seen = ack != null ? ack : open;
+        Stamped<Alarm> seen = ack != null ? ack : result.book.lastTold(open);
         Alarm.Evidence before = seen.value().evidence();
         Excursion excursion = probe.excursion();
         if (seen.compare(excursion.last(), before.newest()) < 0) {
@@ -29,8 +29,8 @@ record Renewals(SeriesReader record, Assessment result, Stamped<Alarm> open, Lis
             result.renew(probe.alarm(excursion.since(), result), "it had recovered, and is bad again", 0);
         } else if (ack != null && joinsAnother(probe)) {
             result.renew(probe.alarm(excursion.since(), result), "another of its probes is bad too", 0);
-        } else if (ack != null && probe.rule().isBad(probe.series().newest().value())) {
-            Worsening course = probe.series().worsening(ack, probe.rule(), () -> fromRecord(ack, probe));
+        } else if (probe.rule().isBad(probe.series().newest().value())) {
+            Worsening course = probe.series().worsening(seen, probe.rule(), () -> fromRecord(seen, probe));
             if (result.isDue(course.due())) {
                 Alarm next = probe.alarm(result.since(open), result);
                 result.renew(next.withText(next.text() + course.remark(result.scale)), "it has got worse", 2 * Worsening.steps(open));

@@ -26,7 +26,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         breaches.forEach(this::found);
         result.open(Alarm.Kind.LIMIT).stream().filter(open -> !result.isFound(open.value()))
                 .forEach(open -> result.book.ruleOf(open.value().source()).ifPresent(rule -> noteUnsettled(open, rule)));
-        watched.series().forEach(series -> series.keepWorseningsOf(result.book.acks.keys()));
+        watched.series().forEach(series -> series.keepWorseningsOf(result.book.raised.keys()));
     }
 
     /** The excursion that rings now, or that an open alarm is about. */

@@ -27,7 +27,7 @@ final class WatchedSeries {
     final SpansToRecheck spans = new SpansToRecheck();
     private final Trend trend = new Trend();
     private final HeldState state;
-    /** By the id of an acknowledged alarm. */
+    /** By the id of an open alarm. */
     private final Map<String, Worsening> worsenings = new HashMap<>(0);
     private RuleSet rules;
     private Rhythm rhythm = new Rhythm();
@@ -133,6 +133,9 @@ final class WatchedSeries {
         delivered = mayHaveWaited ? delivered : sample.arrived();
         long next = isAwaited ? sample.arrived() : sample.heard() + rules.leastSilenceMs();
         isAwaited = false;
+        for (Worsening course : worsenings.values()) {
+            next = Math.min(next, course.due());
+        }
         return Math.min(next, judges.take(sample, rules, standsMs, spans, now));
     }
 

@@ -4,8 +4,9 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 
 /**
- * Follows one probe from an acknowledgement on, and says when it has got worse. Beyond the value that the person saw, that is at once.
- * From a better value in between it has to last for the rule's {@code for}, since the owner has said that a shorter peak is no news.
+ * Follows one probe from the last message or acknowledgement on, and says when it has got worse. Beyond the value that people know, that
+ * is at once. An acknowledged alarm gets no reminders, so it also counts from a better value in between. Then it has to last for the rule's
+ * {@code for}, since the owner has said that a shorter peak is no news.
  */
 final class Worsening {
     /** The field of an acknowledgement with the value at that moment, which may be better than the one that the person saw. */
@@ -33,7 +34,7 @@ final class Worsening {
         }
     }
 
-    private final Stamped<Alarm> ack;
+    private final Stamped<Alarm> told;
     private final Rule rule;
     private final long steps;
     private final double seen;
@@ -46,15 +47,15 @@ final class Worsening {
     /** The worst value since {@link #best}. */
     private double peak = Double.NaN;
 
-    Worsening(Stamped<Alarm> ack, Rule rule, long steps) {
-        this.ack = ack;
+    Worsening(Stamped<Alarm> told, Rule rule, long steps) {
+        this.told = told;
         this.rule = rule;
         this.steps = steps;
-        seen = ack.value().evidence().value();
+        seen = told.value().evidence().value();
         beyondBest = new Spell(rule.forMs());
         lasting = new Spell(Math.max(rule.forMs(), Math.min(Spans.DAY, steps * Spans.HOUR)));
         best = seen;
-        improve(Alarm.number(ack.event(), PRESENT));
+        improve(Alarm.number(told.event(), PRESENT));
     }
 
     /** By how many of its rule's steps the alarm must get worse to ring anew. They double each time, so that no peak rings for ever. */
@@ -63,7 +64,12 @@ final class Worsening {
     }
 
     boolean isOf(Stamped<Alarm> other, Rule itsRule) {
-        return ack.event().id().equals(other.event().id()) && rule.text().equals(itsRule.text());
+        return told.event().kind().equals(other.event().kind()) && told.value().evidence().equals(other.value().evidence())
+                && rule.text().equals(itsRule.text());
+    }
+
+    private boolean isAcknowledged() {
+        return told.event().kind().equals(AlarmBook.ACK);
     }
 
     /** Takes the next reading, and wants more. */
@@ -80,7 +86,7 @@ final class Worsening {
     }
 
     private void improve(double value) {
-        if (rule.excess(value) < rule.excess(best)) {
+        if (isAcknowledged() && rule.excess(value) < rule.excess(best)) {
             best = value;
             peak = value;
         }
@@ -94,7 +100,7 @@ final class Worsening {
     /** What the new alarm adds to its sentence. */
     String remark(TemperatureScale scale) {
         ColumnMeaning meaning = ColumnMeaning.of(rule.quantity());
-        return "; it was acknowledged at " + meaning.reading(seen, scale)
+        return (isAcknowledged() ? "; it was acknowledged at " : "; it was reported at ") + meaning.reading(seen, scale)
                 + (rule.isWorseBy(1, seen, best) ? ", and had been back at " + meaning.reading(best, scale) : "")
                 + (rule.isWorseBy(steps, newest, best) || !rule.isWorseBy(steps, peak, best) ? ""
                         : ", and has reached " + meaning.reading(peak, scale));

@@ -48,6 +48,11 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces) {
         return messages.get(0);
     }
 
+    /** An alarm that gets worse must not put its own escalation off. */
+    long unansweredSince() {
+        return first().since() - first().value().unansweredMs();
+    }
+
     /** The present state. */
     Seen<Notice> last() {
         return messages.get(messages.size() - 1);

@@ -85,7 +85,7 @@ final class ChannelState {
                     continue;
                 }
                 if (!standsIn) {
-                    unsent.add(new Due(notice, escalates ? alarm.first().since() + spec.delayMs() : Math.min(now, message.since())));
+                    unsent.add(new Due(notice, escalates ? alarm.unansweredSince() + spec.delayMs() : Math.min(now, message.since())));
                 } else if (!route.taken().contains(message.key())) {
                     unsent.add(new Due(route.explained(notice), alarm.first().at() + route.graceMs()));
                 }

@@ -28,7 +28,8 @@ final class Pacing {
     private static final int SLOWER_IN_RESERVE = 4;
     private static final long HOUR_MS = 3_600_000;
     /** From the reminder with that number on, which is about the alarm's age in hours: the hours between two rounds. */
-    private static final NavigableMap<Long, Long> HOURS = new TreeMap<>(Map.of(Long.MIN_VALUE, 1L, 13L, 4L, 49L, 24L));
+    private static final NavigableMap<Long, Long> HOURS = new TreeMap<>(
+            Map.of(Long.MIN_VALUE, 1L, Notice.HOURLY_REMINDERS + 1, 4L, 49L, 24L));
     private static final int MAX_SUBJECTS = 1_000;
 
     /** The share of today's quota that is left; 1 for a service without one. */
