@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Judges the present under the rules about values: limits, and {@code unchanged}. */
@@ -77,8 +78,11 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         double worst = raised.worst();
         for (WatchedSeries series : probes) {
             Judge judge = series.judges.of(rule);
-            if (judge == null || !judge.covers(raised.from())) { // this member did not see the alarm begin
+            // This member did not see the alarm begin, or not all of its rows.
+            if (judge == null || !judge.covers(raised.from())
+                    || judge.isDoubted() && Math.min(judge.nextDecision(), series.spans.due()) <= now.steady()) {
                 judge = series.judges.put(watched.record.judge(series, rule, raised.from(), now));
+                series.keepWorseningsOf(Set.of());
             }
             judge.hasAlarm(true);
             if (ack != null) {

@@ -114,7 +114,8 @@ final class WatchedSeries {
     private void recheckIfLate(Sample sample, boolean followsSkip) {
         long known = newest == null ? sample.time() : newest.time();
         if (followsSkip && !rules.onValues().isEmpty()) {
-            judges.all().forEach(Judge::doubt);
+            // A flood skips rows all the time, and must not have each open alarm read from its beginning for that.
+            judges.all().stream().filter(judge -> !judge.hasAlarm()).forEach(Judge::doubt);
             spans.add(newest != null && known <= sample.time() ? known : sample.time() - SKIPPED_MS, Math.max(known, sample.time()),
                     sample.arrived(), 2 * Sample.SETTLE_MS);
         } else if (sample.hasValue() && (sample.time() < known || !sample.isLive())
