@@ -93,6 +93,7 @@ final class Judge {
         stand(step, limitMs, sample.heard());
         slowPaceMs = firstBad != null && step > limitMs ? step : 0;
         boolean hasRecovered = hasRecovered(elapsed + Math.min(step, limitMs));
+        boolean wasGoodForLong = firstGood != null && elapsed + Math.min(step, limitMs) >= goodEnoughAt();
         Excursion over = null;
         if (intermittent != null && (hasRecovered || share.at(elapsed + step) < SELDOM)) {
             over = intermittent(steady(badTo));
@@ -104,7 +105,7 @@ final class Judge {
         elapsed += step;
         previous = sample;
         if (rule.isBad(sample.value())) {
-            beforeRelapse = hasRecovered ? before : beforeRelapse;
+            beforeRelapse = wasGoodForLong ? before : beforeRelapse;
             firstGood = null;
             bad(sample, elapsed, before != null);
             weigh(sample.value());
@@ -283,11 +284,15 @@ final class Judge {
 
     /** The steady time at which an alarm clears if readings stay good. After a relapse, they must outlast the good time before it. */
     long clearsAt() {
-        long good = goodFrom + Math.max(rule.clearingMs(), intermittent == null ? 0 : intermittent.clearingMs());
-        return steady(respiteMs > 0 && rule.condition() instanceof Condition.Limits ? Math.max(good, brokenTo + 2 * respiteMs) : good);
+        boolean isHeldBack = respiteMs > 0 && rule.condition() instanceof Condition.Limits;
+        return steady(isHeldBack ? Math.max(goodEnoughAt(), brokenTo + 2 * respiteMs) : goodEnoughAt());
     }
 
-    /** The last good reading before it went bad again after a full recovery; null if it never did. */
+    private long goodEnoughAt() {
+        return goodFrom + Math.max(rule.clearingMs(), intermittent == null ? 0 : intermittent.clearingMs());
+    }
+
+    /** The last good reading before it went bad again after a recovery, however long the all-clear waits; null if it never did. */
     Sample beforeRelapse() {
         return beforeRelapse;
     }
