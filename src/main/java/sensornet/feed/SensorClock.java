@@ -31,6 +31,9 @@ public final class SensorClock {
     /** A reading that did not fit the known clock, and when it arrived. */
     private long oddTime = NONE;
     private long oddArrival;
+    /** How much older that reading was than the newest of its upload, and the same for the odd one before it. */
+    private long oddAge;
+    private long earlierOddAge;
     private boolean wasPunctual;
     /** The greatest delay in the present rush of readings, and when its last one arrived. */
     private long greatestDelay;
@@ -58,7 +61,7 @@ public final class SensorClock {
             adopt(time, 0); // the wrong clock has been set
         }
         if (!(isPunctual(time, now) && time >= newest) && keepsPace(time, now)) {
-            adopt(time, now - time);
+            adopt(time, now - time - earlierOddAge); // the first row of an upload has waited, which is no error of the clock
         }
         long heard = Math.min(now, time + behind);
         greatestDelay = Math.max(now - heard, now - lastArrival < WATCH_MS ? greatestDelay : 0);
@@ -117,9 +120,12 @@ public final class SensorClock {
     private boolean keepsPace(long time, long now) {
         long waited = now - oddArrival;
         if (oddTime != NONE && waited >= 0 && waited < WATCH_MS) {
+            oddAge = Math.max(oddAge, time - oddTime - waited);
             return false;
         }
         boolean keeps = oddTime != NONE && waited > 0 && Math.abs(time - oddTime - waited) <= JITTER_MS + waited / 10;
+        earlierOddAge = oddAge;
+        oddAge = 0;
         oddTime = time;
         oddArrival = now;
         return keeps;
