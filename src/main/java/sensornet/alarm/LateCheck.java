@@ -3,11 +3,11 @@ package sensornet.alarm;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import sensornet.internal.past.Tenure;
 import sensornet.logbook.Logbook;
 
 /**
@@ -23,15 +23,27 @@ final class LateCheck {
     /** More than these of one sensor and rule are one message. */
     private static final int MOST_APART = 3;
 
+    /**
+     * A rule while it was in force, in steady time.
+     *
+     * @param identity see {@link AlarmBook#identity}
+     */
+    private record Term(Rule rule, String identity, long from, long to) {
+    }
+
     private final WatchList watched;
+    private final Logbook logbook;
     private final Assessment result;
     private final ToldSpans told;
     private final Now now;
     private final List<Assessment.Late> found = new ArrayList<>();
+    /** Null until it is needed. */
+    private List<Tenure> allRules;
     private int values;
 
     LateCheck(WatchList watched, Logbook logbook, Assessment result) {
         this.watched = watched;
+        this.logbook = logbook;
         this.result = result;
         this.told = new ToldSpans(logbook, result);
         this.now = result.now;
@@ -55,22 +67,25 @@ final class LateCheck {
 
     /** A span stays until a pass finds nothing to tell, so a failed append loses nothing. Returns the earliest time of the next pass. */
     private long judge(WatchedSeries series) {
-        List<Rule> rules = series.rules().onValues();
-        if (rules.isEmpty()) {
+        List<Term> terms = terms(series);
+        if (terms.isEmpty()) {
             series.spans.resolveBefore(Now.NEVER);
             return now.steady();
         }
-        long snoozed = result.book.snoozedUntil(rules.get(0).source(series.owner.id, ""), result.names, now);
+        long snoozed = result.book.snoozedUntil(terms.get(0).rule().source(series.owner.id, ""), result.names, now);
         if (snoozed > now.steady()) {
             return Math.min(snoozed, now.steady() + Spans.MINUTE);
         }
-        Pass pass = new Pass(series, rules);
+        Pass pass = new Pass(series, terms);
         boolean reachedNewest = pass.from <= pass.to && watched.record.replay(series, pass.from - pass.marginMs, pass);
         long next = Now.NEVER;
-        for (Map.Entry<Judge, List<Excursion>> each : pass.ended.entrySet()) {
-            next = Math.min(next, tell(series, each.getKey().rule, each.getValue()));
-            if (reachedNewest) {
-                adopt(series, each.getKey());
+        for (Trial trial : pass.trials) {
+            boolean isInForce = trial.term().to() == Now.NEVER;
+            if (isInForce || next == Now.NEVER) { // a former rule tells only what no other one does
+                next = Math.min(next, tell(series, trial.term(), trial.ended()));
+            }
+            if (isInForce && reachedNewest) {
+                adopt(series, trial.judge());
             }
         }
         if (next != Now.NEVER) {
@@ -81,10 +96,30 @@ final class LateCheck {
         return now.steady() + Sample.SETTLE_MS;
     }
 
+    /** Its rules about values, and after them those that were edited or removed since the first of its spans. */
+    private List<Term> terms(WatchedSeries series) {
+        List<Term> terms = new ArrayList<>();
+        series.rules().onValues()
+                .forEach(rule -> terms.add(new Term(rule, result.book.identity(rule), result.book.addedAt(rule, now), Now.NEVER)));
+        long from = series.toSteady(series.spans.from());
+        if (from < series.owner.sensor().rulesSince) {
+            allRules = allRules != null ? allRules : Tenure.all(logbook, Set.of(AlarmBook.RULE), now.wall());
+            allRules.stream().filter(past -> past.to() != Now.NEVER && now.toSteady(past.to()) > from).forEach(past -> AlarmBook
+                    .rule(past.put()).filter(rule -> rule.isAboutValues() && rule.quantity().equals(series.rules().quantity())
+                            && result.names.selects(rule.subject(), series.owner.id))
+                    .map(rule -> new Term(rule, past.put().id().toString(), now.toSteady(past.from()), now.toSteady(past.to())))
+                    .ifPresent(terms::add));
+        }
+        return terms;
+    }
+
+    private record Trial(Term term, Judge judge, List<Excursion> ended) {
+    }
+
     /** Runs the rules over the spans to recheck, and on until no excursion is under way. */
     private final class Pass implements Predicate<Sample> {
-        private final Map<Judge, List<Excursion>> ended = new LinkedHashMap<>();
-        private final WatchedSeries series;
+        private final List<Trial> trials;
+        private final long watchedAfter;
         private final long from;
         private final long to;
         private final long marginMs;
@@ -92,33 +127,31 @@ final class LateCheck {
         private long reached = Long.MIN_VALUE;
         private int count;
 
-        Pass(WatchedSeries series, List<Rule> rules) {
-            this.series = series;
-            rules.forEach(rule -> ended.put(new Judge(rule, now), new ArrayList<>()));
-            from = Math.max(series.spans.from(), series.toSensorTime(rules.stream().mapToLong(this::watchedFrom).min().orElseThrow()));
+        Pass(WatchedSeries series, List<Term> terms) {
+            trials = terms.stream().map(term -> new Trial(term, new Judge(term.rule(), now), new ArrayList<>())).toList();
+            watchedAfter = series.owner.watchedAfter(now);
+            long ruledFrom = terms.stream().mapToLong(Term::from).min().orElseThrow();
+            from = Math.max(series.spans.from(), series.toSensorTime(Math.max(watchedAfter, ruledFrom)));
             to = series.spans.to();
             standsMs = series.standsMs(now);
-            marginMs = rules.stream().mapToLong(Judge::memoryMs).max().orElseThrow() + series.silence().millis();
-        }
-
-        private long watchedFrom(Rule rule) {
-            return Math.max(series.owner.watchedAfter(now), result.book.addedAt(rule, now));
+            marginMs = terms.stream().mapToLong(term -> Judge.memoryMs(term.rule())).max().orElseThrow() + series.silence().millis();
         }
 
         @Override
         public boolean test(Sample sample) {
             values++;
             reached = sample.time();
-            ended.forEach((judge, excursions) -> {
-                Excursion over = judge.take(sample, standsMs);
-                if (over != null && reached >= from && over.last().heard() >= watchedFrom(judge.rule)
-                        && over.due(judge.rule, now) <= over.end()) {
-                    excursions.add(over);
+            for (Trial trial : trials) {
+                Term term = trial.term();
+                Excursion over = trial.judge().take(sample, standsMs);
+                if (over != null && reached >= from && over.last().heard() >= Math.max(watchedAfter, term.from())
+                        && over.due(term.rule(), now) <= Math.min(over.end(), term.to())) {
+                    trial.ended().add(over);
                     count++;
                 }
-            });
+            }
             return count < MOST_EXCURSIONS
-                    && (reached <= to + marginMs || ended.keySet().stream().anyMatch(judge -> judge.present() != null));
+                    && (reached <= to + marginMs || trials.stream().anyMatch(trial -> trial.judge().present() != null));
         }
     }
 
@@ -132,7 +165,8 @@ final class LateCheck {
     }
 
     /** @return when to look again; {@link Now#NEVER} if nothing is left to tell */
-    private long tell(WatchedSeries series, Rule rule, List<Excursion> excursions) {
+    private long tell(WatchedSeries series, Term term, List<Excursion> excursions) {
+        Rule rule = term.rule();
         Alarm.Source source = rule.source(series.owner.id, "");
         List<Excursion> open = told.notLately(rule, source, excursions);
         long held = open.stream().mapToLong(excursion -> Math.max(result.lateHeldUntil(source, excursion.evidence()),
@@ -150,11 +184,12 @@ final class LateCheck {
             groups.get(groups.size() - 1).add(excursion);
             end = excursion.end();
         }
-        (groups.size() > MOST_APART ? List.of(untold) : groups).forEach(group -> found.add(late(series, rule, group)));
+        (groups.size() > MOST_APART ? List.of(untold) : groups).forEach(group -> found.add(late(series, term, group)));
         return untold.isEmpty() ? Now.NEVER : now.steady() + Sample.SETTLE_MS;
     }
 
-    private Assessment.Late late(WatchedSeries series, Rule rule, List<Excursion> group) {
+    private Assessment.Late late(WatchedSeries series, Term term, List<Excursion> group) {
+        Rule rule = term.rule();
         Excursion first = Collections.min(group, Comparator.comparingLong(Excursion::since));
         Excursion last = group.get(group.size() - 1);
         double worst = group.stream().mapToDouble(Excursion::worst).reduce(Double.NaN, rule::worse);
@@ -162,7 +197,7 @@ final class LateCheck {
         String text = series.subject() + Sentences.past(rule, worst, often + " from " + result.clock(first.since()) + " to "
                 + result.clock(last.end()), result.scale);
         Alarm.Source source = rule.source(series.owner.id, "");
-        Alarm alarm = result.alarm(source, result.book.identity(rule) + " late " + first.first().time(), first.since(),
+        Alarm alarm = result.alarm(source, term.identity() + " late " + first.first().time(), first.since(),
                 new Alarm.Evidence(worst, worst, first.first().time(), last.last().mark()), text);
         Alarm ending = new Alarm(alarm.id(), source, alarm.since(), last.end() - first.since(),
                 new Alarm.Evidence(series.newest().value(), worst, first.first().time(), last.last().mark()),

@@ -33,6 +33,10 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return condition instanceof Condition.Limits ? Math.min(forMs, LONGEST_CLEARING_MS) : 0;
     }
 
+    boolean isAboutValues() {
+        return condition instanceof Condition.Limits || condition instanceof Condition.Unchanged;
+    }
+
     boolean isAboutTemperature() {
         return ColumnMeaning.of(quantity).isTemperature();
     }

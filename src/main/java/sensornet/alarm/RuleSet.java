@@ -32,7 +32,7 @@ record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, doubl
                 silence = Math.min(silence, rule.forMs());
             }
         }
-        return new RuleSet(rules.get(0).quantity(), rules.stream().filter(r -> !(r.condition() instanceof Condition.Silent)).toList(),
+        return new RuleSet(rules.get(0).quantity(), rules.stream().filter(Rule::isAboutValues).toList(),
                 rules.stream().filter(r -> r.condition() instanceof Condition.Silent).toList(), low, high, silence,
                 rules.stream().filter(r -> r.condition() instanceof Condition.Limits).mapToLong(Rule::forMs).min().orElse(0));
     }

@@ -22,12 +22,12 @@ final class ToldSpans {
      *
      * @param worst as its all-clear gave it; NaN if it has had none
      */
-    private record Covered(long from, long to, double worst) {
+    private record Covered(String rule, long from, long to, double worst) {
         /** Rows that come after an all-clear can show that it was much worse or longer than people were told. */
-        boolean covers(Rule rule, Excursion excursion) {
-            boolean wentOn = !Double.isNaN(worst) && excursion.isIntermittent() && excursion.last().time() - to >= rule.forMs();
+        boolean covers(Rule by, Excursion excursion) {
+            boolean wentOn = !Double.isNaN(worst) && excursion.isIntermittent() && excursion.last().time() - to >= by.forMs();
             return from <= excursion.last().time() && excursion.first().time() <= to && !wentOn
-                    && !rule.isWorseBy(1, excursion.worst(), worst);
+                    && !by.isWorseBy(1, excursion.worst(), worst);
         }
     }
 
@@ -92,7 +92,14 @@ final class ToldSpans {
     }
 
     private Collection<Covered> spans(Alarm.Source source) {
-        return covered.getOrDefault(Topic.of(source, result.names), new ArrayDeque<>(0));
+        // What broke a former rule may have been told under its successor.
+        boolean isFormer = !result.book.rules.has(source.rule());
+        return covered.getOrDefault(key(source), new ArrayDeque<>(0)).stream().filter(span -> isFormer || span.rule().equals(source.rule()))
+                .toList();
+    }
+
+    private Topic key(Alarm.Source source) {
+        return new Topic(source.kind(), source.quantity(), result.names.name(source.sensor()), "");
     }
 
     private void readMemory() {
@@ -129,8 +136,8 @@ final class ToldSpans {
 
     private void add(AlarmOutline alarm) {
         long to = alarm.kind().equals(AlarmBook.RAISED) ? Long.MAX_VALUE : alarm.to();
-        Topic topic = Topic.of(alarm.source(), result.names);
-        covered.computeIfAbsent(topic, t -> new ArrayDeque<>()).add(new Covered(alarm.from(), to, alarm.worst()));
+        Topic topic = key(alarm.source());
+        covered.computeIfAbsent(topic, t -> new ArrayDeque<>()).add(new Covered(alarm.source().rule(), alarm.from(), to, alarm.worst()));
         order.add(topic);
         if (order.size() > MOST_EVENTS) {
             covered.computeIfPresent(order.remove(), (oldest, spans) -> {

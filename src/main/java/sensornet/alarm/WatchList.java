@@ -75,7 +75,7 @@ final class WatchList {
         for (String id : ids) {
             WatchedId known = before.get(id);
             WatchedSensor was = known == null ? null : known.sensor();
-            WatchedId watched = resolve(id, known);
+            WatchedId watched = resolve(id, known, now);
             if (watched != null) {
                 equip(watched, known == null ? Long.MAX_VALUE : known.sequence(), Lookback.depth(ids.size()), now);
                 watched.noteWatched(was, watched.sensor().rules().filter(older::contains)
@@ -86,7 +86,7 @@ final class WatchList {
     }
 
     /** Null if no rule names it. */
-    private WatchedId resolve(String id, WatchedId known) {
+    private WatchedId resolve(String id, WatchedId known, Now now) {
         String name = names.name(id);
         if (!byName.containsKey(name)) {
             BitSet own = new BitSet();
@@ -98,7 +98,7 @@ final class WatchList {
                 return null;
             }
             byName.put(name, new WatchedSensor(name,
-                    sharedSets.computeIfAbsent(own, chosen -> RuleSet.byQuantity(chosen.stream().mapToObj(rules::get)))));
+                    sharedSets.computeIfAbsent(own, chosen -> RuleSet.byQuantity(chosen.stream().mapToObj(rules::get))), now.steady()));
         }
         WatchedId watched = known != null ? known : new WatchedId(id, arrivals(id), record.lookback, judges);
         watched.join(byName.get(name));
@@ -140,7 +140,7 @@ final class WatchList {
     long take(CommittedReading reading, Arrival arrival, boolean isCatchingUp, Now now) {
         WatchedId id = byId.get(reading.sensor());
         if (id == null && !rules.isEmpty() && !unwatched.contains(reading.sensor())) {
-            id = resolve(reading.sensor(), null);
+            id = resolve(reading.sensor(), null, now);
         }
         if (id == null) {
             arrivals(reading.sensor()).take(reading.origin(), WatchedId.time(reading.millis(), arrival), arrival, false, now);

@@ -10,13 +10,16 @@ final class WatchedSensor {
     final String name;
     /** One for each quantity. */
     final List<RuleSet> sets;
+    /** In steady time. Readings from before may have had other rules. */
+    final long rulesSince;
     private final List<WatchedId> ids = new ArrayList<>(1);
     /** The id that reported last; null until one has. */
     private WatchedId speaker;
 
-    WatchedSensor(String name, List<RuleSet> sets) {
+    WatchedSensor(String name, List<RuleSet> sets, long rulesSince) {
         this.name = name;
         this.sets = sets;
+        this.rulesSince = rulesSince;
     }
 
     void add(WatchedId id) {

@@ -119,7 +119,7 @@ final class WatchedSeries {
             spans.add(newest != null && known <= sample.time() ? known : sample.time() - SKIPPED_MS, Math.max(known, sample.time()),
                     sample.arrived(), 2 * Sample.SETTLE_MS);
         } else if (sample.hasValue() && (sample.time() < known || !sample.isLive())
-                && (!rules.isCalm(sample.value()) || !judges.isEmpty() || !spans.isEmpty())) {
+                && (!rules.isCalm(sample.value()) || !judges.isEmpty() || !spans.isEmpty() || sample.heard() < owner.sensor().rulesSince)) {
             judges.all().stream().filter(judge -> sample.time() < known).forEach(Judge::doubt);
             spans.add(sample.time(), sample.time(), sample.arrived(), Sample.SETTLE_MS);
         }
