@@ -4,6 +4,7 @@ import sensornet.feed.Arrival;
 import sensornet.feed.SensorClock;
 import sensornet.internal.series.Rhythm;
 import sensornet.internal.series.SilenceLimit;
+import sensornet.internal.series.UsualInterval;
 
 /** What the files do not say about the readings of one id: where they come from, how wrong its clock is, and whether it sends batches. */
 final class Arrivals {
@@ -22,6 +23,8 @@ final class Arrivals {
     private long clockError;
     private boolean endsInBacklog;
 
+    /** Of the pauses between its uploads. */
+    private final Rhythm pauses = new Rhythm();
     private long rows;
     private long uploads;
     private long lastArrival = Now.LONG_AGO;
@@ -70,6 +73,7 @@ final class Arrivals {
             return;
         }
         if (now.steady() - lastArrival > UPLOAD_MS) {
+            pauses.pause(batch == null ? 0 : now.steady() - lastArrival, now.steady());
             coveredEarlier = coveredBefore;
             coveredBefore = covered();
             batch = new Batch(time, now.steady(), now.steady() - lastArrival);
@@ -97,6 +101,7 @@ final class Arrivals {
 
     /**
      * The time between its uploads, or 0 if it sends each reading at once. Two of the last three must agree, so a backlog sets no habit.
+     * Two backlogs may, and so it is bounded by the pace that the sensor has proven, as its usual interval is.
      *
      * @param remembered stands for the uploads that this process has not seen
      */
@@ -104,7 +109,8 @@ final class Arrivals {
         long a = uploads > 0 ? covered() : remembered;
         long b = uploads > 1 ? coveredBefore : remembered;
         long c = uploads > 2 ? coveredEarlier : remembered;
-        return isStreaming() ? 0 : Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
+        long median = Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
+        return isStreaming() || median == 0 ? 0 : Math.min(median, pauses.limit().mostMs() / UsualInterval.MISSED);
     }
 
     /** If a new sensor has begun with a small batch of evenly spaced readings, the time until the next such batch; else 0. */
