@@ -56,12 +56,14 @@ class AcknowledgedAlarmTest extends FreezerScenario {
 
     @Test
     void theCommandCoversTheNewestMessageAndAnswersWithThePresentValue() throws RuleException {
+        g.ask((desk, now) -> desk.snooze("freezer", "1h", now)); // or else the worse value would be in a message
         goesTo(6);
         assertEquals("Acknowledged: freezer is at 6 °C, above -15 °C since 03:00. You were told that it is at -14 °C, so a new alarm"
                 + " follows", g.ask((desk, now) -> desk.acknowledge("freezer", "", now)));
+        g.ask((desk, now) -> desk.snooze("freezer", "0", now));
         heard("cleared", "raised");
         lastSays("is at 6 °C, above -15 °C since 03:00; it was acknowledged at -14 °C");
-        goesTo(20);
+        goesTo(15);
         after(HOUR - 10 * SECOND, "reminder");
         acknowledge();
         after(HOUR);
@@ -69,13 +71,14 @@ class AcknowledgedAlarmTest extends FreezerScenario {
 
     @Test
     void aPageOrAButtonCoversTheValueThatItShowed() throws RuleException {
-        goesTo(6);
-        g.ask((desk, now) -> desk.acknowledge("freezer", "", 5.5, now));
+        goesTo(-10);
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", -10.5, now));
         g.ask((desk, now) -> desk.acknowledge("freezer", "a comment keeps that", now));
+        goesTo(-6);
         after(2 * HOUR);
-        ringsAnewAt(11);
+        ringsAnewAt(-5.5);
         goesTo(-31);
-        g.ask((desk, now) -> desk.acknowledge("freezer", "", 11, now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", -5.5, now));
         heard("cleared", "raised");
         lastSays("below -30 °C");
     }
@@ -92,7 +95,6 @@ class AcknowledgedAlarmTest extends FreezerScenario {
 
     @Test
     void worseCountsFromTheBestValueSinceAlsoAfterATakeoverAndARestart() throws RuleException {
-        goesTo(4);
         g.ask((desk, now) -> desk.acknowledge("freezer", "", 4, now));
         goesTo(-14.5);
         goesTo(-11);
@@ -181,8 +183,8 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     void allIsClearOnlyWhenNothingIsWrong() throws RuleException {
         g.stops("freezer");
         after(MINUTE, "raised");
-        goesTo(8, "cleared");
-        assertTrue(last().unresolved() && last().text().endsWith("is at 8 °C; but freezer is above -15 °C"), last().text());
+        goesTo(-10, "cleared");
+        assertTrue(last().unresolved() && last().text().endsWith("is at -10 °C; but freezer is above -15 °C"), last().text());
         g.ask((desk, now) -> desk.remove(RULE, now));
         assertTrue(last().unresolved() && last().text().endsWith("its rule was removed"));
         g.add(RULE);

@@ -50,14 +50,14 @@ class AlarmTakeoverTest extends FreezerScenario {
         g.pause(5 * MINUTE);
         g.start("a", "b", "c");
         after(5 * MINUTE, "raised"); // the outage was within the silence limit
-        g.reports("freezer", 4);
+        g.reports("freezer", -6);
         g.reports("freezer", -10);
         g.run(10 * MINUTE);
         g.kill("a", "b", "c");
         g.start("a", "b", "c");
         g.reports("freezer", -20);
         g.run(5 * MINUTE);
-        hears("cleared: freezer is back at -20 °C after 30 min above -15 °C; the worst was 4 °C");
+        hears("cleared: freezer is back at -20 °C after 30 min above -15 °C; the worst was -6 °C");
     }
 
     @Test

@@ -19,32 +19,28 @@ import sensornet.alarm.WeekFault.Label;
 /** The promises A5 to A8, and the truth of each message. {@code -Dweek.first=N -Dweek.seeds=M} chooses other seeds. */
 @Tag("long")
 class LabWeekTest {
-    /** The alarms have these faults. Whoever cures one takes its label out. */
-    private static final Set<Label> KNOWN_TO_FAIL = Set.of(Label.WORSE_UNTOLD, Label.LATE_WORSE_UNTOLD, Label.WRONG_WORST,
-            Label.WRONG_LENGTH, Label.RELAPSE_UNTOLD, Label.RINGS_TOO_EARLY, Label.OLD_RULE_FORGOTTEN);
-
     static Stream<Arguments> weeks() {
         long first = Long.getLong("week.first", 1);
         return LongStream.range(first, first + Long.getLong("week.seeds", 1)).boxed()
                 .flatMap(seed -> Stream.of(LabWeek.Kind.values()).map(kind -> Arguments.of(seed, kind)));
     }
 
-    private static List<WeekFault> firstOfEachNewKind(List<WeekFault> faults) {
+    private static List<WeekFault> firstOfEachKind(List<WeekFault> faults) {
         Set<Label> seen = EnumSet.noneOf(Label.class);
-        return faults.stream().filter(fault -> !KNOWN_TO_FAIL.contains(fault.label()) && seen.add(fault.label())).toList();
+        return faults.stream().filter(fault -> seen.add(fault.label())).toList();
     }
 
     @ParameterizedTest
     @MethodSource("weeks")
     void aHealthyWeekGivesNoMessage(long seed, LabWeek.Kind kind) {
-        assertEquals(List.of(), firstOfEachNewKind(WeekJudge.faultsOfHealthy(new LabWeek(seed, kind, true).record)));
+        assertEquals(List.of(), firstOfEachKind(WeekJudge.faultsOfHealthy(new LabWeek(seed, kind, true).record)));
     }
 
     @ParameterizedTest
     @MethodSource("weeks")
     void everyThawAndEverySilenceIsToldAndNothingElse(long seed, LabWeek.Kind kind) {
         WeekRecord week = new LabWeek(seed, kind, false).record;
-        List<WeekFault> faults = firstOfEachNewKind(WeekJudge.faults(week));
+        List<WeekFault> faults = firstOfEachKind(WeekJudge.faults(week));
         if (!faults.isEmpty()) {
             week.outages().forEach(outage -> System.out.println(seed + " " + outage + " outage"));
             week.cuts().forEach(cut -> System.out.println(seed + " " + cut + " cut"));

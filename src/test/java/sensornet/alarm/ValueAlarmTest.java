@@ -23,13 +23,13 @@ class ValueAlarmTest extends FreezerScenario {
         g.run(SECOND);
         hears("raised: freezer is at -12.5 °C, above -15 °C since 03:12");
         assertEquals(AlarmGroup.BEGIN + 12 * MINUTE, g.received.get(0).since());
-        g.reports("freezer", -3);
+        g.reports("freezer", -8);
         g.run(3 * MINUTE);
         g.reports("freezer", -18);
         g.run(5 * MINUTE - SECOND);
         hears();
         g.run(SECOND);
-        hears("cleared: freezer is back at -18 °C after 23 min above -15 °C; the worst was -3 °C");
+        hears("cleared: freezer is back at -18 °C after 23 min above -15 °C; the worst was -8 °C");
         assertEquals(List.of(), g.board("c").alarms());
     }
 
