@@ -59,6 +59,7 @@ final class Judge {
 
     private boolean isDoubted;
     private boolean hasAlarm;
+    private long alarmSince = Now.NEVER;
     private double worstOfAlarm = Double.NaN;
 
     Judge(Rule rule, Now epoch, Consumer<Episode> ended) {
@@ -303,14 +304,24 @@ final class Judge {
             worstOfAlarm = worst;
         }
         hasAlarm = isOpen;
+        alarmSince = isOpen ? alarmSince : Now.NEVER;
+    }
+
+    void follow(Alarm open) {
+        hasAlarm(true);
+        alarmSince = alarmSince == Now.NEVER ? open.since() : alarmSince;
     }
 
     boolean hasAlarm() {
         return hasAlarm;
     }
 
-    /** Whether it has seen all of an alarm that began at that time of the sensor's clock. */
-    boolean covers(long from) {
+    /** Whether it has seen all of that alarm, and holds nothing of one that it has replaced. */
+    boolean covers(Alarm open) {
+        return open.since() <= alarmSince && covers(open.evidence().from());
+    }
+
+    private boolean covers(long from) {
         return hasAlarm || present() != null && present().first().time() <= from;
     }
 

@@ -79,12 +79,12 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         for (WatchedSeries series : probes) {
             Judge judge = series.judges.of(rule);
             // This member did not see the alarm begin, or not all of its rows.
-            if (judge == null || !judge.covers(raised.from())
+            if (judge == null || !judge.covers(open.value())
                     || judge.isDoubted() && Math.min(judge.nextDecision(), series.spans.due()) <= now.steady()) {
                 judge = series.judges.put(watched.record.judge(series, rule, raised.from(), now));
                 series.keepWorseningsOf(Set.of());
             }
-            judge.hasAlarm(true);
+            judge.follow(open.value());
             if (ack != null) {
                 series.awaitNextValue();
             }
