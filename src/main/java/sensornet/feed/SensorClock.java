@@ -7,8 +7,8 @@ import sensornet.feed.Arrival.Kind;
  * record. Pure; not thread-safe.
  *
  * <p>Neither order alone will do. By sequence, an import replaces the present value. By timestamp, a clock that steps back, or one
- * reading dated next year, freezes the sensor. So the newest timestamp wins, with two exceptions. A time in the future sets no bar for
- * later readings. And timestamps that advance as fast as this host's clock come from a running clock, however wrong it is: an import or
+ * reading dated next year, freezes the sensor. So the newest timestamp wins, with two exceptions. A time in the future sets no bar beyond
+ * the present. And timestamps that advance as fast as this host's clock come from a running clock, however wrong it is: an import or
  * a backlog covers hours in a second. Readings that keep coming while their timestamps stand still or crawl are live for the same reason.
  */
 public final class SensorClock {
@@ -76,6 +76,8 @@ public final class SensorClock {
         } else if (heard < now) {
             newest = time;
             return new Arrival(late(now - heard), heard);
+        } else if (time + behind - now < FAR_MS) {
+            newest = now - behind; // a clock that is a little ahead: the rest of its upload may be older
         }
         return new Arrival(Kind.LIVE, heard);
     }
