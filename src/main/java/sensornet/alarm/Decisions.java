@@ -130,11 +130,11 @@ final class Decisions {
             String text = (result.isFound(alarm) ? "Reminder: "
                     : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ") + present.text();
             tell(present.withText(text), Notice.State.REMINDER, number, false, false, 0);
-            // People may not get this one. Then a worse value in it is still news for them.
+            // A worse value stays news if people may not get this reminder. And a good moment takes nothing back.
             Alarm before = book.lastTold(open).value();
-            boolean isKnown = number <= Notice.HOURLY_REMINDERS || book.ruleOf(alarm.source())
-                    .filter(rule -> rule.excess(present.evidence().value()) > rule.excess(before.evidence().value())).isEmpty();
-            Map<String, String> fields = (isKnown ? present : before).withText(text).fields();
+            boolean counts = result.isFound(alarm) && (number <= Notice.HOURLY_REMINDERS || book.ruleOf(alarm.source())
+                    .filter(rule -> rule.excess(present.evidence().value()) < rule.excess(before.evidence().value())).isPresent());
+            Map<String, String> fields = (counts ? present : before).withText(text).fields();
             fields.put("number", Long.toString(number));
             edits.add(book.reminders.put(alarm.id(), fields));
         }
