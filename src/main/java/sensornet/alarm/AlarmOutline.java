@@ -13,7 +13,6 @@ import sensornet.logbook.LogbookEvent;
  * @param kind of the event, as are {@code isPut} and {@code timeMs}
  * @param source null for a snooze that is not about one alarm, or is removed
  * @param to the time of the newest reading, on the sensor's clock as {@code from} is
- * @param worst as its all-clear gave it; NaN if it has had none
  */
 record AlarmOutline(String kind, boolean isPut, long timeMs, String id, Alarm.Source source, long since, long lastedMs, long from, long to,
         double worst) {
@@ -29,7 +28,7 @@ record AlarmOutline(String kind, boolean isPut, long timeMs, String id, Alarm.So
                 own.host().intern(), own.channel().intern());
         return new AlarmOutline(event.kind().intern(), event.action() == Edit.Action.PUT, event.timeMs(), alarm.id().intern(), shared,
                 alarm.since(), alarm.lastedMs(), alarm.evidence().from(), alarm.evidence().newest().time(),
-                event.field("recovered").equals("true") ? alarm.evidence().worst() : Double.NaN);
+                alarm.evidence().worst());
     }
 
     private static AlarmOutline ofSnooze(LogbookEvent event) {

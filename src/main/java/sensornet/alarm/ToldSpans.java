@@ -20,10 +20,10 @@ final class ToldSpans {
     /**
      * On the sensor's clock.
      *
-     * @param worst as its all-clear gave it; NaN if it has had none
+     * @param worst as far as people know; NaN while the alarm is open, and so will tell the rest
      */
     private record Covered(String rule, long from, long to, double worst) {
-        /** Rows that come after an all-clear can show that it was much worse or longer than people were told. */
+        /** Rows that come after its end can show that it was much worse or longer than people were told. */
         boolean covers(Rule by, Excursion excursion) {
             boolean wentOn = !Double.isNaN(worst) && excursion.isIntermittent() && excursion.last().time() - to >= by.forMs();
             return from <= excursion.last().time() && excursion.first().time() <= to && !wentOn
@@ -135,9 +135,10 @@ final class ToldSpans {
     }
 
     private void add(AlarmOutline alarm) {
-        long to = alarm.kind().equals(AlarmBook.RAISED) ? Long.MAX_VALUE : alarm.to();
+        boolean isOpen = alarm.kind().equals(AlarmBook.RAISED);
         Topic topic = key(alarm.source());
-        covered.computeIfAbsent(topic, t -> new ArrayDeque<>()).add(new Covered(alarm.source().rule(), alarm.from(), to, alarm.worst()));
+        covered.computeIfAbsent(topic, t -> new ArrayDeque<>())
+                .add(new Covered(alarm.source().rule(), alarm.from(), isOpen ? Now.NEVER : alarm.to(), isOpen ? Double.NaN : alarm.worst()));
         order.add(topic);
         if (order.size() > MOST_EVENTS) {
             covered.computeIfPresent(order.remove(), (oldest, spans) -> {
