@@ -147,7 +147,8 @@ class OneJudgeTest extends FreezerScenario {
         }
         minutes(150, -20);
         List<RuleTrial.Ring> rings = RuleTrial.run(RuleParser.parse(RULE), BEGIN, g.lookback("a"), g.member("a").now()).rings();
-        List<AlarmRecords.PastAlarm> rang = AlarmRecords.history(g.member("a").logbook, alarm -> alarm.source().rule().equals(RULE), 100);
+        List<AlarmRecords.PastAlarm> rang = AlarmRecords.history(g.member("a").logbook, alarm -> alarm.source().rule().equals(RULE), 100)
+                .stream().filter(past -> !past.ending().text().contains("it has got worse")).toList(); // a trial shows each trouble once
         assertTrue(rings.size() > 5, rings::toString);
         assertEquals(rang.stream().map(past -> List.of(past.alarm().since() / SECOND, past.ending().lastedMs() / SECOND,
                         (long) past.ending().evidence().worst())).toList(),
