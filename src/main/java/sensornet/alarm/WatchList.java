@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,9 @@ final class WatchList {
     /** Of unwatched sensors too, for a rule that is added later. */
     private final Map<String, Arrivals> arrivals = new HashMap<>();
     private final Set<String> unwatched = new HashSet<>();
-    /** By the places of their rules in {@link #rules}. */
+    /** Of each rule in {@link #rules}. */
+    private final Map<Rule, Integer> places = new IdentityHashMap<>();
+    /** By the places of their rules. */
     private final Map<BitSet, List<RuleSet>> sharedSets = new HashMap<>();
     private final Map<String, WatchedSensor> byName = new LinkedHashMap<>();
     private final AtomicInteger judges = new AtomicInteger();
@@ -53,21 +56,25 @@ final class WatchList {
         List<Rule> next = book.ruleList().stream().filter(rule -> !rule.isAboutHosts()).toList();
         long version = names.version();
         if (!next.equals(rules) || version != namesVersion) {
+            watch(next, version != namesVersion, now);
             namesVersion = version;
-            watch(next, now);
         }
         book.memos.keys().stream().map(byId::get).filter(Objects::nonNull).forEach(id -> id.recall(book.memos.get(id.id)));
         record.learn(byId, now);
     }
 
-    private void watch(List<Rule> next, Now now) {
+    /** Readings wait meanwhile. So unless names have changed, a known id is matched only with its own rules and the new ones. */
+    private void watch(List<Rule> next, boolean hasNewNames, Now now) {
         Set<String> ids = new TreeSet<>(next.isEmpty() ? List.of() : record.ids(now));
         ids.addAll(byId.keySet());
         ids.addAll(book.memos.keys());
         Map<String, WatchedId> before = byId;
         Set<String> unwatchedBefore = Set.copyOf(unwatched);
         Set<Rule> older = Set.copyOf(rules);
+        List<Rule> added = next.stream().filter(rule -> !places.containsKey(rule)).toList();
         rules = next;
+        places.clear();
+        next.forEach(rule -> places.put(rule, places.size()));
         byId = new LinkedHashMap<>();
         byName.clear();
         unwatched.clear();
@@ -75,10 +82,12 @@ final class WatchList {
         for (String id : ids) {
             WatchedId known = before.get(id);
             WatchedSensor was = known == null ? null : known.sensor();
-            WatchedId watched = resolve(id, known, now);
+            boolean wasMatched = !hasNewNames && (was != null || unwatchedBefore.contains(id));
+            WatchedId watched = resolve(id, known, wasMatched ? Stream.concat(Stream.ofNullable(was).flatMap(WatchedSensor::rules),
+                    added.stream()).filter(places::containsKey) : next.stream(), now);
             if (watched != null) {
                 equip(watched, known == null ? Long.MAX_VALUE : known.sequence(), Lookback.depth(ids.size()), now);
-                watched.noteWatched(was, watched.sensor().rules().filter(older::contains)
+                watched.noteWatched(was, hasNewNames && watched.sensor().rules().filter(older::contains)
                         .anyMatch(rule -> was == null ? unwatchedBefore.contains(id) : was.rules().noneMatch(rule::equals)));
             }
         }
@@ -86,13 +95,11 @@ final class WatchList {
     }
 
     /** Null if no rule names it. */
-    private WatchedId resolve(String id, WatchedId known, Now now) {
+    private WatchedId resolve(String id, WatchedId known, Stream<Rule> candidates, Now now) {
         String name = names.name(id);
         if (!byName.containsKey(name)) {
             BitSet own = new BitSet();
-            for (int i = 0; i < rules.size(); i++) {
-                own.set(i, names.selects(rules.get(i).subject(), id));
-            }
+            candidates.filter(rule -> names.selects(rule.subject(), id)).forEach(rule -> own.set(places.get(rule)));
             if (own.isEmpty()) {
                 unwatched.add(id);
                 return null;
@@ -140,7 +147,7 @@ final class WatchList {
     long take(CommittedReading reading, Arrival arrival, boolean isCatchingUp, Now now) {
         WatchedId id = byId.get(reading.sensor());
         if (id == null && !rules.isEmpty() && !unwatched.contains(reading.sensor())) {
-            id = resolve(reading.sensor(), null, now);
+            id = resolve(reading.sensor(), null, rules.stream(), now);
         }
         if (id == null) {
             arrivals(reading.sensor()).take(reading.origin(), WatchedId.time(reading.millis(), arrival), arrival, false, now);
