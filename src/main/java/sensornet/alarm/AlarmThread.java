@@ -1,5 +1,7 @@
 package sensornet.alarm;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -26,6 +28,10 @@ public final class AlarmThread implements Follower, AutoCloseable {
     private static final int REST_FACTOR = 10;
     private static final long MOST_REST_MS = 100;
     private static final long MOST_SLEEP_MS = 3_600_000;
+    private static final int MOST_WAITING = 5_000;
+
+    private record Waiting(CommittedReading reading, Arrival arrival, Now now) {
+    }
 
     private final RateLimitedLog limited = new RateLimitedLog(LOG);
     private final AlarmWatcher watcher;
@@ -45,7 +51,8 @@ public final class AlarmThread implements Follower, AutoCloseable {
     private volatile boolean isClosed;
     /** Null, or why the last step failed. */
     private volatile String trouble;
-    /** Of the feed's present pass; only its thread uses these two. */
+    /** Of the feed's present pass; only its thread uses these three. */
+    private final Queue<Waiting> waiting = new ArrayDeque<>();
     private Now passTime;
     private long passWake = Now.NEVER;
 
@@ -99,16 +106,29 @@ public final class AlarmThread implements Follower, AutoCloseable {
         if (passTime == null || arrival.heard() > passTime.wall()) {
             passTime = now();
         }
-        isTakingReading = true;
-        synchronized (watcher) {
-            passWake = Math.min(passWake, watcher.onReading(reading, arrival, passTime));
+        waiting.add(new Waiting(reading, arrival, passTime));
+        if (waiting.size() >= MOST_WAITING) {
+            handOver();
         }
-        isTakingReading = false;
-        hasTakenReading.set(true);
+    }
+
+    /** Takes the monitor once for many. Else each reading could wait for a slow request, and healthy sensors would look silent. */
+    private void handOver() {
+        if (!waiting.isEmpty()) {
+            isTakingReading = true;
+            synchronized (watcher) {
+                for (Waiting one = waiting.poll(); one != null; one = waiting.poll()) {
+                    passWake = Math.min(passWake, watcher.onReading(one.reading(), one.arrival(), one.now()));
+                }
+            }
+            isTakingReading = false;
+            hasTakenReading.set(true);
+        }
     }
 
     @Override
     public void caughtUp() {
+        handOver();
         wake(hearsSensors ? passWake : 0);
         passTime = null;
         passWake = Now.NEVER;
@@ -116,6 +136,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
 
     @Override
     public void rewoundTo(long sequence) {
+        handOver();
         synchronized (watcher) {
             watcher.onRewound(sequence);
         }

@@ -1,12 +1,16 @@
 package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.ZoneOffset;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import sensornet.base.Threads;
+import sensornet.feed.Arrival;
 import sensornet.feed.ImportedRows;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.process.Await;
@@ -45,6 +49,28 @@ class AlarmThreadTest {
             Await.until("it has tried", steps::tryAcquire);
             assertFalse(thread.makesProgress());
         }
+    }
+
+    @Test
+    void readingsDoNotWaitOneByOneForARequestThatHoldsTheWatcher() {
+        AlarmWatcher watcher = watcher(Set::of);
+        AlarmThread thread = new AlarmThread(watcher, () -> { });
+        MemoryReadings record = new MemoryReadings();
+        long begun = thread.now().wall();
+        Now later = new Now(Spans.HOUR, begun + Spans.HOUR);
+        CompletableFuture<Void> pass = new CompletableFuture<>();
+        watcher.refresh(thread.now());
+        assertFalse(watcher.hearsSensors(later));
+        synchronized (watcher) {
+            Threads.start("feed", () -> {
+                thread.reading(record.add("a", "freezer", later.wall(), Rule.TEMPERATURE, -20),
+                        new Arrival(Arrival.Kind.LIVE, later.wall()));
+                pass.complete(null);
+            });
+            Await.until("the feed goes on", pass::isDone);
+        }
+        thread.caughtUp();
+        assertTrue(watcher.hearsSensors(later));
     }
 
     private static AlarmWatcher watcher(Supplier<Set<String>> channels) {
