@@ -1,6 +1,7 @@
 package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
@@ -10,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.notify.delivery.ChannelSpec;
 
 /** News is whatever differs from the last message, however its rows arrive and whether or not anybody has acknowledged. */
 class LaterNewsTest {
@@ -77,6 +80,74 @@ class LaterNewsTest {
     }
 
     @Test
+    void aSlowRiseIsLeftToTheRemindersWhilePeopleGetEachOfThem() throws RuleException {
+        watch();
+        for (int hour = 0; hour < 10; hour++) {
+            online(HOUR, -14 + 2 * hour);
+        }
+        assertEquals(1, rings().size());
+        online(24 * HOUR, 4);
+        for (int hour = 1; hour <= 3; hour++) {
+            online(HOUR, 4 + 2 * hour);
+        }
+        assertTold("raised", "is at 10 °C, above -15 °C since 2 Nov 06:05; it was reported at 4 °C");
+    }
+
+    private List<String> rings() {
+        return g.received.stream().filter(notice -> notice.state() == Notice.State.RAISED && !notice.rule().endsWith("silent"))
+                .filter(notice -> !notice.sensor().isEmpty()).map(Notice::text).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 30", "true, 55"})
+    void gettingWorsePutsAnEscalationOffOnlyIfSomebodyHadAnswered(boolean isAcknowledged, long minutes) throws RuleException {
+        g.channels = List.of(ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0),
+                ChannelSpec.of("boss", ChannelSpec.Kind.WEBHOOK, 30 * MINUTE));
+        g.freeze("a", "b", "c");
+        g.start("a", "b", "c");
+        watch();
+        online(25 * MINUTE, -14);
+        online(10 * MINUTE, -8);
+        online(10 * MINUTE, -7);
+        if (isAcknowledged) {
+            g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        }
+        online(5 * MINUTE, 5);
+        assertEquals(3, rings().size());
+        online((minutes - 30) * MINUTE, 5);
+        assertFalse(g.sends.stream().anyMatch(send -> send.channel().id().equals("boss")));
+        online(5 * MINUTE, 5);
+        assertTrue(g.sends.stream().anyMatch(send -> send.channel().id().equals("boss")));
+    }
+
+    @Test
+    void aBacklogRingsAtOnceIfThePresentReadingIsBadToo() throws RuleException {
+        watch();
+        online(HOUR, -13);
+        offline(2 * HOUR, 8);
+        offline(30 * MINUTE, -13);
+        buffer.add(0, buffer.remove(buffer.size() - 1));
+        upload();
+        g.run(5 * SECOND);
+        assertTold("raised", "it was reported at -13 °C, and has reached 8 °C");
+    }
+
+    @Test
+    void aBacklogAfterTheAllClearOfAnAcknowledgedAlarmIsTold() throws RuleException {
+        watch();
+        online(HOUR, -13);
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        offline(2 * HOUR, 8);
+        List<Row> backlog = List.copyOf(buffer);
+        buffer.clear();
+        online(HOUR, -20);
+        assertTold("cleared", "the worst was -13 °C");
+        buffer.addAll(backlog);
+        online(HOUR, -20);
+        assertTold("raised", "the worst was 8 °C");
+    }
+
+    @Test
     void aBacklogThatFollowsThePresentReadingCountsForTheOpenAlarm() throws RuleException {
         watch();
         online(HOUR, -13);
@@ -101,6 +172,8 @@ class LaterNewsTest {
         online(90 * MINUTE, -17);
         online(24 * HOUR, -10.5);
         assertTold("raised", "is at -10.5 °C");
+        online(3 * HOUR, -20);
+        assertTold("cleared", "after 1 day above -15 °C; the worst was -10.5 °C");
     }
 
     private void watchUploads(long errorSeconds) throws RuleException {
@@ -133,16 +206,44 @@ class LaterNewsTest {
         assertTrue(news.matches(".*since 09:1[45].*after 1 h (9|10) min above.*"), news);
     }
 
-    @Test
-    void aBacklogIsJudgedByTheRuleOfItsMoment() throws RuleException {
+    /** The rule is edited twice, an hour before the thaw ends or an hour after it. */
+    @ParameterizedTest
+    @CsvSource({"-16, 10, 60, was above -15 °C", "-16, -15.5, 60, ''", "-10, -12, 60, was above -15 °C", "-16, 10, -60, was above -16 °C"})
+    void aBacklogIsJudgedByTheRuleOfItsMomentAndToldOnce(int limit, double value, long editedAfter, String told) throws RuleException {
         watch();
-        offline(2 * HOUR, 10);
-        offline(HOUR, -20);
-        g.ask((desk, now) -> desk.put(RULE, "freezer above -16 for 20m", null, now));
+        offline(2 * HOUR, value);
+        offline(Math.max(0, editedAfter) * MINUTE, -20);
+        g.ask((desk, now) -> desk.put(RULE, "freezer above -17 for 20m", null, now));
+        g.ask((desk, now) -> desk.put("1", "freezer above " + limit + " for 20m", null, now));
+        offline(Math.max(0, -editedAfter) * MINUTE, value);
         offline(HOUR, -20);
         upload();
         online(HOUR, -20);
-        assertTold("raised", "the worst was 10 °C");
+        g.freeze("a", "b", "c");
+        g.start("a", "b", "c");
+        online(HOUR, -20);
+        assertEquals(told.isEmpty() ? List.of() : List.of("freezer " + told),
+                rings().stream().map(text -> text.replaceFirst(" from .*", "")).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-20, 20})
+    void aBacklogMinutesAfterThePresentReadingChangesNeitherThatNorTheSilenceLimit(long errorSeconds) throws RuleException {
+        clockError = errorSeconds * SECOND;
+        for (int hour = 0; hour < 8; hour++) {
+            offline(HOUR, -20);
+            upload();
+        }
+        g.add(RULE);
+        offline(55 * MINUTE, -22);
+        List<Row> backlog = List.copyOf(buffer);
+        buffer.clear();
+        online(INTERVAL, -19);
+        g.run(2 * MINUTE);
+        buffer.addAll(backlog);
+        upload();
+        g.run(4 * HOUR);
+        assertTold("raised", "it was last at -19 °C (silence limit 3 h)");
     }
 
     @Test
