@@ -49,7 +49,7 @@ class ArchitectureTest {
             "sensornet.payload..");
     /** Pure too, but they calculate with dates that they are given, and may keep results in a cache. */
     private static final DescribedPredicate<JavaClass> GENERAL = resideInAnyPackage("sensornet.base.text..",
-            "sensornet.internal.quantity..", "sensornet.internal.series..", "sensornet.internal.capacity..");
+            "sensornet.internal.quantity..", "sensornet.internal.series..", "sensornet.internal.capacity..", "sensornet.notify.delivery..");
     private static final String OUTSIDE = "java\\.(net|nio\\.file|nio\\.channels|util\\.concurrent|time|io)\\..*"
             + "|java\\.util\\.Timer.*|java\\.lang\\.Thread.*|java\\.security\\.SecureRandom|sensornet\\.base\\..*";
     private static final String HARMLESS = "java\\.time\\.Duration|java\\.io\\.ByteArrayOutputStream"

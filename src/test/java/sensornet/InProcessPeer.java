@@ -32,7 +32,8 @@ public final class InProcessPeer implements AutoCloseable {
     public InProcessPeer(Path dir, String... options) throws IOException {
         Needs.unix("sh and tail");
         input = Files.createTempFile(dir, "input", ".txt");
-        httpPort = FreePorts.next();
+        int given = List.of(options).indexOf("--http-port");
+        httpPort = given >= 0 && options[given + 1].matches("\\d+") ? Integer.parseInt(options[given + 1]) : FreePorts.next();
         int udpPort = FreePorts.next();
         Map<String, String> environment = Map.of("PEER_PEER_ID", "a", "PEER_DATA_DIR", dir.resolve("data").toString(),
                 "PEER_LOG_DIR", dir.resolve("logs").toString(), "PEER_HTTP_PORT", "" + httpPort, "PEER_BROADCAST_PORT", "" + udpPort,

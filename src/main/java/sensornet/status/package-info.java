@@ -1,5 +1,5 @@
 /**
- * What a peer reports about itself: copies of the protocol's state, the story of its views, and the last values of its sensors. All of it
- * is made on request and slows down no reading. Also finds other peers and asks them. Start with {@link sensornet.status.StatusSource}.
+ * What a peer reports about itself: copies of the protocol's state, and the story of its views. All of it is made on request and slows
+ * down no reading. Start with {@link sensornet.status.StatusSource}.
  */
 package sensornet.status;

@@ -111,7 +111,7 @@ class PublicTypesIT {
         assertEquals(Set.of(), found);
     }
 
-    /** A program of the last release needs the internal types that its API names. Two of them are adapters now, which only inherit. */
+    /** A program of the last release needs the internal types that its API names. CONTRIBUTING.md excepts the two adapters. */
     @Test
     void theInternalTypesThatReleasedMembersNameKeepTheirMembers() throws IOException {
         Set<String> named = api(JApiClass::getOldClass, LAST).values().stream().flatMap(Set::stream).collect(Collectors.toSet());
