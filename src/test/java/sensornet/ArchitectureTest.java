@@ -3,6 +3,7 @@ package sensornet;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -114,6 +115,26 @@ class ArchitectureTest {
         }).should().beFreeOfCycles().check(main);
     }
 
+    /** They share one package, since released classes stand both at its top and at its bottom. */
+    @Test
+    void aPartOfTheAlarmsUsesOnlyThoseBelowIt() throws IOException {
+        Map<String, Set<String>> parts = table("The alarms");
+        JavaClasses alarms = main.that(resideInAPackage("sensornet.alarm").and(describe("", type -> !outer(type).equals("package-info"))));
+        assertEquals(alarms.stream().map(ArchitectureTest::outer).distinct().sorted().toList(),
+                parts.values().stream().flatMap(Set::stream).sorted().toList());
+        Set<String> above = new TreeSet<>();
+        parts.forEach((name, classes) -> {
+            noClasses().that(describe("are of " + name, type -> classes.contains(outer(type)))).should().dependOnClassesThat(
+                    describe("stand above", type -> alarms.contain(type.getName()) && above.contains(outer(type)))).check(alarms);
+            above.addAll(classes);
+        });
+    }
+
+    @Test
+    void noClassOfTheAlarmsLetsOthersAssignItsFields() {
+        fields().that().areDeclaredInClassesThat().resideInAPackage("sensornet.alarm").and().areNotFinal().should().bePrivate().check(main);
+    }
+
     @Test
     void eachTopLevelPackageSaysWhichClassToReadFirst() throws IOException {
         Set<String> silent = new TreeSet<>();
@@ -161,10 +182,14 @@ class ArchitectureTest {
         }
     }
 
-    /** The packages of each layer, from the top. */
     private static Map<String, Set<String>> layers() throws IOException {
+        return table("Packages");
+    }
+
+    /** The first table of that section: what belongs to each row, from the top. */
+    private static Map<String, Set<String>> table(String heading) throws IOException {
         Map<String, Set<String>> layers = new LinkedHashMap<>();
-        String section = Files.readString(Path.of("docs/architecture.md")).split("\n## Packages\n")[1].split("\n## ")[0];
+        String section = Files.readString(Path.of("docs/architecture.md")).split("\n## " + heading + "\n")[1].split("\n## ")[0];
         LAYER.matcher(section.split("\n\\| package \\|")[0]).results()
                 .forEach(row -> layers.put(row.group(1), Set.of(row.group(2).replace("`", "").split(", "))));
         return layers;
@@ -173,6 +198,10 @@ class ArchitectureTest {
     /** The parts of a package belong to it, except those of {@code internal}. */
     private static String topLevel(JavaClass type) {
         return type.getPackageName().replaceFirst("^sensornet\\.((internal\\.)?\\w+).*", "$1");
+    }
+
+    private static String outer(JavaClass type) {
+        return type.getName().replaceAll(".*\\.|\\$.*", "");
     }
 
     private static boolean isCompat(JavaClass type) {
