@@ -31,13 +31,15 @@ class PeerStopTest {
     @Test
     void aStartThatFailsHalfWayAndAStopBothFreeTheDirectoryAndThePorts(@TempDir Path dir) throws IOException {
         int devices = FreePorts.next();
-        String[] options = {"--port", "" + FreePorts.next(), "--http-port", "" + FreePorts.next(), "--sensor", "listen:" + devices};
+        String port = "" + FreePorts.next();
+        String page = "" + FreePorts.next();
+        // Java's HTTP server keeps its port if it was never started, so the page gets another one here.
         try (ServerSocket taken = new ServerSocket(devices, 1, InetAddress.getLoopbackAddress());
-                InProcessPeer failed = new InProcessPeer(dir, options)) {
+                InProcessPeer failed = new InProcessPeer(dir, "--port", port, "--sensor", "listen:" + devices)) {
             assertNotEquals(0, failed.exitCode());
         }
         for (int start = 0; start < 2; start++) {
-            InProcessPeer.ready(dir, options).close();
+            InProcessPeer.ready(dir, "--port", port, "--sensor", "listen:" + devices, "--http-port", page).close();
         }
     }
 }

@@ -173,7 +173,7 @@ class LaterNewsTest {
         online(24 * HOUR, -10.5);
         assertTold("raised", "is at -10.5 °C");
         online(3 * HOUR, -20);
-        assertTold("cleared", "after 1 day above -15 °C; the worst was -10.5 °C");
+        assertTold("cleared", "after 24 h above -15 °C; the worst was -10.5 °C");
     }
 
     private void watchUploads(long errorSeconds) throws RuleException {
