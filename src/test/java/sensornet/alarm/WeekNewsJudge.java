@@ -58,7 +58,7 @@ final class WeekNewsJudge {
                 .ifPresent(row -> check(Label.WORSE_THAN_ACKNOWLEDGED, row, seen, rings(ack, week.by(row.arrived()))));
     }
 
-    /** The first lasting excursion after a recovery rings, whether or not the all-clear has been sent. */
+    /** No acknowledgement outlasts the first lasting excursion after a recovery, whether or not the all-clear has been sent. */
     private void relapse(long ack) {
         Measured runStart = null;
         long recovered = 0;
@@ -70,7 +70,7 @@ final class WeekNewsJudge {
             } else if (row.isBad() && recovered != 0 && run >= delay) {
                 // A backlog that is not told at all has labels of its own.
                 check(Label.RELAPSE_UNTOLD, row, highest(lastRing(ack), ack), course.isLate(row) || isSnoozed(row.time(), row.arrived())
-                        || rings(recovered, week.by(row.arrived() + FLAPPING)));
+                        || rings(ack + 1, week.by(row.arrived() + FLAPPING)));
                 return;
             }
         }
