@@ -20,7 +20,6 @@ final class Assessment {
     static final int MAX_OPEN = 2_000;
     static final int MAX_OPEN_PER_RULE = 1_000;
 
-
     /**
      * An alarm that takes the place of the open ones of its topic.
      *

@@ -94,7 +94,9 @@ final class Judge {
         stand(step, limitMs, sample.heard());
         slowPaceMs = firstBad != null && step > limitMs ? step : 0;
         boolean hasRecovered = hasRecovered(elapsed + Math.min(step, limitMs));
-        boolean wasGoodForLong = firstGood != null && elapsed + Math.min(step, limitMs) >= goodEnoughAt();
+        // While the all-clear is held back, a shorter good time is only flapping.
+        boolean wasGoodForLong = hasRecovered
+                || firstGood != null && elapsed + Math.min(step, limitMs) >= Math.max(goodEnoughAt(), goodFrom + Alarm.FLAPPING_MS);
         Excursion over = null;
         if (intermittent != null && (hasRecovered || share.at(elapsed + step) < SELDOM)) {
             over = intermittent(steady(badTo));

@@ -137,8 +137,8 @@ final class ToldSpans {
     private void add(AlarmOutline alarm) {
         boolean isOpen = alarm.kind().equals(AlarmBook.RAISED);
         Topic topic = key(alarm.source());
-        covered.computeIfAbsent(topic, t -> new ArrayDeque<>())
-                .add(new Covered(alarm.source().rule(), alarm.from(), isOpen ? Now.NEVER : alarm.to(), isOpen ? Double.NaN : alarm.worst()));
+        covered.computeIfAbsent(topic, t -> new ArrayDeque<>()).add(new Covered(alarm.source().rule(), alarm.from(),
+                isOpen ? Now.NEVER : alarm.to(), isOpen ? Double.NaN : alarm.worst()));
         order.add(topic);
         if (order.size() > MOST_EVENTS) {
             covered.computeIfPresent(order.remove(), (oldest, spans) -> {

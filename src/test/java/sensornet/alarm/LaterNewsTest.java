@@ -247,6 +247,19 @@ class LaterNewsTest {
     }
 
     @Test
+    void aValueThatFlapsAroundItsLimitDoesNotRingAfterEveryTap() throws RuleException {
+        online(HOUR, -20);
+        g.add("freezer above -15");
+        online(4 * HOUR, -10);
+        for (int i = 0; i < 12; i++) {
+            g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+            online(INTERVAL, -15.1);
+            online(2 * INTERVAL, -14.9);
+        }
+        assertEquals(2, rings().size(), "the thaw, and its first relapse");
+    }
+
+    @Test
     void twoBufferedOutagesDoNotRaiseTheSilenceLimitAboveFourHours() throws RuleException {
         watch();
         for (int i = 0; i < 2; i++) {
