@@ -102,7 +102,7 @@ final class Arrivals {
 
     /**
      * The time between its uploads, or 0 if it sends each reading at once. Two of the last three must agree, so a backlog sets no habit.
-     * Two backlogs may, and so it is bounded by the pace that the sensor has proven, as its usual interval is.
+     * Two backlogs may, so until all three agree it is bounded by the pace that the sensor has proven.
      *
      * @param remembered stands for the uploads that this process has not seen
      */
@@ -111,7 +111,8 @@ final class Arrivals {
         long b = uploads > 1 ? coveredBefore : remembered;
         long c = uploads > 2 ? coveredEarlier : remembered;
         long median = Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
-        return isStreaming() || median == 0 ? 0 : Math.min(median, pauses.limit().mostMs() / UsualInterval.MISSED);
+        long least = Math.min(a, Math.min(b, c));
+        return isStreaming() || median == 0 ? 0 : Math.max(least, Math.min(median, pauses.limit().mostMs() / UsualInterval.MISSED));
     }
 
     /** If a new sensor has begun with a small batch of evenly spaced readings, the time until the next such batch; else 0. */

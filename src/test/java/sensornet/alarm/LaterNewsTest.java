@@ -260,6 +260,16 @@ class LaterNewsTest {
     }
 
     @Test
+    void aLoggerThatChangesToRareUploadsRingsThreeTimes() throws RuleException {
+        watch();
+        for (int i = 0; i < 8; i++) {
+            offline(6 * HOUR, -20);
+            upload();
+        }
+        assertEquals(3, g.news().stream().filter(message -> message.matches("raised: .* has been silent .*")).count());
+    }
+
+    @Test
     void twoBufferedOutagesDoNotRaiseTheSilenceLimitAboveFourHours() throws RuleException {
         watch();
         for (int i = 0; i < 2; i++) {
