@@ -28,6 +28,10 @@ record Excursion(Sample first, Sample last, double worst, long since, long end, 
         return restsOnHole ? arrived + Math.min(rule.forMs(), SilenceLimit.LONG_MS) : Now.LONG_AGO;
     }
 
+    Excursion endingAt(long time) {
+        return new Excursion(first, last, worst, since, time, neededMs, isIntermittent);
+    }
+
     Alarm.Evidence evidence() {
         return new Alarm.Evidence(last.value(), worst, first.time(), last.mark());
     }

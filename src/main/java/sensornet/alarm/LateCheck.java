@@ -80,12 +80,14 @@ final class LateCheck {
         boolean reachedNewest = pass.from <= pass.to && watched.record.replay(series, pass.from - pass.marginMs, pass);
         long next = Now.NEVER;
         for (Trial trial : pass.trials) {
-            boolean isInForce = trial.term().to() == Now.NEVER;
-            if (isInForce || next == Now.NEVER) { // a former rule tells only what no other one does
+            if (trial.term().to() == Now.NEVER) {
                 next = Math.min(next, tell(series, trial.term(), trial.ended()));
-            }
-            if (isInForce && reachedNewest) {
-                adopt(series, trial.judge());
+                if (reachedNewest) {
+                    adopt(series, trial.judge());
+                }
+            } else if (next == Now.NEVER) { // a former rule tells only what no other one does
+                pass.finish(trial);
+                next = tell(series, trial.term(), trial.ended());
             }
         }
         if (next != Now.NEVER) {
@@ -141,17 +143,24 @@ final class LateCheck {
         public boolean test(Sample sample) {
             values++;
             reached = sample.time();
-            for (Trial trial : trials) {
-                Term term = trial.term();
-                Excursion over = trial.judge().take(sample, standsMs);
-                if (over != null && reached >= from && over.last().heard() >= Math.max(watchedAfter, term.from())
-                        && over.due(term.rule(), now) <= Math.min(over.end(), term.to())) {
-                    trial.ended().add(over);
-                    count++;
-                }
-            }
+            List<Trial> running = trials.stream().filter(trial -> sample.heard() <= trial.term().to()).toList();
+            running.forEach(trial -> collect(trial, trial.judge().take(sample, standsMs)));
             return count < MOST_EXCURSIONS
-                    && (reached <= to + marginMs || trials.stream().anyMatch(trial -> trial.judge().present() != null));
+                    && (reached <= to + marginMs || running.stream().anyMatch(trial -> trial.judge().present() != null));
+        }
+
+        /** What was going on when its rule ended, ends with it. */
+        void finish(Trial former) {
+            Excursion last = former.judge().present();
+            collect(former, last == null ? null : last.endingAt(Math.min(former.term().to(), last.last().heard() + standsMs)));
+        }
+
+        private void collect(Trial trial, Excursion over) {
+            if (over != null && reached >= from && over.last().heard() >= Math.max(watchedAfter, trial.term().from())
+                    && over.due(trial.term().rule(), now) <= over.end()) {
+                trial.ended().add(over);
+                count++;
+            }
         }
     }
 

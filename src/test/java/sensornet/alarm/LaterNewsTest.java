@@ -270,6 +270,34 @@ class LaterNewsTest {
     }
 
     @Test
+    void aFormerRuleJudgesUpToItsEndAndOnlyItsOwnSensor() throws RuleException {
+        watch();
+        g.record("c", "other", g.wall("c"), "temperature_c", -30);
+        g.add("other above -25");
+        offline(HOUR, -20);
+        offline(HOUR, -12);
+        g.ask((desk, now) -> desk.remove("other above -25", now));
+        g.run(SECOND);
+        g.ask((desk, now) -> desk.put(RULE, "freezer above 30 for 20m", null, now));
+        offline(2 * HOUR, 20);
+        upload();
+        online(HOUR, 20);
+        assertEquals(List.of("freezer was above -15 °C from 07:05 to 08:00; the worst was -12 °C"), rings());
+    }
+
+    @Test
+    void eachRuleInForceTellsOfABacklog() throws RuleException {
+        watch();
+        online(HOUR, -13);
+        g.add("freezer above -12 for 20m");
+        offline(HOUR, -11);
+        offline(HOUR, -13);
+        upload();
+        online(HOUR, -13);
+        assertTold("raised", "was above -12 °C");
+    }
+
+    @Test
     void twoBufferedOutagesDoNotRaiseTheSilenceLimitAboveFourHours() throws RuleException {
         watch();
         for (int i = 0; i < 2; i++) {
