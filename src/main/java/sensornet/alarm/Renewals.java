@@ -32,7 +32,8 @@ record Renewals(SeriesReader record, Assessment result, Stamped<Alarm> open, Lis
         } else if (probe.rule().isBad(probe.series().newest().value())) {
             Worsening course = probe.series().worsening(seen, probe.rule(), () -> fromRecord(seen, probe));
             if (result.isDue(course.due())) {
-                Alarm next = probe.alarm(result.since(open), result);
+                Alarm next = probe.alarm(hasUntoldPeak(seen, probe) && excursion.first().time() < open.value().evidence().from()
+                        ? excursion.since() : result.since(open), result);
                 result.renew(next.withText(next.text() + course.remark(result.scale)), "it has got worse", 2 * Worsening.steps(open));
             }
         }
@@ -55,12 +56,20 @@ record Renewals(SeriesReader record, Assessment result, Stamped<Alarm> open, Lis
                 && all.stream().anyMatch(other -> other.excursion().since() < since && other.series().newest().heard() >= since);
     }
 
+    /** Late rows can show one from before the message. */
+    private static boolean hasUntoldPeak(Stamped<Alarm> seen, Breach probe) {
+        return !probe.excursion().isIntermittent() && probe.rule().isWorseBy(1, probe.excursion().worst(), seen.value().evidence().worst());
+    }
+
     /** So a restart or a takeover loses nothing. */
     private Worsening fromRecord(Stamped<Alarm> seen, Breach probe) {
         WatchedSeries series = probe.series();
         Worsening course = new Worsening(seen, probe.rule(), Worsening.steps(open));
         long from = seen.value().source().sensor().equals(series.owner.id) ? seen.value().evidence().newest().time() + 1
                 : series.toSensorTime(seen.at(result.now));
+        if (hasUntoldPeak(seen, probe)) {
+            course.take(series.newest().withValue(probe.excursion().worst()));
+        }
         if (!record.orElse(() -> record.replay(series, from, course::take), () -> false, result.now)) {
             course.take(series.newest());
         }

@@ -298,6 +298,30 @@ class LaterNewsTest {
     }
 
     @Test
+    void aBacklogFromBeforeTheAlarmRingsAndCorrectsItsStart() throws RuleException {
+        watch();
+        offline(3 * HOUR, 8);
+        List<Row> backlog = List.copyOf(buffer);
+        buffer.clear();
+        online(30 * MINUTE, -13);
+        buffer.addAll(backlog);
+        online(3 * HOUR, -13);
+        online(HOUR, -20);
+        assertEquals(List.of("freezer is at -13 °C, above -15 °C since 09:05",
+                "freezer is at -13 °C, above -15 °C since 06:05; it was reported at -13 °C, and has reached 8 °C"), rings());
+        assertTold("cleared", "after 6 h 30 min above -15 °C; the worst was 8 °C");
+    }
+
+    @Test
+    void aValueThatReturnsToWhatTheLastMessageSaidIsNoNews() throws RuleException {
+        watch();
+        online(25 * MINUTE, -5);
+        online(10 * MINUTE, -14);
+        online(40 * MINUTE, -5);
+        assertEquals(1, rings().size());
+    }
+
+    @Test
     void twoBufferedOutagesDoNotRaiseTheSilenceLimitAboveFourHours() throws RuleException {
         watch();
         for (int i = 0; i < 2; i++) {
