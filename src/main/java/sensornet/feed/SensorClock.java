@@ -31,9 +31,8 @@ public final class SensorClock {
     /** A reading that did not fit the known clock, and when it arrived. */
     private long oddTime = NONE;
     private long oddArrival;
-    /** How much older that reading was than the newest of its upload, and the same for the odd one before it. */
+    /** How much older that reading was than the newest of its upload. */
     private long oddAge;
-    private long earlierOddAge;
     private boolean wasPunctual;
     /** The greatest delay in the present rush of readings, and when its last one arrived. */
     private long greatestDelay;
@@ -60,8 +59,10 @@ public final class SensorClock {
         if (!isPunctual(time, now) && Math.abs(now - time) <= PUNCTUAL_MS) {
             adopt(time, 0); // the wrong clock has been set
         }
+        // The first row of an upload has waited, which is no error of the clock. So the newest row of the last upload tells that.
+        long error = oddAge > JITTER_MS ? oddArrival - oddTime - oddAge : now - time;
         if (!(isPunctual(time, now) && time >= newest) && keepsPace(time, now)) {
-            adopt(time, now - time - earlierOddAge); // the first row of an upload has waited, which is no error of the clock
+            adopt(time, error);
         }
         long heard = Math.min(now, time + behind);
         greatestDelay = Math.max(now - heard, now - lastArrival < WATCH_MS ? greatestDelay : 0);
@@ -126,7 +127,6 @@ public final class SensorClock {
             return false;
         }
         boolean keeps = oddTime != NONE && waited > 0 && Math.abs(time - oddTime - waited) <= JITTER_MS + waited / 10;
-        earlierOddAge = oddAge;
         oddAge = 0;
         oddTime = time;
         oddArrival = now;

@@ -55,4 +55,10 @@ class LabWeekTest {
     void aLastReadingThatComesLateGivesNoAllClear() {
         everyThawAndEverySilenceIsToldAndNothingElse(282, LabWeek.Kind.RADIOS);
     }
+
+    /** In this week, a logger with a slow clock begins a backlog with its newest row, where its uploads begin with the oldest. */
+    @Test
+    void theOrderOfAnUploadDoesNotChangeTheErrorOfItsClock() {
+        everyThawAndEverySilenceIsToldAndNothingElse(24, LabWeek.Kind.LOGGERS);
+    }
 }
