@@ -74,18 +74,16 @@ class ButtonsIT {
             assertEquals(0, Jar.run("alarm", "add", "freezer above -15", "--data-dir", peers.dir().resolve("data").toString(),
                     "--broadcast-port", "" + peers.broadcastPort()).code());
             Map<?, ?> alarm = await(ntfy, "Alarm: freezer");
-            all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":6}"));
-            Peers.awaitSameRows(2, all);
+            all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-10}"));
+            // The alarms get a row a moment after the files do.
+            Await.until("both have judged it", () -> all.stream().allMatch(peer -> HttpIT.get(peer, "/alarms").contains("is at -10 ")));
             ntfy.tap(alarm, "Acknowledge");
+            assertTrue(((String) await(ntfy, "Acknowledged").get("message")).contains("freezer is at -10 °C"));
+
+            all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-8}"));
             Await.until("a second alarm", () -> ntfy.titled("Alarm: freezer").size() == 2);
             Map<?, ?> worse = ntfy.titled("Alarm: freezer").get(1);
-            assertTrue(((String) worse.get("message")).matches("freezer is at 6 °C.*acknowledged at -14 °C"), worse.toString());
-
-            all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":7}"));
-            // The alarms get a row a moment after the files do.
-            Await.until("both have judged it", () -> all.stream().allMatch(peer -> HttpIT.get(peer, "/alarms").contains("is at 7 ")));
-            ntfy.tap(worse, "Acknowledge");
-            assertTrue(((String) await(ntfy, "Acknowledged").get("message")).contains("freezer is at 7 °C"));
+            assertTrue(((String) worse.get("message")).matches("freezer is at -8 °C.*acknowledged at -14 °C"), worse.toString());
         }
     }
 }

@@ -125,7 +125,11 @@ class PageIT {
             PeerProcess second = peers.start("pi2", "--group", "lab", "--key-file", keyFile.toString(), "--notify", "phone=run:true");
             Peers.awaitOneGroup(List.of(first, second));
             List<String> month = LabMonth.lines(Instant.now());
-            feed(month, List.of(second, first));
+            // The rows of a flood may reach the alarms without their host, so each sensor's first ones come before it.
+            int early = 100;
+            feed(month.subList(0, early), List.of(second, first));
+            first.feed(month.subList(early, month.size()));
+            Peers.awaitSameRows(month.size(), List.of(second, first));
             browser.size(WIDTH, HEIGHT, false);
             browser.open("http://" + first.httpAddress() + "/?token=" + key.viewToken());
             browser.awaitText("#text", "^Both hosts hold");
