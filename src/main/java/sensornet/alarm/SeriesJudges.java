@@ -2,18 +2,29 @@ package sensornet.alarm;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The judges of one series. A rule has one only while something is going on under it. */
 final class SeriesJudges {
-    /** Of all series together. It bounds memory when many rules meet many bad sensors. */
-    static final int MOST = 50_000;
+    /** The judges of all series together. It bounds memory when many rules meet many bad sensors. */
+    static final class Count {
+        private static final int MOST = 50_000;
+        private int judges;
+
+        boolean isFull() {
+            return judges >= MOST;
+        }
+
+        void recount(Stream<SeriesJudges> all) {
+            judges = all.mapToInt(own -> own.judges.size()).sum();
+        }
+    }
 
     private final List<Judge> judges = new ArrayList<>(0);
-    private final AtomicInteger ofAllSeries;
+    private final Count ofAllSeries;
 
-    SeriesJudges(AtomicInteger ofAllSeries) {
+    SeriesJudges(Count ofAllSeries) {
         this.ofAllSeries = ofAllSeries;
     }
 
@@ -23,10 +34,6 @@ final class SeriesJudges {
 
     boolean isEmpty() {
         return judges.isEmpty();
-    }
-
-    boolean hasRoom() {
-        return ofAllSeries.get() < MOST;
     }
 
     /** Null if nothing is going on under that rule. */
@@ -41,22 +48,21 @@ final class SeriesJudges {
 
     /** In place of the one for the same rule. */
     Judge put(Judge judge) {
-        ofAllSeries.addAndGet(judges.remove(of(judge.rule)) ? 0 : 1);
+        ofAllSeries.judges += judges.remove(of(judge.rule)) ? 0 : 1;
         judges.add(judge);
         return judge;
     }
 
     void removeIf(Predicate<Judge> isNeedless) {
-        int before = judges.size();
-        if (judges.removeIf(isNeedless)) {
-            ofAllSeries.addAndGet(judges.size() - before);
-        }
+        ofAllSeries.judges -= judges.size();
+        judges.removeIf(isNeedless);
+        ofAllSeries.judges += judges.size();
     }
 
     /** Takes the newest value, and returns the earliest steady time at which that can raise or clear an alarm. */
     long take(Sample sample, RuleSet rules, long standsMs, SpansToRecheck spans, Now now) {
         if (!rules.isCalm(sample.value())) {
-            rules.onValues().stream().filter(rule -> hasRoom() && rule.needsJudge(sample.value()) && of(rule) == null)
+            rules.onValues().stream().filter(rule -> !ofAllSeries.isFull() && rule.needsJudge(sample.value()) && of(rule) == null)
                     .forEach(rule -> put(new Judge(rule, now)));
         }
         long next = Now.NEVER;

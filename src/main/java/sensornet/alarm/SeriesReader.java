@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import sensornet.feed.CommittedReading;
@@ -112,14 +111,14 @@ final class SeriesReader {
      */
     boolean replay(WatchedSeries series, long from, Predicate<Sample> sink) {
         Sample newest = series.newest();
-        AtomicInteger rows = new AtomicInteger();
+        int[] rows = {0};
         HeldState state = new HeldState(ColumnMeaning.of(series.column));
         return lookback.inTimeOrder(series.owner.id, from, newest.time() + 1, row -> {
             long time = row.millis();
             double value = state.next(time, series.owner.value(row, series));
             boolean counts = !Double.isNaN(value) && !lookback.imported().contains(row.sensor(), time)
                     && (time < newest.time() || row.sequence() < newest.sequence());
-            return rows.incrementAndGet() <= MOST_REPLAYED
+            return ++rows[0] <= MOST_REPLAYED
                     && (!counts || sink.test(new Sample(row.sequence(), time, value, series.toSteady(time), newest.arrived(), false)));
         }) && sink.test(newest);
     }

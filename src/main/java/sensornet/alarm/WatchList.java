@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -37,7 +36,7 @@ final class WatchList {
     /** By the places of their rules. */
     private final Map<BitSet, List<RuleSet>> sharedSets = new HashMap<>();
     private final Map<String, WatchedSensor> byName = new LinkedHashMap<>();
-    private final AtomicInteger judges = new AtomicInteger();
+    private final SeriesJudges.Count judges = new SeriesJudges.Count();
     private Map<String, WatchedId> byId = new LinkedHashMap<>();
     private List<Rule> rules = List.of();
     private long namesVersion;
@@ -91,7 +90,7 @@ final class WatchList {
                         .anyMatch(rule -> was == null ? unwatchedBefore.contains(id) : was.rules().noneMatch(rule::equals)));
             }
         }
-        judges.set(series().mapToInt(series -> series.judges.all().size()).sum());
+        judges.recount(series().map(series -> series.judges));
     }
 
     /** Null if no rule names it. */
@@ -211,6 +210,6 @@ final class WatchList {
     }
 
     boolean isFull() {
-        return judges.get() >= SeriesJudges.MOST;
+        return judges.isFull();
     }
 }

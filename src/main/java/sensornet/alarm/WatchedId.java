@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
@@ -23,7 +22,7 @@ final class WatchedId {
     final String id;
     final Arrivals arrivals;
     private final Lookback lookback;
-    private final AtomicInteger allJudges;
+    private final SeriesJudges.Count allJudges;
     private final RepeatedRows repeats = new RepeatedRows();
     private List<WatchedSeries> series = List.of();
     private WatchedSensor sensor;
@@ -38,7 +37,7 @@ final class WatchedId {
     /** Null if the logbook has none. */
     private Stamped<SensorMemo> memo;
 
-    WatchedId(String id, Arrivals arrivals, Lookback lookback, AtomicInteger allJudges) {
+    WatchedId(String id, Arrivals arrivals, Lookback lookback, SeriesJudges.Count allJudges) {
         this.id = id;
         this.arrivals = arrivals;
         this.lookback = lookback;
