@@ -9,6 +9,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.notify.delivery.ChannelSpec;
 
 /** News is whatever differs from the last message, however its rows arrive and whether or not anybody has acknowledged. */
+@Tag("long")
 class LaterNewsTest {
     private static final String RULE = "freezer above -15 for 20m";
     private static final long INTERVAL = 5 * MINUTE;
