@@ -272,13 +272,22 @@ class LaterNewsTest {
     }
 
     @Test
-    void aFormerRuleJudgesUpToItsEndAndOnlyItsOwnSensor() throws RuleException {
+    void aFormerRuleJudgesOnlyItsOwnSensor() throws RuleException {
         watch();
         g.record("c", "other", g.wall("c"), "temperature_c", -30);
         g.add("other above -25");
         offline(HOUR, -20);
-        offline(HOUR, -12);
         g.ask((desk, now) -> desk.remove("other above -25", now));
+        upload();
+        online(HOUR, -20);
+        assertEquals(List.of(), rings());
+    }
+
+    @Test
+    void aFormerRuleJudgesUpToItsEnd() throws RuleException {
+        watch();
+        offline(HOUR, -20);
+        offline(HOUR, -12);
         g.run(SECOND);
         g.ask((desk, now) -> desk.put(RULE, "freezer above 30 for 20m", null, now));
         offline(2 * HOUR, 20);
