@@ -53,7 +53,6 @@ import sensornet.status.Timeline;
 import sensornet.store.Archive;
 import sensornet.store.CheckedDisk;
 import sensornet.store.DataDirectory;
-import sensornet.store.LoneMark;
 import sensornet.store.Store;
 import sensornet.store.StoreThread;
 import sensornet.store.TimedDisk;
@@ -213,8 +212,7 @@ public final class Peer {
         Store store = new Store(checked, config.keepData(), config.fsync(), System::nanoTime, System::currentTimeMillis,
                 config.archive() == null ? null : new Archive(config.archive(), config.peerDir(), config.peerId()));
         store.onDamage(card::onDamage);
-        LoneMark lone = new LoneMark(config.peerDir());
-        Recovered recovered = open(store, lone);
+        Recovered recovered = store.open(config.settings().options().keepForMs());
         checked.start();
         DamageReports.listen(config.peerDir().resolve(Journal.NAME), store::checkSoon);
         stop.add(Stage.FILES, () -> DamageReports.stopListening(config.peerDir().resolve(Journal.NAME)));
@@ -229,11 +227,6 @@ public final class Peer {
         clock = new PauseAwareClock(); // not earlier: the work before it would count as a pause
         protocol = new PeerProtocol(settings, self, recovered, new RealEffects(), clock, new Random());
         protocol.group().addListener(() -> firstView.complete(true));
-        protocol.group().addListener(() -> {
-            if (protocol.group().view().members().size() > 1) {
-                lone.onSharedView();
-            }
-        });
         timer = new TimerThread(this::tick, protocol::restMs);
         stop.add(Stage.RECORDING, timer::close);
         storeThread = new StoreThread(store, protocol);
@@ -276,18 +269,6 @@ public final class Peer {
         }
         timer.start();
         protocol.start();
-    }
-
-    private Recovered open(Store store, LoneMark lone) throws IOException {
-        boolean isNew = !disk.exists(Journal.NAME);
-        if (lone.isSet()) {
-            store.wasAlwaysAlone();
-        }
-        Recovered recovered = store.open(config.settings().options().keepForMs());
-        if (config.keepData() && isNew && recovered.log().last() == 0) {
-            lone.set();
-        }
-        return recovered;
     }
 
     private void unlock() {

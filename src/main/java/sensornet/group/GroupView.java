@@ -48,6 +48,8 @@ public final class GroupView {
     private final Epochs epochs;
     private final Releases releases;
     private long historyTicket;
+    /** Rows behind this one were repaired without proof. Until they are shared, they win no merge: another host may have the true ones. */
+    private long proven;
     private long installTicket;
     private List<Member> others = List.of();
     private final ViewLog viewLog = new ViewLog(listeners);
@@ -60,6 +62,7 @@ public final class GroupView {
         this.journal = new OwnJournal(recovered, settings.options().keepForMs() > 0, effects, this::now);
         this.promised = recovered.promised();
         this.history = worth(recovered);
+        this.proven = recovered.proven();
         this.epochs = new Epochs(Math.max(promised.epoch(), journal.tag().epoch()), effects);
         this.releases = new Releases(this);
     }
@@ -184,7 +187,7 @@ public final class GroupView {
      * neither does, with a quorum, the journal of a peer that does not count towards it.
      */
     Standing shown() {
-        return isHistoryOfWorth() ? new Standing(journal.tag(), journal.committed()) : new Standing(ViewId.NONE, 0);
+        return isHistoryOfWorth() ? new Standing(journal.tag(), Math.min(journal.committed(), proven)) : new Standing(ViewId.NONE, 0);
     }
 
     /** False for the copy that a newcomer is still making, if there is a quorum: the next leader may make it cut all of it. */
@@ -280,6 +283,7 @@ public final class GroupView {
         boolean newLeader = next.leader().equals(me()) && (view == null || !view.leader().equals(me()));
         view = next;
         others = next.without(me());
+        proven = others.isEmpty() ? proven : Long.MAX_VALUE;
         enter(next.leader().equals(me()) ? Phase.LEADER : Phase.MEMBER, "installed");
         viewLog.installed(view, newLeader ? self.id() : null, leftIds, settings.options().quorum());
         listeners.forEach(ViewListener::onInstalled);

@@ -1,5 +1,6 @@
 package sensornet.journal;
 
+import sensornet.base.Internal;
 import sensornet.model.History;
 import sensornet.model.ViewId;
 
@@ -12,6 +13,15 @@ import sensornet.model.ViewId;
  * @param kept whether there are kept runs to submit again
  * @param further whether the journal or the kept runs may have readings with further quantities; once true for a journal, it
  *     stays so, even if a cut takes those readings away
+ * @param proven this start has repaired what follows that entry without proof; {@code Long.MAX_VALUE} if it has not
  */
-public record Recovered(JournalSnapshot log, ViewId promised, History history, int quorum, boolean kept, boolean further) {
+public record Recovered(JournalSnapshot log, ViewId promised, History history, int quorum, boolean kept, boolean further,
+                        @Internal long proven) {
+    @Internal
+    public Recovered {
+    }
+
+    public Recovered(JournalSnapshot log, ViewId promised, History history, int quorum, boolean kept, boolean further) {
+        this(log, promised, history, quorum, kept, further, Long.MAX_VALUE);
+    }
 }

@@ -1,5 +1,7 @@
 package sensornet.model;
 
+import sensornet.base.Internal;
+
 /**
  * One start of one peer: its id, and random bits drawn at that start. A restarted process has a different identity. So
  * membership, promises, acknowledgements and view ids of the old process can never be mistaken for those of the new one
@@ -15,8 +17,20 @@ public record Identity(String id, long incarnation) implements Comparable<Identi
     private static final int RANDOM_BITS = 40;
     private static final int VERSION_BITS = 4;
     private static final long MARK = 0x5e450;
+    private static final String STAND_IN = "0";
     /** Stands for no peer. It is the leader of {@link ViewId#NONE}. */
     public static final Identity NOBODY = new Identity("-", 0);
+
+    /** The origin of readings that came back from CSV rows without proof of who took them. No start of this release has such an identity. */
+    @Internal
+    public static Identity standIn(long hash) {
+        return new Identity(STAND_IN, hash | Long.MIN_VALUE);
+    }
+
+    @Internal
+    public boolean isStandIn() {
+        return id.equals(STAND_IN) && version() == WireVersion.FIRST;
+    }
 
     /** A new start of that peer, in this release; {@code random} gives the random bits. */
     public static Identity drawn(String id, long random) {

@@ -66,6 +66,11 @@ public final class Outbox implements ViewListener {
     private boolean keptEnd;
     private long keptPosition;
     private boolean unfillable;
+    /** Whether a stand-in origin has readings in the journal or among the kept ones. Their true origins then have gaps. */
+    private boolean hasStandIns;
+    /** From when on this member may submit stand-in readings in the view in force, and whether they wait for that. */
+    private long turnAt;
+    private boolean awaitsTurn;
     /** Of origins whose next reading is not here: what the journal had of them, and since when. */
     private final Map<Identity, Gap> gaps = new HashMap<>();
     /** Cut from the journal since the kept set was last empty. */
@@ -231,15 +236,16 @@ public final class Outbox implements ViewListener {
     /**
      * Kept runs come in an order in which the predecessors of each stand before it, so a gap here means that the disk
      * has lost bytes (attack F24): such readings stay in their file and are not submitted. With {@code --keep-for} those before
-     * them were too old, and the rest is put in without them.
+     * them were too old, and the rest is put in without them; likewise if a stand-in origin may have them.
      */
     private void submitKept() {
+        boolean mayLack = mayHaveLeft() || hasStandIns;
         for (Iterator<Run> i = kept.iterator(); i.hasNext() && hasRoom();) {
             Run run = i.next();
             long done = done(run.origin());
-            if (isNext(run, done, mayHaveLeft())) {
+            if (isNext(run, done, mayLack)) {
                 submit(run, done);
-            } else if (run.firstN() > done + 1 && !mayHaveLeft()) {
+            } else if (run.firstN() > done + 1 && !mayLack) {
                 LOG.warn("{} kept readings of {} from its number {} on cannot be put in: those before them are lost. "
                         + "They stay in the data directory", run.count(), run.origin(), run.firstN());
                 i.remove();
@@ -326,7 +332,7 @@ public final class Outbox implements ViewListener {
     }
 
     private void loadKept() {
-        if (!keptWaiting || keptAsked) {
+        if (!keptWaiting || keptAsked || awaitsTurn && group.now() < turnAt) {
             return;
         }
         if (!keptEnd && keptBytes < KEPT_BYTES) {
@@ -346,6 +352,12 @@ public final class Outbox implements ViewListener {
             return; // asked before a cut put something in front
         }
         keptAsked = false;
+        boolean standsIn = result.runs().stream().anyMatch(run -> run.origin().isStandIn());
+        hasStandIns |= standsIn || group.journal().hasStandIn();
+        awaitsTurn = standsIn && group.now() < turnAt;
+        if (awaitsTurn) {
+            return; // they are read again then, without those that others have put in meanwhile
+        }
         keptPosition = result.next();
         keptEnd = result.end();
         for (Run run : result.runs()) {
@@ -397,6 +409,8 @@ public final class Outbox implements ViewListener {
 
     @Override
     public void onInstalled() {
+        // No counter shows that two members have the same reading under different origins. So true origins go first, then one member at a time.
+        turnAt = group.now() + (1 + group.view().members().indexOf(group.self())) * group.settings().electionTimeoutMs();
         repeat();
         pump();
     }

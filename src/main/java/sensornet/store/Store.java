@@ -93,7 +93,6 @@ public final class Store {
     /** When the newest round of checks began. */
     private long checkedAt;
     private final AtomicBoolean isSuspect = new AtomicBoolean();
-    private boolean wasAlone;
     private Consumer<String> damage = what -> { };
     /** The journal's last entry at the last call of {@link #tidy}. */
     private long lastSeen;
@@ -145,9 +144,9 @@ public final class Store {
         csv.onDamage(listener);
     }
 
-    /** No API. Says that no other host has ever shared this record, so that rows which only the CSV files have come back. Before {@link #open}. */
+    /** @deprecated as in release 0.5.0; rows that only the CSV files have come back without it */
+    @Deprecated
     public void wasAlwaysAlone() {
-        wasAlone = true;
     }
 
     /** No API. A reader has met a bad line: the next round of checks comes soon. Any thread. */
@@ -187,7 +186,8 @@ public final class Store {
         kept.open();
         boolean isFull = keepData && keepForMs > 0 && disk.free() < TrimGate.RESERVE;
         boolean whole = journal.open(isFull);
-        if (wasAlone && keepData && kept.isEmpty() && disk.free() >= TrimGate.RESERVE + journal.size()) { // kept readings may be these
+        // Kept readings may be these rows. With a quorum, their view would outrank the one that the group has agreed on.
+        if (keepData && kept.isEmpty() && promise.quorum() <= 1 && disk.free() >= TrimGate.RESERVE + journal.size()) {
             journal.takeFurtherRows();
         }
         time.open();
@@ -204,7 +204,7 @@ public final class Store {
         disk.forceDirectory();
         // Attack F4: a peer that lost something which it may have acknowledged must not count towards a quorum. A journal
         // that was cut to nothing still has a record; one without any record was lost.
-        boolean lost = !whole || promise.history() == History.FULL && !journal.hasRecords();
+        boolean lost = !whole || journal.proven() < Long.MAX_VALUE || promise.history() == History.FULL && !journal.hasRecords();
         if (lost && !journal.hasRecords()) {
             damage.accept("has lost its journal; rows that no other host has are in its orphaned-rows files");
         }
@@ -222,7 +222,7 @@ public final class Store {
         gate = new TrimGate(disk, archive, csv, watch, nanos);
         report(history);
         return new Recovered(journal.state(), promised, history, promise.quorum(), !kept.isEmpty(),
-                journal.hasFurther() || kept.hasFurther());
+                journal.hasFurther() || kept.hasFurther(), journal.proven());
     }
 
     private void rescue(long keepForMs) throws IOException {
@@ -297,7 +297,7 @@ public final class Store {
         } else if (op instanceof StoreOp.Cut cut) {
             cut(cut.to(), events);
         } else if (op instanceof StoreOp.ReadKept read) {
-            events.onKept(kept.read(read.position(), read.maxBytes()));
+            events.onKept(kept.read(read.position(), read.maxBytes(), journal));
         } else if (op instanceof StoreOp.ClearKept) {
             // Attack F24: the journal that holds these readings now must not lose them in a power cut.
             journal.force();

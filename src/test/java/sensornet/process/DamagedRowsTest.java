@@ -1,6 +1,7 @@
 package sensornet.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -10,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +77,8 @@ class DamagedRowsTest {
     private static void awaitRight(InProcessPeer peer, String path, String right) {
         Await.until("the file is rebuilt", () -> {
             String answer = peer.get(path);
-            assertTrue(answer.equals(REFUSED) || answer.equals(right), "neither refused nor right");
+            assertTrue(answer.equals(REFUSED) || answer.equals(right),
+                    () -> "answered " + answer.substring(0, Math.min(600, answer.length())));
             return answer.equals(right);
         });
     }
@@ -93,6 +97,34 @@ class DamagedRowsTest {
             assertEquals(1, told.all().size(), told.all()::toString);
             assertTrue(told.all().get(0).contains("freezer.csv is damaged"));
             assertTrue(watch.all().stream().noneMatch(line -> line.contains("another program")));
+        }
+    }
+
+    /** As a spreadsheet does: the file keeps its length. */
+    private void sortNewestFirst() throws IOException {
+        List<String> lines = new ArrayList<>(content().lines().toList());
+        Collections.reverse(lines.subList(1, lines.size()));
+        overwrite(0, (String.join("\n", lines) + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    @Test
+    void aSortedFileIsNoWornCardAndNothingIsToBeRecordedAgain() throws IOException {
+        String right;
+        try (LogLines told = new LogLines(CsvFiles.class); InProcessPeer peer = InProcessPeer.ready(dir, "--keep-data")) {
+            peer.record(rows("freezer", "2025-01-01", 213));
+            right = peer.get(EXPORT);
+            sortNewestFirst();
+            assertRefusedAndThenRight(peer, EXPORT, right);
+            assertTrue(told.all().size() == 1 && told.all().get(0).contains("To sort or edit rows, use a copy"), told.all()::toString);
+            assertFalse(peer.get("/findings").contains("disk_damaged"));
+        }
+        sortNewestFirst();
+        String sorted = content();
+        try (InProcessPeer peer = InProcessPeer.ready(dir, "--keep-data")) {
+            assertEquals(right, peer.get(EXPORT));
+            assertFalse(peer.get("/findings").contains("disk_damaged"));
+            assertFalse(Files.exists(file().resolveSibling("orphaned-rows-1")));
+            assertEquals(sorted, Files.readString(file().resolveSibling("freezer.replaced")));
         }
     }
 

@@ -130,7 +130,7 @@ class WornCardIT {
     }
 
     @Test
-    void theOnlyHostRepairsItsJournalAndACopyDoesNotTakeItselfForTheOnlyOne() throws IOException {
+    void theOnlyHostRepairsItsJournalAndACopyOfItsRowsDoublesNone() throws IOException {
         PeerProcess host = peers.start("a", "--keep-data");
         for (int rows = 9; rows <= 81; rows += 9) {
             host.feed(Readings.lines("freezer", rows - 8, rows));
@@ -150,14 +150,15 @@ class WornCardIT {
         host = peers.start("a", "--keep-data");
         host.awaitLogged("has got " + rows + " further readings back");
         Path copy = Files.createDirectory(peers.dir().resolve("data").resolve("copy"));
-        for (String name : List.of("alone", "keep-data", "freezer.csv")) {
+        for (String name : List.of("keep-data", "freezer.csv")) {
             Files.copy(file("a", name), copy.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
         }
         PeerProcess joiner = peers.start("copy", "--keep-data");
         Peers.awaitOneGroup(List.of(host, joiner));
         Peers.awaitSameRows(rows, List.of(host, joiner));
-        assertFalse(joiner.logged("further readings back"));
-        assertFalse(Files.exists(file("a", "alone")));
+        Await.until("nothing is kept", () -> !Files.exists(file("copy", "kept-1")) && !Files.exists(file("a", "kept-1")));
+        joiner.feed(Readings.lines("freezer", rows + 1, rows + 1));
+        Peers.awaitSameRows(rows + 1, List.of(host, joiner));
     }
 
     @Test

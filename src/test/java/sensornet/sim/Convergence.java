@@ -150,9 +150,12 @@ final class Convergence {
         BitSet present = new BitSet();
         for (int seq = 1; seq <= journal.last(); seq++) {
             int whole = sim.ledger.whole(journal.at(seq));
+            if (present.get(whole)) {
+                throw new Violation("G4-nothing-doubled", sim.ledger.reading(whole) + " is there again at " + seq + "\n" + sim.states());
+            }
             present.set(whole);
             // While a group is being upgraded, two sides can record a reading in both forms, and the longer history stays (seed 97058088).
-            if (whole != journal.at(seq) && sim.invariants.wasShownWholeFirst(whole)) {
+            if (whole != journal.at(seq) && !sim.ledger.isStandIn(journal.at(seq)) && sim.invariants.wasShownWholeFirst(whole)) {
                 return sim.ledger.reading(whole) + " was shown with further quantities, and is in the journals without";
             }
         }

@@ -353,9 +353,32 @@ final class Invariants {
                 && seq <= (forced ? host.journal().synced() : host.journal().written());
     }
 
+    /** G12: what a start took from rows was in that journal, and comes back once and in its order. From then on it counts as written. */
+    private void repaired(SimHost host, JournalModel found) {
+        JournalModel known = host.journal();
+        int place = found.trimmed();
+        for (int seq = found.trimmed() + 1; seq <= found.last(); seq++) {
+            int reading = found.at(seq);
+            do {
+                place++;
+            } while (place <= known.last() && sim.ledger.whole(known.at(place)) != sim.ledger.whole(reading));
+            if (place > known.last()) {
+                throw new Violation("G12-repair", host + " finds " + sim.ledger.reading(reading) + " at " + seq + ", which it had not there");
+            }
+            if (sim.ledger.isStandIn(reading)) {
+                confirmed.add(row(seq, reading));
+                sim.happened("rows under a stand-in origin", 1);
+            }
+        }
+        known.repairedTo(found);
+    }
+
     /** What a starting peer finds on its disk against what it wrote there. */
     void recovered(SimHost host, JournalModel found, Recovered recovered) {
         JournalModel known = host.journal();
+        if (recovered.proven() < Long.MAX_VALUE) {
+            repaired(host, found);
+        }
         int common = 0;
         while (common < Math.min(known.last(), found.last()) && known.at(common + 1) == found.at(common + 1)) {
             common++;

@@ -173,6 +173,15 @@ final class JournalModel {
         synced = forced ? last : Math.min(synced, last);
     }
 
+    /** A start has given some of the entries other origins, or other numbers. */
+    void repairedTo(JournalModel found) {
+        noteLost(written);
+        rows = found.rows.clone();
+        last = found.last;
+        lastOf.clear();
+        lastOf.putAll(countersIn(last));
+    }
+
     void clear() {
         noteLost(trimmed);
         trimmed = 0;

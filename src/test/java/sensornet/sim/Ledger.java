@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import sensornet.model.Identity;
 import sensornet.model.Run;
 
@@ -17,6 +18,8 @@ final class Ledger {
     private final Map<Integer, Integer> withoutFurther = new HashMap<>();
     private final Map<Integer, Integer> whole = new HashMap<>();
 
+    /** Readings that came back from rows, under a stand-in origin. Each has a number of its own, and {@link #whole} leads to the true one. */
+    private final Map<Reading, Integer> standIns = new HashMap<>();
     /** Those that were too old somewhere, and left. */
     private final BitSet left = new BitSet();
     /** Those that a disk lost, in a power cut without {@code --fsync} or altogether. */
@@ -40,6 +43,10 @@ final class Ledger {
 
     /** The numbers of a run's readings; a violation if they are not what the origin took. */
     int[] lookUp(Run run, String where) {
+        if (run.origin().isStandIn()) {
+            String[] rows = new String(run.payloads(), StandardCharsets.UTF_8).split(";", -1);
+            return IntStream.range(0, run.count()).map(i -> standIn(new Reading(run.origin(), run.firstN() + i, rows[i]), where)).toArray();
+        }
         List<Integer> of = byOrigin.getOrDefault(run.origin(), List.of());
         if (run.firstN() < 1 || run.lastN() > of.size()) {
             throw new Violation("readings-are-real", where + ": " + run.origin() + " #" + run.firstN() + ".."
@@ -68,6 +75,26 @@ final class Ledger {
             }
         }
         return ids;
+    }
+
+    /** No two readings have the same payload. */
+    private int standIn(Reading row, String where) {
+        return standIns.computeIfAbsent(row, key -> {
+            int taken = IntStream.range(0, all.size()).filter(id -> all.get(id).payload.equals(row.payload)).findFirst()
+                    .orElseThrow(() -> new Violation("readings-are-real", where + ": nobody took " + row.payload));
+            all.add(row);
+            whole.put(all.size() - 1, whole(taken));
+            lost(taken); // its origin may go on behind a gap
+            return all.size() - 1;
+        });
+    }
+
+    boolean hadStandIn(int reading) {
+        return standIns.values().stream().anyMatch(each -> whole(each) == whole(reading));
+    }
+
+    boolean isStandIn(int reading) {
+        return all.get(reading).origin.isStandIn();
     }
 
     /** Whether the text is exactly what the origin took, as it mostly is; then the numbers of the readings are in {@code ids}. */
@@ -123,7 +150,7 @@ final class Ledger {
 
     /** Whether the readings {@code from..before-1} of that origin were all too old somewhere, or lost with a disk (seed 81026762). */
     boolean haveLeft(Identity origin, long from, long before) {
-        return from <= before && byOrigin.get(origin).subList((int) from - 1, (int) before - 1).stream()
+        return origin.isStandIn() ? from <= before : from <= before && byOrigin.get(origin).subList((int) from - 1, (int) before - 1).stream()
                 .allMatch(reading -> hasLeft(reading) || lost.get(whole(reading)));
     }
 

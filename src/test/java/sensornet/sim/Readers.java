@@ -10,7 +10,7 @@ import sensornet.journal.Positions;
 /**
  * Programs that read what the peers have delivered, as {@code tail} does: each from any living peer, on any side of a partition,
  * some rows at a time. Some are killed and go on from an older state. Each must get each reading exactly once, counted from the
- * state that it goes on from.
+ * state that it goes on from. No counter tells a reader that it has had a reading under another origin, so such a one may come twice.
  */
 final class Readers {
     private static final int READERS = 1;
@@ -89,7 +89,8 @@ final class Readers {
     private void take(Reader reader, SimHost host, int reading) {
         Ledger.Reading r = sim.ledger.reading(reading);
         boolean isNew = reader.progress.isNew(r.origin().toString(), r.n());
-        if (isNew == reader.had.get(sim.ledger.whole(reading)) && !sim.ledger.hasLeft(reading)) {
+        if (isNew == reader.had.get(sim.ledger.whole(reading)) && !sim.ledger.hasLeft(reading)
+                && !(isNew && sim.ledger.hadStandIn(reading))) {
             throw new Violation(ONCE, "a reader of " + host + (isNew ? " gets " + r + " again" : " drops " + r + ", which it never had"));
         }
         reader.had.set(sim.ledger.whole(reading)); // perhaps it has had the one without its further quantities

@@ -1,12 +1,16 @@
 package sensornet.sim;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sensornet.store.log.JournalLine;
@@ -47,10 +51,6 @@ class ScenarioDamageTest {
             rows += more;
             group.awaitDelivered(rows, ALL);
         }
-        for (String host : ALL) { // an origin whose every reading is damaged cannot be named
-            group.feed(host, 1);
-            group.awaitDelivered(++rows, ALL);
-        }
         group.run(100);
         for (String host : ALL) {
             String journal = new String(group.host(host).disk().backup().get("journal"), StandardCharsets.ISO_8859_1);
@@ -74,6 +74,81 @@ class ScenarioDamageTest {
             group.same(rows, group.last(host), "rows of " + host);
             group.same(shown, group.rows(host, 1, rows), "rows of " + host);
         }
+    }
+
+    /**
+     * Hosts take the same sensors in turn, old rows expire, and journals lose lines or their end. Then the hosts start in any order, and
+     * some record on their own before they meet the others.
+     */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noRowIsLostOrDoubledWhoeverWins(int seed) {
+        Random random = new Random(seed);
+        boolean expires = seed % 2 == 0;
+        ScenarioGroup group = expires ? ScenarioGroup.keepingFor(200_000, ALL) : ScenarioGroup.inDefaultMode(ALL);
+        group.sim.sharesSensors = true;
+        group.withNineRows(ALL);
+        int rows = 9;
+        for (int step = 0; step < 40; step++) {
+            if (step == 15 && expires) {
+                group.awaitWithin(400_000, "the first rows expire", () -> Stream.of(ALL).allMatch(host -> group.trimmed(host) > 9));
+            } else if (step % 10 == 7) {
+                String restarted = ALL[random.nextInt(ALL.length)];
+                group.crash(restarted);
+                group.start(restarted);
+                group.awaitView(ALL);
+            }
+            group.feed(ALL[step % 2], 2);
+            rows += 2;
+            group.awaitDelivered(rows, ALL);
+        }
+        group.run(100);
+        Stream.of(ALL).forEach(group::crash);
+        List<String> hosts = new ArrayList<>(List.of(ALL));
+        Collections.shuffle(hosts, random);
+        for (String host : hosts.subList(0, 1 + random.nextInt(ALL.length))) {
+            Map<String, byte[]> files = group.host(host).disk().backup();
+            byte[] journal = files.get("journal");
+            spoil(journal, random);
+            files.put("journal", Arrays.copyOf(journal, random.nextBoolean() ? journal.length : random.nextInt(journal.length)));
+            group.host(host).disk().restore(files);
+        }
+        group.split(random.nextBoolean() ? "A | B | C" : "A B | C");
+        Collections.shuffle(hosts, random);
+        for (String host : hosts) {
+            group.start(host);
+            group.run(random.nextInt(3_000));
+            int more = 1 + random.nextInt(5);
+            group.feed(host, more);
+            rows += more;
+        }
+        group.run(2_000);
+        if (random.nextBoolean()) { // a later start does not know that the rows were repaired
+            group.crash(hosts.get(0));
+        }
+        group.converge();
+        group.same(rows, group.last("A"), "rows");
+    }
+
+    /** The damaged host has the longer history. */
+    @Test
+    void aRowWithoutProofChangesNoSoundHost() {
+        ScenarioGroup group = ScenarioGroup.inDefaultMode("A", "B").withNineRows("A", "B");
+        group.run(100);
+        List<String> shown = group.rows("B", 1, 9);
+        Stream.of("A", "B").forEach(group::crash);
+        Map<String, byte[]> files = group.host("A").disk().backup();
+        files.put("journal", new byte[0]);
+        group.host("A").disk().restore(files);
+        group.split("A | B");
+        group.start("A", "B");
+        group.awaitView("A");
+        group.feed("A", 5);
+        group.awaitDelivered(14, "A");
+        group.converge();
+        group.same(shown, group.rows("B", 1, 9), "rows");
+        group.check("the true origins stay", !group.state("B").journal().hasStandIn());
+        group.same(14, group.last("B"), "rows");
     }
 
     /** On all hosts at once. None stops, and the view stays. */

@@ -355,7 +355,7 @@ final class ScenarioGroup {
         if (reading < 0) {
             return "-";
         }
-        Ledger.Reading r = sim.ledger.reading(reading);
+        Ledger.Reading r = sim.ledger.reading(sim.ledger.isStandIn(reading) ? sim.ledger.whole(reading) : reading);
         return name(r.origin().id()) + "'".repeat(lives.get(r.origin())) + "#" + r.n();
     }
 

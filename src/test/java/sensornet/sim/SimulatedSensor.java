@@ -60,7 +60,7 @@ final class SimulatedSensor {
         for (int i = 0; i < count; i++) {
             counter++;
             int sensor = rng.below(2);
-            readings.add("DATA|" + peer.origin().id() + "-s" + sensor + "|" + now + "|" + counter + "|"
+            readings.add("DATA|" + (sim.sharesSensors ? "all" : peer.origin().id()) + "-s" + sensor + "|" + now + "|" + counter + "|"
                     + Long.toUnsignedString(peer.origin().incarnation() & 0xffffff) + "|"
                     + sim.upgrade.further(peer, counter, further.get(sensor)));
         }

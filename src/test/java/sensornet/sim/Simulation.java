@@ -35,6 +35,8 @@ final class Simulation {
     final int pieceBytes;
     /** Whether journals are sealed within the run. */
     final boolean longHistory;
+    /** Whether all hosts read the same sensors. */
+    boolean sharesSensors;
     /** Whether timers rest as long as the protocol allows. */
     final boolean restful;
     /** In some seeds nobody measures anything for so long, again and again: groups that meet then have equally long histories. Else 0. */

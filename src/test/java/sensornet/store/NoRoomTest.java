@@ -1,6 +1,7 @@
 package sensornet.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.store.StoreFixture.A;
@@ -8,6 +9,7 @@ import static sensornet.store.StoreFixture.mark;
 import static sensornet.store.StoreFixture.run;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,6 +60,26 @@ class NoRoomTest {
         f.execute(new StoreOp.Mark(mark(1, 1)));
         f.append(1, run(A, 1, ROWS));
         f.commit(ROWS);
+    }
+
+    @Test
+    void aChangedFileIsRebuiltWithoutASecondCopy() throws IOException {
+        String sound = f.csv("s1");
+        disk.put("s1.csv", sound.replace(",700.50,", ",000.50,").getBytes(StandardCharsets.US_ASCII));
+        disk.leave(sound.length() / 2);
+        f.reopen();
+        assertEquals(sound, f.csv("s1"));
+        assertEquals(List.of("found a damaged CSV file, and rebuilds it from its journal"), f.told);
+
+        disk.put("s1.csv", sound.replace(",700.50,", ",7,").getBytes(StandardCharsets.US_ASCII));
+        disk.leave(sound.length() / 2);
+        f.append(ROWS + 1, run(A, ROWS + 1, ROWS + 1));
+        for (int look = 0; look < 2; look++) {
+            f.nanos += Duration.ofMinutes(1).toNanos();
+            f.commit(ROWS + 1);
+        }
+        assertEquals(StoreFixture.expectedCsv(f.payloads(1 << 20), ROWS + 1), f.actualCsv());
+        assertFalse(disk.exists("s1.replaced"));
     }
 
     /** The peer is in the middle of copying the CSV file without its oldest 700 rows. */

@@ -17,6 +17,7 @@ import sensornet.journal.Recovered;
 import sensornet.journal.StoreOp;
 import sensornet.model.Base;
 import sensornet.model.Entries;
+import sensornet.model.History;
 import sensornet.model.Identity;
 import sensornet.model.JournalRecord;
 import sensornet.model.Run;
@@ -43,7 +44,6 @@ public final class StoreFixture {
     public long millis;
     /** For {@link #reopen}. */
     public long keepForMs;
-    public boolean wasAlone;
     /** What the stores have said of damage. */
     public final List<String> told = new ArrayList<>();
     public final RecordedEvents events = new RecordedEvents();
@@ -70,9 +70,6 @@ public final class StoreFixture {
     public Recovered reopen() throws IOException {
         store = new Store(disk, true, fsync, () -> nanos, () -> millis, null, sealed);
         store.onDamage(told::add);
-        if (wasAlone) {
-            store.wasAlwaysAlone();
-        }
         recovered = store.open(keepForMs);
         return recovered;
     }
@@ -109,6 +106,11 @@ public final class StoreFixture {
 
     public void execute(StoreOp op) throws IOException {
         store.execute(op, events);
+    }
+
+    /** From now on a start takes no rows behind the end of the journal. */
+    public void joinAQuorum() throws IOException {
+        execute(new StoreOp.Promised(new ViewId(99, A), History.FULL, 2));
     }
 
     public void append(long first, Run run) throws IOException {

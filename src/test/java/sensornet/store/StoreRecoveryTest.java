@@ -22,7 +22,7 @@ import sensornet.journal.StoreOp;
 import sensornet.model.History;
 import sensornet.model.ViewId;
 
-/** Twenty readings of two sensors, 16 committed and shown; then something happens to the files. */
+/** Twenty readings of two sensors, 16 committed and shown, in a group with a quorum; then something happens to the files. */
 class StoreRecoveryTest {
     private final StoreFixture f = new StoreFixture();
     private Map<String, String> shown;
@@ -32,7 +32,7 @@ class StoreRecoveryTest {
 
     @BeforeEach
     void twentyReadings() throws IOException {
-        f.execute(new StoreOp.Promised(new ViewId(1, A), History.FULL, 1));
+        f.execute(new StoreOp.Promised(new ViewId(1, A), History.FULL, 2));
         f.execute(new StoreOp.Mark(mark(1, 1)));
         for (int i = 1; i <= 20; i += 2) {
             f.append(i, run(A, i, payload("s1", i), payload("s2", i + 1)));
@@ -123,6 +123,14 @@ class StoreRecoveryTest {
     }
 
     @Test
+    void aPowerCutLeavesNoCopyOfAFile() throws IOException {
+        put("s1.csv", f.csv("s1").substring(0, f.csv("s1").length() - 9));
+        put("s2.csv", f.csv("s2").substring(0, 150) + "\0".repeat(100));
+        assertRecovered(20);
+        assertEquals("[journal, keep-data, promised, s1.csv, s2.csv]", f.disk.list().toString());
+    }
+
+    @Test
     void aDeletedCsvIsMadeAgain() throws IOException {
         f.disk.delete("s1.csv");
         assertRecovered(20);
@@ -135,7 +143,8 @@ class StoreRecoveryTest {
         put("s1.csv", f.csv("s1").replace(",5.50,", ",9.99,"));
         assertRecovered(20);
         assertEquals(shown, f.actualCsv());
-        assertEquals(HEADER + "5,2026-01-01T00:00:15Z,s1,9.99,,1013.2\n", f.text("orphaned-rows-1"));
+        assertEquals(shown.get("s1.csv").replace(",5.50,", ",9.99,"), f.text("s1.replaced"));
+        assertFalse(f.disk.exists("orphaned-rows-1"), "recording that row again would double it");
     }
 
     @Test
@@ -143,7 +152,8 @@ class StoreRecoveryTest {
         put("s2.csv", f.csv("s2").replaceFirst("4,[^\n]*\n", "my note\n3,x,s2,1,2,3\n") + "99,x,s2,1,2,3\n");
         assertRecovered(20);
         assertEquals(shown, f.actualCsv());
-        assertEquals(HEADER + "my note\n3,x,s2,1,2,3\n99,x,s2,1,2,3\n", f.text("orphaned-rows-1"));
+        assertEquals(HEADER + "99,x,s2,1,2,3\n", f.text("orphaned-rows-1"));
+        assertTrue(f.text("s2.replaced").contains("my note\n3,x,s2,1,2,3\n"));
     }
 
     @Test
@@ -152,10 +162,10 @@ class StoreRecoveryTest {
         put("empty.csv", HEADER);
         assertRecovered(20);
         assertEquals(shown, f.actualCsv());
-        assertEquals(HEADER + "1,x,other,1,2,3\n", f.text("orphaned-rows-1"));
+        assertEquals(HEADER + "1,x,other,1,2,3\n", f.text("other.replaced"));
         put("another.csv", "1,x,other,1,2,3");
         assertRecovered(20);
-        assertEquals(HEADER + "1,x,other,1,2,3\n", f.text("orphaned-rows-2"));
+        assertEquals("1,x,other,1,2,3", f.text("another.replaced"));
     }
 
     @Test
@@ -218,7 +228,7 @@ class StoreRecoveryTest {
         assertEquals(mark(9, 21).id(), f.reopen().promised());
         f.disk.delete("journal");
         assertEquals(mark(9, 21).id(), f.reopen().promised(), "written again at the start before");
-        assertEquals(0, f.recovered.log().last());
+        assertEquals(0, f.recovered.proven());
     }
 
     @Test
@@ -297,6 +307,6 @@ class StoreRecoveryTest {
         String rows = f.csv("s1");
         put("s1.csv", rows.substring(0, rows.length() - 1).replace(",15.50,", ",9.99,"));
         assertRecovered(20);
-        assertEquals(HEADER + "15,2026-01-01T00:00:25Z,s1,9.99,,1013.2\n", f.text("orphaned-rows-1"));
+        assertTrue(f.text("s1.replaced").endsWith(",9.99,,1013.2"));
     }
 }

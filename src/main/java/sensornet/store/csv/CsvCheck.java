@@ -43,6 +43,7 @@ public final class CsvCheck {
         final SensorColumns columns;
         /** The file's length, 0 if it is missing or empty. */
         long actual;
+        /** Of what the file should hold, as far as it is long enough. */
         final CRC32C crc = new CRC32C();
         /** So many bytes of the file are known to be right; the checksum begins after them. */
         final long known;
@@ -52,9 +53,10 @@ public final class CsvCheck {
         long wanted;
         /** Its last row up to the mark; 0 if there is none. */
         long lastWanted;
-        /** If the file ends where a row ends: the CRC up to there and that row, else -1. */
-        long crcAtActual = -1;
+        /** The end of the last row for which the file is long enough, and that row. */
+        long whole;
         long seqAtActual;
+        /** Whether more is wrong with it than its end. */
         boolean rebuild;
 
         /** @param front what is known of the file, or null */
@@ -77,10 +79,10 @@ public final class CsvCheck {
 
         /** @param seq of the last of these rows */
         void add(Bytes rows, long seq) {
-            crc.update(rows.buf, 0, rows.size);
+            crc.update(rows.buf, 0, (int) Math.max(0, Math.min(rows.size, actual - length)));
             length += rows.size;
-            if (length == actual) {
-                crcAtActual = crc.getValue();
+            if (length <= actual) {
+                whole = length;
                 seqAtActual = seq;
             }
         }
@@ -99,7 +101,6 @@ public final class CsvCheck {
     private final List<Sensor> existing = new ArrayList<>();
     private final List<String> changed = new ArrayList<>();
     private final List<String> missing = new ArrayList<>();
-    private Orphans orphans;
 
     public CsvCheck(Disk disk, Journal journal, CsvFiles csv) {
         this.disk = disk;
@@ -113,19 +114,17 @@ public final class CsvCheck {
         long known = csv.note().open(journal);
         findFiles();
         journal.forEachReading(known + 1, journal.last(), new Expected());
-        orphans = new Orphans(disk, journal.before());
         compareFiles();
-        List<Sensor> incomplete = sensors.values().stream().filter(s -> s.rebuild || s.isBehind()).toList();
+        cutFiles();
+        List<Sensor> incomplete = sensors.values().stream().filter(Sensor::isBehind).toList();
         if (!incomplete.isEmpty()) {
             for (Sensor s : incomplete) {
-                if (s.actual == 0) {
-                    s.seqAtActual = 0;
+                if (s.actual == 0 && !s.rebuild) {
                     missing.add(s.file);
                 }
             }
             write(incomplete);
         }
-        replaceChanged();
         report();
     }
 
@@ -210,30 +209,44 @@ public final class CsvCheck {
         return s;
     }
 
+    /** Finds out what is right of each file, and saves the rows that only the files have. */
     private void compareFiles() throws IOException {
         byte[] block = new byte[256 * 1024];
+        Orphans orphans = new Orphans(disk, journal.last());
         for (Sensor s : existing) {
-            try (DiskFile file = disk.open(s.file)) {
-                s.rebuild = s.actual > 0 && (s.crcAtActual != crc(file.salvaged(), s.known, block) || !isInOrder(s));
-                if (s.rebuild) {
+            try (DiskFile file = disk.open(s.file).salvaged()) {
+                s.rebuild = s.crc.getValue() != crc(file, s.known, Math.min(s.length, s.actual), block) || !isInOrder(s)
+                        || s.length < s.actual && WrongLines.of(disk, s.file, s.length, journal.last()).hasOwn();
+                if (s.rebuild || s.whole < s.actual) {
                     changed.add(s.file);
-                    if (s.crcAtActual >= 0) { // an editor would hardly leave the length of whole rows
-                        csv.tellDamage();
-                    }
-                } else if (s.seqAtActual > s.lastWanted && s.lastWanted > 0) {
-                    // The mark lagged behind the rows. They are written again when the group commits.
-                    file.truncate(s.wanted);
+                    orphans.takeFrom(s.file, file);
                 }
             }
-            if (!s.rebuild && csv.columns().of(s.file).size() > s.columns.size() && disk.free() <= 2 * s.actual) {
-                disk.delete(s.file); // there is no room for a wider copy
+        }
+        orphans.finish();
+    }
+
+    /** Leaves of each file only right rows up to the mark. So the rest can be appended, which takes no room for a second copy. */
+    private void cutFiles() throws IOException {
+        boolean keeps = CsvFiles.hasRoomBeside(disk, existing.stream().filter(s -> s.rebuild).mapToLong(s -> s.wanted).sum());
+        for (Sensor s : existing) {
+            if (s.rebuild) {
+                csv.moveAway(s.file, s.whole == s.actual, keeps); // an editor would hardly leave the length of whole rows
+            }
+            boolean lacksRoom = csv.columns().of(s.file).size() > s.columns.size() && disk.free() <= 2 * s.actual; // for a wider copy
+            if (s.rebuild || lacksRoom || s.lastWanted == 0 || s.whole == 0) {
+                disk.delete(s.file);
                 s.actual = 0;
                 s.seqAtActual = 0;
                 continue;
             }
-            if (!s.rebuild && s.lastWanted == 0) {
-                disk.delete(s.file);
-            } else if (!s.rebuild && commonColumns(s) < s.columns.size()) {
+            if (s.actual > Math.min(s.whole, s.wanted)) {
+                // A torn row, or the mark lagged behind the rows. They are written again when the group commits.
+                try (DiskFile file = disk.open(s.file)) {
+                    file.truncate(Math.min(s.whole, s.wanted));
+                }
+            }
+            if (commonColumns(s) < s.columns.size()) {
                 setColumns(s.file, commonColumns(s));
             }
         }
@@ -270,28 +283,22 @@ public final class CsvCheck {
         }
     }
 
-    private static long crc(DiskFile file, long from, byte[] block) throws IOException {
+    private static long crc(DiskFile file, long from, long to, byte[] block) throws IOException {
         CRC32C crc = new CRC32C();
         long at = from;
-        for (int n = file.read(from, block, 0, block.length); n >= 0; n = file.read(at, block, 0, block.length)) {
-            crc.update(block, 0, n);
-            at += n;
+        for (int n = 0; n >= 0 && at < to; at += n) {
+            n = file.read(at, block, 0, (int) Math.min(block.length, to - at));
+            crc.update(block, 0, Math.max(0, n));
         }
         return crc.getValue();
     }
 
-    /** Appends what is missing. A changed file is written anew beside the old one, with the rows above the mark too. */
+    /** Appends what is missing. */
     private void write(List<Sensor> incomplete) throws IOException {
-        long from = 1 + Math.max(journal.before(), incomplete.stream().mapToLong(s -> s.rebuild ? 0 : s.seqAtActual).min().orElse(0));
-        boolean anew = incomplete.stream().anyMatch(s -> s.rebuild);
-        journal.forEachReading(from, anew ? journal.last() : journal.committed(), (seq, row) -> {
-            if (row.isReading()) {
-                Sensor s = sensor(row);
-                if (s.rebuild) {
-                    csv.add(seq, row, REBUILT_SUFFIX);
-                } else if (s.isBehind() && seq > s.seqAtActual && seq <= journal.committed()) {
-                    csv.add(seq, row, CsvFiles.SUFFIX_BYTES);
-                }
+        long from = 1 + Math.max(journal.before(), incomplete.stream().mapToLong(s -> s.seqAtActual).min().orElse(0));
+        journal.forEachReading(from, journal.committed(), (seq, row) -> {
+            if (row.isReading() && seq > sensor(row).seqAtActual && sensor(row).isBehind()) {
+                csv.add(seq, row, CsvFiles.SUFFIX_BYTES);
             }
         });
         csv.flush();
@@ -299,32 +306,6 @@ public final class CsvCheck {
             csv.changeWidths(CsvFiles.PIECE);
         }
         csv.close();
-    }
-
-    /** Replaces the changed files. Rows that only they have are saved first. */
-    private void replaceChanged() throws IOException {
-        csv.columns().cut(journal.committed());
-        for (Sensor s : existing) {
-            if (s.rebuild) {
-                try (DiskFile old = disk.open(s.file).salvaged(); DiskFile anew = disk.open(s.file + REBUILT)) {
-                    orphans.takeFrom(s.file, old, anew);
-                }
-            }
-        }
-        orphans.finish();
-        for (Sensor s : existing) {
-            if (s.rebuild && s.lastWanted > 0) {
-                CsvTail.cut(disk, s.file + REBUILT, journal.committed());
-                setColumns(s.file + REBUILT, csv.columns().of(s.file).size());
-                disk.rename(s.file + REBUILT, s.file);
-            } else if (s.rebuild) {
-                disk.delete(s.file);
-                disk.delete(s.file + REBUILT);
-            }
-        }
-        if (!changed.isEmpty()) {
-            disk.forceDirectory();
-        }
     }
 
     private void report() {

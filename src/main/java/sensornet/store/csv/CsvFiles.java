@@ -30,6 +30,7 @@ import sensornet.store.file.SideFile;
 import sensornet.store.log.Journal;
 import sensornet.store.retention.CsvTrim;
 import sensornet.store.retention.HeadCut;
+import sensornet.store.retention.TrimGate;
 
 /**
  * The CSV files. Rows are collected per file; {@link #flush} writes them together, and then other processes see them. The
@@ -371,12 +372,6 @@ public final class CsvFiles implements Journal.ReadingSink {
         if (changed.add(name) && CsvName.matches(name)) {
             withheld.add(BytesKey.of(CsvName.sensor(name)));
             everChanged++;
-            if (isDamaged(name)) {
-                LOG.warn("{}: {} is damaged: it does not hold what was written. It is rebuilt from the journal, and the damaged file is "
-                        + "kept as {}{}. Unless a program has edited it, replace this disk or card", disk, name, CsvName.sensor(name),
-                        FileWatch.REPLACED);
-                tellDamage();
-            }
         }
         forget(name);
         trim.leave(name);
@@ -387,8 +382,38 @@ public final class CsvFiles implements Journal.ReadingSink {
         damage = listener;
     }
 
-    void tellDamage() {
-        damage.accept("found a damaged CSV file, and rebuilds it from its journal");
+    /** Whether files of that size can be rebuilt while the old ones stay, without filling the disk. */
+    static boolean hasRoomBeside(Disk disk, long bytes) throws IOException {
+        return disk.free() >= 2 * bytes + TrimGate.RESERVE;
+    }
+
+    /**
+     * Frees the name of a file that differs from the record, and tells if it was damaged.
+     *
+     * @param hasItsLength if not, a program has changed it
+     * @param keeps whether there is room to keep it
+     */
+    void moveAway(String name, boolean hasItsLength, boolean keeps) throws IOException {
+        String aside = CsvName.sensor(name) + FileWatch.REPLACED;
+        boolean existed = disk.exists(name);
+        obstacles.move(name);
+        if (!existed || isWatching() && keeps && !hasItsLength) {
+            return; // the watch has said all there is to say
+        }
+        WrongLines lines = disk.exists(aside) && disk.isUsable(aside) ? WrongLines.of(disk, aside, 0, 0) : new WrongLines(false, false, true);
+        boolean drops = disk.isUsable(aside) && (!keeps || lines.hasZeros() && !isWatching()); // else each power cut would leave a copy
+        String fate = drops ? "deleted" : "kept as " + aside;
+        if (hasItsLength && !lines.isSorted()) {
+            LOG.warn("{}: {} is damaged: it does not hold what was written. It is rebuilt from the journal, and the damaged file is "
+                    + "{}. Unless a program has edited it, replace this disk or card", disk, name, fate);
+            damage.accept("found a damaged CSV file, and rebuilds it from its journal");
+        } else {
+            LOG.warn("{}: {} was changed. No reading is lost: it is rebuilt from the journal, and the changed file is {}. To sort or edit "
+                    + "rows, use a copy", disk, name, fate);
+        }
+        if (drops) {
+            disk.delete(aside);
+        }
     }
 
     /** Whether a reader has found other bytes in the file. If its length has changed too, that was a program and not the disk. */
@@ -459,6 +484,11 @@ public final class CsvFiles implements Journal.ReadingSink {
             lengths.remove(name + suffix);
             disk.delete(name + suffix);
         }
+        if (!changed.isEmpty() && !hasRoomBeside(disk, changed.stream().mapToLong(name -> lengths.getOrDefault(name, 0L)).sum())) {
+            for (String name : changed) { // only now, since a repair of the journal may need their sound rows
+                moveAway(name, isDamaged(name), false);
+            }
+        }
     }
 
     /** Puts the finished files, whose names end in {@code suffix}, in the place of those that had to be made anew. */
@@ -466,7 +496,7 @@ public final class CsvFiles implements Journal.ReadingSink {
         for (String name : changed) {
             close(name + suffix);
             lengths.remove(name + suffix);
-            obstacles.move(name);
+            moveAway(name, isDamaged(name), true);
             if (disk.exists(name + suffix)) {
                 disk.rename(name + suffix, name);
             } else {

@@ -2,10 +2,14 @@ package sensornet.store.log;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import sensornet.model.Base;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
+import sensornet.model.Run;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
 import sensornet.store.Disk;
@@ -18,14 +22,6 @@ import sensornet.store.log.Holes.Hole;
 
 /** Writes a damaged growing file anew, at a start. What it cannot repair it leaves as it is, and the journal then ends there. */
 final class GrowingRepair extends Refill {
-    enum Result {
-        NOT_REPAIRED,
-        /** Each hole was one line, and is filled with a line of the same length. */
-        EXACT,
-        /** A view, or entries that had no rows yet, may be lost. */
-        INEXACT
-    }
-
     private final SideFile file;
     private final DiskFile old;
     /** The last entry before this file. */
@@ -34,10 +30,11 @@ final class GrowingRepair extends Refill {
     private boolean saysFurther;
     /** The end of the newest hole. It has its row, so it was committed. */
     private long shown;
-    private boolean isExact = true;
-    private boolean isRefuted;
+    private long proven = Long.MAX_VALUE;
+    /** Depends on all holes without proof so far; 0 before the first. */
+    private long shift;
 
-    private GrowingRepair(Disk disk, Base before, SideFile file, DiskFile old) throws IOException {
+    private GrowingRepair(Disk disk, Base before, SideFile file, DiskFile old) {
         super(disk, before);
         this.file = file;
         this.old = old;
@@ -45,30 +42,34 @@ final class GrowingRepair extends Refill {
         view = before == null ? ViewId.NONE : before.view().id();
     }
 
-    /** @param numbers of the lines before the first damage */
-    static Result run(Disk disk, JournalNumbers numbers) throws IOException {
+    /**
+     * @param numbers of the lines before the first damage
+     * @return the last entry before the first hole whose line is not proven, or {@code Long.MAX_VALUE}; empty if nothing has changed
+     */
+    static OptionalLong run(Disk disk, JournalNumbers numbers) throws IOException {
         try (DiskFile text = disk.open(Journal.NAME)) {
             boolean lacksHead = numbers.last() == 0;
             Head head = lacksHead ? Heads.ofGrowing(disk, text) : new Head(numbers.startBase(), numbers, numbers.begin());
             if (head == null) {
-                return Result.NOT_REPAIRED;
+                return OptionalLong.empty();
+            }
+            Base expired = new BaseFile(disk).read();
+            if (expired != null && (head.base() == null || expired.seq() > head.base().seq())) { // its entries have no rows, and are left out
+                head = new Head(expired, head.known(), head.begin());
             }
             Holes found = Holes.in(text, head.begin(), head.base() == null ? 0 : head.base().seq(), null);
             List<Hole> holes = fillable(disk, found.all());
             if (holes.isEmpty() && (!lacksHead || head.begin() == 0)) {
-                return Result.NOT_REPAIRED;
+                return OptionalLong.empty();
             }
             try (SideFile file = new SideFile(disk, Journal.NAME)) {
                 GrowingRepair repair = new GrowingRepair(disk, head.base(), file, text);
                 long end = found.endWith(holes.size());
                 repair.writeHead(head);
                 repair.run(text, head.begin(), end, holes);
-                if (repair.isRefuted) {
-                    return Result.NOT_REPAIRED;
-                }
                 file.copy(text, end);
                 file.finish();
-                return repair.isExact ? Result.EXACT : Result.INEXACT;
+                return OptionalLong.of(repair.proven);
             }
         }
     }
@@ -94,57 +95,70 @@ final class GrowingRepair extends Refill {
         if (line.kind == JournalLine.FORMAT && line.first == JournalLine.WITH_BASE && last() == start || Holes.isOfHead(line, start)) {
             return;
         }
-        view = line.kind == JournalLine.VIEW ? line.toMark(line.toIdentity()).id() : view;
+        if (line.kind == JournalLine.VIEW) {
+            mark(line.toMark(line.toIdentity()));
+            return;
+        }
         saysFurther |= line.kind == JournalLine.FORMAT && line.first == JournalLine.ANY_QUANTITY;
         file.buffer().put(text.buf, text.from, text.to).put('\n');
     }
 
     /**
-     * Journals count as equal wherever they name the same view. A view may have begun in the hole, so what follows must not pass for
-     * a part of the one before. It gets a view that no other journal has, just above that one and so below every later one.
+     * Journals count as equal up to wherever they name the same view. So from the first hole without proof on, each view gets a name that
+     * no other journal has, just above its own and so below every later one.
      */
+    private void mark(ViewMark mark) throws IOException {
+        Identity leader = mark.id().leader();
+        view = new ViewId(mark.id().epoch(), new Identity(leader.id(), leader.incarnation() + shift));
+        JournalLine.mark(file.buffer(), new ViewMark(view, mark.first()));
+    }
+
+    /** Without proof the readings get a stand-in origin, and a view of their own: another one may have begun in the hole. */
     @Override
-    void onHole(Hole hole, List<Entries> first) throws IOException {
+    List<Entries> runs(Hole hole, byte[][] payloads) throws IOException {
         shown = hole.to();
-        if (!fits(hole, first)) {
-            isExact = false;
-            Identity leader = view.isNone() ? new Identity(STAND_IN, 0) : view.leader();
-            view = new ViewId(Math.max(1, view.epoch()), new Identity(leader.id(), leader.incarnation() + old.size() + hole.from()));
-            JournalLine.mark(file.buffer(), new ViewMark(view, hole.from()));
-        } else if (!first.isEmpty()) {
-            isRefuted |= refutes(hole, first.get(0));
+        Identity standIn = standIn(last() + 1, hash(), payloads);
+        List<Entries> runs = pack(last() + 1, payloads, payload -> standIn, new HashMap<>());
+        Entries asItWas = runs.size() == 1 ? asItWas(hole, runs.get(0)) : null;
+        if (asItWas != null) {
+            return List.of(asItWas);
         }
+        if (last() < hole.from() && !(runs.isEmpty() && isCommitMark(hole))) {
+            proven = Math.min(proven, last());
+            shift += 1 + Integer.toUnsignedLong(standIn.hashCode());
+            mark(new ViewMark(view.isNone() ? new ViewId(1, standIn) : view, hole.from()));
+        }
+        return runs;
     }
 
-    /**
-     * Whether the damaged line shows that a row is damaged too: it begins as the new line does, but has other readings and another
-     * checksum. Such a row must not take the place of a sound one on another host.
-     */
-    private boolean refutes(Hole hole, Entries run) throws IOException {
-        Bytes line = new Bytes(1_024);
-        JournalLine.entries(line, run);
-        LineScanner was = new LineScanner(old, hole.start());
-        if (!was.next() || was.to - was.from != line.size - 1) {
-            return false;
+    /** These readings as the next run of a known origin, if the hole is that line: it has its checksum, or all the rest. Else null. */
+    private Entries asItWas(Hole hole, Entries rows) throws IOException {
+        if (hole.bytes() > LineScanner.MAX_LINE || rows.first() != hole.from() || rows.last() != hole.to()) {
+            return null;
         }
-        int readings = line.size - 1 - run.run().size();
-        return !differ(was, line, JournalLine.CHECKSUM - 1, readings) && differ(was, line, 0, JournalLine.CHECKSUM)
-                && differ(was, line, readings, line.size - 1);
-    }
-
-    private static boolean differ(LineScanner one, Bytes other, int from, int to) {
-        return !Arrays.equals(one.buf, one.from + from, one.from + to, other.buf, from, to);
+        byte[] was = new byte[(int) hole.bytes()];
+        for (int at = 0, n = 0; at < was.length && n >= 0; at += n) {
+            n = old.read(hole.start() + at, was, at, was.length - at);
+        }
+        Bytes line = new Bytes(was.length);
+        int sum = JournalLine.CHECKSUM - 1;
+        for (Identity origin : Stream.concat(lastOf.keySet().stream(), hole.nextCounter().keySet().stream()).toList()) {
+            Entries run = new Entries(rows.first(), new Run(origin, lastOf.getOrDefault(origin, 0L) + 1, rows.run().count(), rows.run().payloads()));
+            line.clear();
+            JournalLine.entries(line, run);
+            if (line.size == was.length
+                    && (Arrays.equals(was, 0, sum, line.buf, 0, sum) || Arrays.equals(was, sum, was.length, line.buf, sum, was.length))) {
+                return run;
+            }
+        }
+        return null;
     }
 
     /** Whether the hole has no room for anything else. */
-    private static boolean fits(Hole hole, List<Entries> runs) {
-        Bytes line = new Bytes(1_024);
-        if (runs.isEmpty()) {
-            JournalLine.commit(line, hole.to());
-            return hole.bytes() <= line.size;
-        }
-        JournalLine.entries(line, runs.get(0));
-        return runs.get(0).last() == hole.to() && line.size == hole.bytes();
+    private static boolean isCommitMark(Hole hole) {
+        Bytes line = new Bytes(64);
+        JournalLine.commit(line, hole.to());
+        return hole.bytes() <= line.size;
     }
 
     @Override

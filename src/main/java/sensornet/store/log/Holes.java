@@ -29,14 +29,16 @@ final class Holes {
     }
 
     private final List<Hole> found = new ArrayList<>();
+    private final long before;
     private long last;
     /** Where the damage begins that no sound run or view has followed yet; else -1. */
     private long damagedAt = -1;
     private long damagedBytes;
     private long end;
 
-    private Holes(long last) {
-        this.last = last;
+    private Holes(long before) {
+        this.before = before;
+        this.last = before;
     }
 
     /**
@@ -106,7 +108,8 @@ final class Holes {
     private void close(long end, long to) {
         if (damagedAt >= 0 || to > last) {
             long start = damagedAt < 0 ? end : damagedAt;
-            found.add(new Hole(start, end, damagedBytes, last + 1, Math.max(last, to), new HashMap<>(), new HashMap<>()));
+            long bytes = to < before ? 0 : damagedBytes; // nothing is lost among expired entries
+            found.add(new Hole(start, end, bytes, last + 1, Math.max(last, to), new HashMap<>(), new HashMap<>()));
             last = Math.max(last, to);
             damagedAt = -1;
             damagedBytes = 0;

@@ -3,10 +3,12 @@ package sensornet.store.log;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.Internal;
 import sensornet.base.file.ReadErrors;
 import sensornet.journal.JournalSnapshot;
 import sensornet.journal.StoreEvents.ReadResult;
@@ -57,6 +59,7 @@ public final class Journal {
     private boolean triedRepair;
     private boolean toldPastRepair;
     private boolean hadTornEnd;
+    private long proven = Long.MAX_VALUE;
     private Consumer<String> damage = what -> { };
     /** Where this round of checks goes on in the growing file; -1 if it is through. */
     private long checked = -1;
@@ -111,16 +114,27 @@ public final class Journal {
 
     /** No API. See {@link TailRepair}; call it directly after {@link #open}. */
     public void takeFurtherRows() throws IOException {
-        if (last() == 0 && past.dropped() != null) {
+        if (past.dropped() != null && TailRepair.hasRows(disk, past.dropped().seq() + 1)) {
             adopt(past.dropped()); // the rows keep their numbers
         }
         long before = last();
         if (TailRepair.run(disk, file, numbers, hadTornEnd)) {
+            proven = Math.min(proven, before);
             readAgain();
             LOG.warn("{}: the journal ended at sequence {}, and has got {} further readings back from the CSV files", disk, before,
                     last() - before);
             damage.accept("repaired the end of its journal");
         }
+    }
+
+    /** See {@link sensornet.journal.Recovered#proven}. */
+    @Internal
+    public long proven() {
+        return proven;
+    }
+
+    boolean hasStandIn() {
+        return numbers.origins().hasStandIn();
     }
 
     /** The growing file is another one, with the right commit mark. */
@@ -218,17 +232,18 @@ public final class Journal {
         }
     }
 
-    private GrowingRepair.Result repair() throws IOException {
+    private OptionalLong repair() throws IOException {
         boolean isFirst = !triedRepair;
         triedRepair = true;
-        return isFirst ? GrowingRepair.run(disk, numbers) : GrowingRepair.Result.NOT_REPAIRED;
+        return isFirst ? GrowingRepair.run(disk, numbers) : OptionalLong.empty();
     }
 
-    private boolean readRepaired(GrowingRepair.Result result) throws IOException {
+    private boolean readRepaired(long provenUpTo) throws IOException {
+        proven = provenUpTo;
         LOG.warn("{}: the journal was damaged after sequence {}, and is repaired from the CSV files", disk, last());
         damage.accept("repaired a damaged part of its journal");
         file.close();
-        return readLines() && result == GrowingRepair.Result.EXACT;
+        return readLines() && proven == Long.MAX_VALUE;
     }
 
     private boolean readLines() throws IOException {
@@ -269,9 +284,9 @@ public final class Journal {
         while (scanner.next()) {
             tailOnly &= !(scanner.complete && line.parse(scanner.buf, scanner.from, scanner.to));
         }
-        GrowingRepair.Result result = tailOnly ? GrowingRepair.Result.NOT_REPAIRED : repair();
-        if (result != GrowingRepair.Result.NOT_REPAIRED) {
-            return readRepaired(result);
+        OptionalLong repaired = tailOnly ? OptionalLong.empty() : repair();
+        if (repaired.isPresent()) {
+            return readRepaired(repaired.getAsLong());
         }
         hadTornEnd = true;
         String aside = SideFile.nextName(disk, "damaged-");

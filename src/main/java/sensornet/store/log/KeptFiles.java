@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.Internal;
 import sensornet.journal.StoreEvents.KeptResult;
 import sensornet.model.Entries;
 import sensornet.model.Run;
@@ -161,7 +162,13 @@ public final class KeptFiles {
 
     /** Reads from that position on. After a cut, read from position 0 again, because the file of the cut comes first. */
     public KeptResult read(long position, int maxBytes) throws IOException {
-        List<Run> runs = new ArrayList<>();
+        return read(position, maxBytes, null);
+    }
+
+    /** The same without what that journal has under another origin; see {@link Yielding}. */
+    @Internal
+    public KeptResult read(long position, int maxBytes, Journal journal) throws IOException {
+        List<Entries> runs = new ArrayList<>();
         long bytes = 0;
         long next = position;
         JournalLine line = new JournalLine();
@@ -190,14 +197,14 @@ public final class KeptFiles {
                     }
                     bytes += line.payloadTo - line.payloadFrom;
                     if (!runs.isEmpty() && bytes > maxBytes) {
-                        return new KeptResult(position, runs, segment.position(scanner.offset), false);
+                        return new KeptResult(position, Yielding.rest(runs, journal), segment.position(scanner.offset), false);
                     }
-                    runs.add(line.toEntries(line.toIdentity()).run());
+                    runs.add(line.toEntries(line.toIdentity()));
                 }
                 next = segment.position(file.size());
             }
         }
-        return new KeptResult(position, runs, next, true);
+        return new KeptResult(position, Yielding.rest(runs, journal), next, true);
     }
 
     /** Deletes the files. Call it when everything that could be read is delivered. */

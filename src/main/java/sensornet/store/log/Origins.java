@@ -93,6 +93,10 @@ final class Origins {
         }
     }
 
+    boolean hasStandIn() {
+        return byIdentity.values().stream().anyMatch(o -> o.last > 0 && o.identity.isStandIn());
+    }
+
     Map<Identity, Long> toMap() {
         Map<Identity, Long> map = new TreeMap<>();
         for (Origin o : byIdentity.values()) {

@@ -5,6 +5,7 @@ import java.util.List;
 import sensornet.journal.ViewList;
 import sensornet.model.Base;
 import sensornet.model.Entries;
+import sensornet.model.Run;
 import sensornet.model.ViewMark;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
@@ -15,12 +16,28 @@ import sensornet.store.log.Holes.Hole;
 abstract class ProvenRefill extends Refill {
     private final Disk disk;
     private final ViewList views;
+    private final Attribution attribution = new Attribution();
     private final Bytes line = new Bytes(1_024);
 
     ProvenRefill(Disk disk, Base before, ViewList views) throws IOException {
         super(disk, before);
         this.disk = disk;
         this.views = views;
+        for (SealedFiles.Part part : SealedFiles.among(disk.list())) {
+            if (part.first() <= last() && last() <= part.last()) {
+                attribution.learn(disk, part, last());
+            }
+        }
+    }
+
+    @Override
+    void onRun(Run run) {
+        attribution.learn(run);
+    }
+
+    @Override
+    List<Entries> runs(Hole hole, byte[][] payloads) {
+        return pack(last() + 1, payloads, attribution.dealing(hole, payloads, lastOf, standIn(last() + 1, hash(), payloads)), lastOf);
     }
 
     /** Writes a line, which has its line feed. */

@@ -1,15 +1,20 @@
 package sensornet.store.log;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Function;
 import sensornet.model.Base;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
+import sensornet.model.Run;
+import sensornet.payload.Payload;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
+import sensornet.store.file.Bytes;
 import sensornet.store.file.LineScanner;
 import sensornet.store.log.Holes.Hole;
 
@@ -20,40 +25,23 @@ import sensornet.store.log.Holes.Hole;
  * <p>See "Damage" in docs/protocol.md.
  */
 abstract class Refill {
-    /** The peer id of an origin or a leader that nobody knows any more. No id is lower. */
-    static final String STAND_IN = "0";
-    private static final Logger LOG = LoggerFactory.getLogger(Refill.class);
+    /** The highest counter of each origin that was written. */
+    final Map<Identity, Long> lastOf;
+
     private final CsvPayloads rows;
-    private final Attribution attribution;
     private long last;
     private long hash;
 
     /** @param before what comes before the first entry to write; null if that is entry 1 */
-    Refill(Disk disk, Base before) throws IOException {
+    Refill(Disk disk, Base before) {
         rows = new CsvPayloads(disk);
-        attribution = new Attribution(before == null ? Map.of() : before.lastOf());
+        lastOf = new HashMap<>(before == null ? Map.of() : before.lastOf());
         last = before == null ? 0 : before.seq();
         hash = before == null ? RunningHash.START : before.hash();
-        for (SealedFiles.Part part : SealedFiles.among(disk.list())) {
-            if (part.first() <= last && last <= part.last()) {
-                learnSensors(disk, part);
-            }
-        }
     }
 
-    /** For a hole near the beginning, only the file before tells whose the sensors were. */
-    private void learnSensors(Disk disk, SealedFiles.Part part) throws IOException {
-        JournalLine line = new JournalLine();
-        try (SealedFile file = Heads.open(disk, part)) {
-            for (LineScanner lines = new LineScanner(file, file.begin()); lines.next(); ) {
-                if (line.parse(lines.buf, lines.from, lines.to) && line.kind == JournalLine.ENTRIES && line.first <= last) {
-                    attribution.learn(line.toEntries(line.toIdentity()).run());
-                }
-            }
-        } catch (SealedFile.Damage e) {
-            LOG.debug("the sensors of {} are not known", part.name(), e);
-        }
-    }
+    /** Gives the next readings of a hole their origins. None if the hole had none. */
+    abstract List<Entries> runs(Hole hole, byte[][] payloads) throws IOException;
 
     /** Writes the next entries. {@link #last} and {@link #hash} do not count them yet. */
     abstract void write(Entries entries) throws IOException;
@@ -62,8 +50,45 @@ abstract class Refill {
     void onOther(JournalLine line, LineScanner text) throws IOException {
     }
 
-    /** Called before a hole is filled. @param first the runs that it begins with */
-    void onHole(Hole hole, List<Entries> first) throws IOException {
+    /** Takes a sound run before it is written. */
+    void onRun(Run run) {
+    }
+
+    /** An origin that only these very readings at this very place get, so that no counter takes others for them. */
+    static Identity standIn(long first, long hashBefore, byte[][] payloads) {
+        long all = hashBefore;
+        for (byte[] payload : payloads) {
+            all = RunningHash.add(all, payload, 0, payload.length);
+        }
+        return Identity.standIn(all + first);
+    }
+
+    /**
+     * Readings as runs, from entry {@code first} on.
+     *
+     * @param counters counts each reading before the origin of the next one is asked for
+     */
+    static List<Entries> pack(long first, byte[][] payloads, Function<byte[], Identity> originOf, Map<Identity, Long> counters) {
+        List<Entries> runs = new ArrayList<>();
+        Bytes run = new Bytes(1_024);
+        Identity current = null;
+        int count = 0;
+        for (int i = 0; i <= payloads.length; i++) {
+            Identity origin = i < payloads.length ? originOf.apply(payloads[i]) : null;
+            if (count > 0 && (!current.equals(origin) || run.size + payloads[i].length > Run.MAX_BYTES)) {
+                byte[] joined = Arrays.copyOf(run.buf, run.size - 1);
+                runs.add(new Entries(first + i - count, new Run(current, counters.get(current) - count + 1, count, joined)));
+                run.clear();
+                count = 0;
+            }
+            if (origin != null) {
+                run.put(payloads[i], 0, payloads[i].length).put(Payload.SEPARATOR);
+                counters.merge(origin, 1L, Long::sum);
+                current = origin;
+                count++;
+            }
+        }
+        return runs;
     }
 
     /** The first of these holes, up to one of which the CSV files lack a row. */
@@ -96,35 +121,28 @@ abstract class Refill {
                 onOther(line, lines);
             } else if (line.last() > last) {
                 Entries entries = line.toEntries(line.toIdentity()).from(Math.max(line.first, last + 1));
-                attribution.add(entries.run());
+                onRun(entries.run());
                 add(entries);
             }
         }
     }
 
     private void fill(Hole hole) throws IOException {
-        Identity unknown = new Identity(STAND_IN, hash); // another one for each hole, so that its counters begin with 1
-        if (hole.to() < hole.from()) {
-            onHole(hole, List.of());
-        }
-        while (last < hole.to()) {
-            byte[][] payloads = rows.window(last + 1, hole.to());
+        do {
+            byte[][] payloads = hole.to() < hole.from() ? new byte[0][] : rows.window(last + 1, hole.to());
             if (payloads == null) {
                 throw new IOException("a CSV file has changed while the journal was repaired from it");
             }
-            List<Entries> runs = attribution.runs(hole, last + 1, payloads, unknown);
-            if (last < hole.from()) {
-                onHole(hole, runs);
-            }
-            for (Entries entries : runs) {
+            for (Entries entries : runs(hole, payloads)) {
                 add(entries);
             }
-        }
+        } while (last < hole.to());
     }
 
     private void add(Entries entries) throws IOException {
         write(entries);
         last = entries.last();
+        lastOf.put(entries.run().origin(), entries.run().lastN());
         hash = RunningHash.add(hash, entries.run().payloads(), 0, entries.run().size());
     }
 

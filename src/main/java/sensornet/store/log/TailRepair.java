@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.ViewId;
@@ -12,11 +11,10 @@ import sensornet.model.ViewMark;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.SideFile;
-import sensornet.store.log.Holes.Hole;
 
 /**
- * Adds the rows that the CSV files have beyond the end of the journal. Nothing tells their origins, so another journal with the same
- * readings would not recognise them: this is only for a host that has always been alone. Behind a row that is lost, the numbers move up.
+ * Adds the rows that the CSV files have beyond the end of the journal. Nothing proves them, so they get a stand-in origin.
+ * Behind a row that is lost, the numbers move up.
  */
 final class TailRepair {
     private final CsvPayloads rows;
@@ -43,18 +41,16 @@ final class TailRepair {
         if (found.length == 0) {
             return false;
         }
-        Identity origin = new Identity(Refill.STAND_IN, numbers.hash());
-        Attribution attribution = new Attribution(numbers.origins().toMap());
-        Hole open = new Hole(0, 0, 0, last + 1, Long.MAX_VALUE, new HashMap<>(), Map.of());
+        Identity leader = Refill.standIn(last + 1, numbers.hash() + numbers.views().tag().leader().incarnation(), found);
         try (SideFile file = new SideFile(disk, Journal.NAME)) {
             file.copy(growing, 0);
             JournalLine.format(file.buffer(), JournalLine.THREE_QUANTITIES);
             // A view of their own tells followers that these numbers may stand for other rows than before.
-            JournalLine.mark(file.buffer(), new ViewMark(new ViewId(numbers.views().tag().epoch() + 1, origin), last + 1));
+            JournalLine.mark(file.buffer(), new ViewMark(new ViewId(numbers.views().tag().epoch() + 1, leader), last + 1));
             boolean saysFurther = numbers.further();
             for (; found.length > 0; found = tail.nextRows()) {
-                List<Entries> runs = attribution.runs(open, last + 1, found, origin);
-                for (Entries entries : runs) {
+                Identity standIn = Refill.standIn(last + 1, numbers.hash(), found);
+                for (Entries entries : Refill.pack(last + 1, found, payload -> standIn, new HashMap<>())) {
                     if (entries.run().hasFurther() && !saysFurther) {
                         JournalLine.format(file.buffer(), JournalLine.ANY_QUANTITY);
                         saysFurther = true;
@@ -67,6 +63,10 @@ final class TailRepair {
             file.finish();
         }
         return true;
+    }
+
+    static boolean hasRows(Disk disk, long from) throws IOException {
+        return new TailRepair(disk, from, true).nextRows().length > 0;
     }
 
     /** None at the end. A row counts only beside a neighbour: a lone one is an earlier row whose number is damaged. */

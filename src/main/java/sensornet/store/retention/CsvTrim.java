@@ -130,7 +130,7 @@ public final class CsvTrim {
         if (!csv.isWatching()) {
             Orphans orphans = new Orphans(disk, last);
             try (DiskFile file = disk.open(name).salvaged()) {
-                orphans.takeFrom(name, file, null);
+                orphans.takeFrom(name, file);
             }
             orphans.finish();
         }

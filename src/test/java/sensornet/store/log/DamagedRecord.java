@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import sensornet.journal.JournalSnapshot;
 import sensornet.journal.StoreOp;
@@ -114,9 +115,15 @@ abstract class DamagedRecord {
             assertEquals(all.size(), now.last() - now.trimmed(), what);
             assertEquals(all, f.payloads(1 << 20), what);
             assertEquals(sound.hash(), now.hash(), what);
-            assertEquals(sound.lastOf(), now.lastOf(), what);
             assertEquals(rows, f.actualCsv(), what);
-            assertEquals(origins.stream().sorted().toList(), origins().stream().sorted().toList(), what);
+            List<String> found = origins();
+            if (found.stream().anyMatch(origin -> origin.startsWith("0/"))) {
+                IntStream.range(0, found.size()).filter(i -> !found.get(i).startsWith("0/"))
+                        .forEach(i -> assertEquals(origins.get(i), found.get(i), what + ": an origin is guessed"));
+            } else {
+                assertEquals(sound.lastOf(), now.lastOf(), what);
+                assertEquals(origins.stream().sorted().toList(), found.stream().sorted().toList(), what);
+            }
         }
         assertEquals(List.of(), f.disk.list().stream().filter(name -> name.matches("(orphaned|damaged).*|.*tmp")).toList(), what);
     }

@@ -99,11 +99,11 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void aRowThatTheDamagedLineContradictsIsNotBelieved() throws IOException {
+    void aRowThatTheDamagedLineContradictsIsNotProven() throws IOException {
         record(16, UNSEALED);
         harm(Harm.BIT, Journal.NAME, f.text(Journal.NAME).indexOf("|200.50|") + 8, new Random(1));
         rows.forEach((name, text) -> f.disk.put(name, text.replace(",200.50,", ",000.50,").getBytes(StandardCharsets.US_ASCII)));
-        assertTrue(f.reopen().log().last() < 200);
+        assertTrue(f.reopen().proven() < 200);
     }
 
     @Test
@@ -111,6 +111,7 @@ class RepairTest extends DamagedRecord {
         record(17, UNSEALED);
         harm(Harm.ZEROS, Journal.NAME, f.text(Journal.NAME).lastIndexOf(" E ", f.text(Journal.NAME).indexOf("|200.50|")), new Random(1));
         f.disk.put("twin.csv", (StoreFixture.HEADER + "200,2026-01-01T00:00:10Z,twin,1,,\n").getBytes(StandardCharsets.US_ASCII));
+        f.joinAQuorum();
         assertTrue(f.reopen().log().last() < 200);
     }
 
@@ -119,14 +120,13 @@ class RepairTest extends DamagedRecord {
         for (int at : new int[] {0, 1}) {
             record(18, UNSEALED);
             f.disk.failSector(Journal.NAME, at * (f.disk.content(Journal.NAME).length - 1));
-            f.wasAlone = true;
             assertEquals(History.NONE, f.reopen().history());
             assertEquals(all, f.payloads(1 << 20));
         }
     }
 
     @Test
-    void aHostThatSharesASensorKeepsItsLastReadings() throws IOException {
+    void noOriginIsGuessedForASharedSensor() throws IOException {
         f = new StoreFixture(new MemoryDisk(), false, UNSEALED);
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         for (int run = 0; run < 9; run++) {
@@ -137,6 +137,7 @@ class RepairTest extends DamagedRecord {
         byte[] journal = f.disk.content(Journal.NAME);
         Arrays.fill(journal, f.text(Journal.NAME).indexOf(" E 46 "), f.text(Journal.NAME).indexOf(" E 64 ") + 50, (byte) 0);
         f.disk.put(Journal.NAME, journal);
+        assertEquals(45, f.reopen().proven());
         assertNothingIsLost("shared");
     }
 
@@ -169,9 +170,26 @@ class RepairTest extends DamagedRecord {
         assertNothingIsLost("expired");
     }
 
+    @ParameterizedTest
+    @EnumSource(Harm.class)
+    void damageAmongExpiredEntriesOfTheGrowingFileCostsNothing(Harm harm) throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            record(seed, UNSEALED);
+            f.execute(new StoreOp.Trim(200));
+            f.finish();
+            remember();
+            Random random = new Random(seed);
+            int end = f.text(Journal.NAME).indexOf("|200.50|");
+            harm(harm, Journal.NAME, seed < 5 ? end - 30 * seed : random.nextInt(end), random);
+            assertNothingIsLost("seed " + seed);
+            assertTrue(harm != Harm.BIT || seed < 5 || f.recovered.history() == History.FULL, "seed " + seed);
+        }
+    }
+
     @Test
     void aRowThatIsDamagedTooDoesNotGetIntoASealedFile() throws IOException {
         record(5, 3_000);
+        f.joinAQuorum();
         SealedFiles.Part part = parts().get(2);
         f.disk.remove(part.name());
         for (String name : rows.keySet()) {

@@ -41,7 +41,7 @@ class SealedPartTest {
     /** 600 entries of two peers, and a view for each hundred. */
     @BeforeEach
     void fill() throws IOException {
-        f.execute(new StoreOp.Promised(new ViewId(9, A), History.FULL, 1));
+        f.execute(new StoreOp.Promised(new ViewId(9, A), History.FULL, 2));
         for (int i = 0; i < 300; i++) {
             if (i % 50 == 0) {
                 f.execute(new StoreOp.Mark(mark(1 + i / 50, 2 * i + 1)));
@@ -345,6 +345,7 @@ class SealedPartTest {
     @Test
     void aRecordWithoutFurtherQuantitiesHasNoneAfterARepair() throws IOException {
         StoreFixture plain = new StoreFixture();
+        plain.joinAQuorum();
         plain.execute(new StoreOp.Mark(mark(1, 1)));
         for (int n = 1; n <= 300; n++) {
             plain.append(n, run(A, n, n));

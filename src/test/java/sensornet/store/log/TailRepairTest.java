@@ -15,19 +15,21 @@ import sensornet.journal.StoreOp;
 import sensornet.store.MemoryDisk;
 import sensornet.store.StoreFixture;
 
-/** A host that was always alone takes the end of its journal from its rows. */
+/** Without a quorum, a host takes the end of its journal from its rows. */
 class TailRepairTest extends DamagedRecord {
     @Test
-    void onlyAHostThatWasAlwaysAloneTakesTheEndOfItsJournalFromTheRows() throws IOException {
+    void onlyAHostWithoutAQuorumTakesTheEndOfItsJournalFromTheRows() throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             record(seed, seed % 2 == 0 ? UNSEALED : 5_000);
             byte[] journal = f.disk.content(Journal.NAME);
             int left = seed < 2 ? 0 : new Random(seed).nextInt(journal.length - 300);
             f.disk.put(Journal.NAME, Arrays.copyOf(Arrays.copyOf(journal, left), seed % 3 == 0 ? journal.length : left));
             Map<String, byte[]> damaged = f.disk.backup();
+            StoreFixture member = new StoreFixture();
+            member.joinAQuorum();
+            f.disk.put("promised", member.disk.content("promised"));
             assertTrue(f.reopen().log().last() < sound.last());
             f.disk.restore(damaged);
-            f.wasAlone = true;
             for (int start = 0; start < 2; start++) {
                 assertEquals(sound.hash(), f.reopen().log().hash(), "seed " + seed);
                 f.finish();
@@ -44,7 +46,6 @@ class TailRepairTest extends DamagedRecord {
         record(15, UNSEALED);
         f.disk.put(Journal.NAME, new byte[0]);
         rows.forEach((name, text) -> f.disk.put(name, text.replaceFirst("\n7,[^\n]*", "").getBytes(StandardCharsets.US_ASCII)));
-        f.wasAlone = true;
         f.reopen();
         all.remove(6);
         assertEquals(all, f.payloads(1 << 20));
@@ -56,7 +57,6 @@ class TailRepairTest extends DamagedRecord {
         String moved = "\n" + (sound.last() + 1) + ",";
         rows.forEach((name, text) -> f.disk.put(name, text.replace("\n120,", moved).replace("\n130,", "\n930,")
                 .getBytes(StandardCharsets.US_ASCII)));
-        f.wasAlone = true;
         assertNothingButRowsIsChanged();
     }
 
@@ -72,11 +72,14 @@ class TailRepairTest extends DamagedRecord {
         f.finish();
         sound = f.reopen().log();
         rows = f.actualCsv();
-        f.disk.put(Journal.NAME, new byte[4_096]);
-        f.wasAlone = true;
-        for (int start = 0; start < 2; start++) {
-            assertEquals(sound.hash(), f.reopen().log().hash());
-            assertEquals(rows, f.actualCsv());
+        Map<String, byte[]> whole = f.disk.backup();
+        for (byte[] left : List.of(new byte[4_096], Arrays.copyOf(whole.get(Journal.NAME), 100_000))) {
+            f.disk.restore(whole);
+            f.disk.put(Journal.NAME, left);
+            for (int start = 0; start < 2; start++) {
+                assertEquals(sound.hash(), f.reopen().log().hash());
+                assertEquals(rows, f.actualCsv());
+            }
         }
     }
 
@@ -86,7 +89,6 @@ class TailRepairTest extends DamagedRecord {
         f.execute(new StoreOp.Trim(10_000));
         f.finish();
         List.of(Journal.NAME, BaseFile.NAME).forEach(f.disk::remove);
-        f.wasAlone = true;
         assertEquals(20_000, f.reopen().log().last());
     }
 
@@ -95,7 +97,6 @@ class TailRepairTest extends DamagedRecord {
         record(17, UNSEALED);
         f.execute(new StoreOp.Park(List.of(StoreFixture.run(StoreFixture.A, 1_000, 1_001))));
         f.disk.remove(Journal.NAME);
-        f.wasAlone = true;
         assertEquals(0, f.reopen().log().last());
         assertEquals(List.of("has lost its journal; rows that no other host has are in its orphaned-rows files"), f.told);
     }

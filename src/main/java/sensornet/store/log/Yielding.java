@@ -1,0 +1,129 @@
+package sensornet.store.log;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.journal.StoreEvents.ReadResult;
+import sensornet.journal.StoreOp;
+import sensornet.model.Entries;
+import sensornet.model.JournalRecord;
+import sensornet.model.Run;
+
+/**
+ * Finds the kept readings that the journal has already, where the counters cannot tell because one of the two has a stand-in origin.
+ *
+ * <p>See "Damage" in docs/protocol.md.
+ */
+final class Yielding {
+    /** A reading is looked for up to so many entries behind the number that it had. The store does nothing else meanwhile. */
+    private static final int REACH = 200_000;
+    private static final int PIECE = 1 << 20;
+
+    /** One kept reading. */
+    private static final class Kept {
+        private final boolean isStandIn;
+        private final String payload;
+        private boolean yields;
+
+        Kept(boolean isStandIn, String payload) {
+            this.isStandIn = isStandIn;
+            this.payload = payload;
+        }
+    }
+
+    private final TreeMap<Long, Kept> byNumber = new TreeMap<>();
+    private final Map<String, Deque<Kept>> byPayload = new HashMap<>();
+    private int open;
+
+    private Yielding() {
+    }
+
+    /**
+     * The runs of these entries, without the readings that yield.
+     *
+     * @param journal null: none yields
+     */
+    static List<Run> rest(List<Entries> piece, Journal journal) throws IOException {
+        if (journal == null || !journal.hasStandIn() && piece.stream().noneMatch(each -> each.run().origin().isStandIn())) {
+            return piece.stream().map(Entries::run).toList();
+        }
+        Yielding search = new Yielding();
+        List<List<Kept>> readings = piece.stream().map(each -> search.add(each, journal.before())).toList();
+        search.lookInto(journal);
+        List<Run> rest = new ArrayList<>();
+        for (int i = 0; i < piece.size(); i++) {
+            Run run = piece.get(i).run();
+            for (int from = 0, to = 0; to <= run.count(); to++) {
+                if (to == run.count() || readings.get(i).get(to).yields) {
+                    if (to > from) {
+                        rest.add(run.first(to).from(run.firstN() + from));
+                    }
+                    from = to + 1;
+                }
+            }
+        }
+        return rest;
+    }
+
+    /** @param expired the group has dropped the entries up to there, so a row without proof must not bring one back */
+    private List<Kept> add(Entries entries, long expired) {
+        List<Kept> readings = payloads(entries).map(payload -> new Kept(entries.run().origin().isStandIn(), payload)).toList();
+        for (int i = 0; entries.first() > 0 && i < readings.size(); i++) { // parked readings never had a number
+            Kept kept = readings.get(i);
+            kept.yields = kept.isStandIn && entries.first() + i <= expired;
+            if (!kept.yields) {
+                byNumber.put(entries.first() + i, kept);
+                byPayload.computeIfAbsent(kept.payload, payload -> new ArrayDeque<>()).add(kept);
+                open++;
+            }
+        }
+        return readings;
+    }
+
+    private void lookInto(Journal journal) throws IOException {
+        long next = open == 0 ? Long.MAX_VALUE : Math.max(byNumber.firstKey(), journal.before() + 1);
+        while (open > 0 && next <= Math.min(journal.last(), byNumber.lastKey() + REACH)) {
+            ReadResult read = journal.read(new StoreOp.Read(next, 0, PIECE, null));
+            for (JournalRecord record : read.records()) {
+                if (record instanceof Entries entries) {
+                    List<String> payloads = payloads(entries).toList();
+                    for (int i = 0; i < payloads.size(); i++) {
+                        match(entries.first() + i, entries.run().origin().isStandIn(), payloads.get(i));
+                    }
+                }
+            }
+            next = read.next();
+        }
+    }
+
+    /** One entry stands for one kept reading at most: a sensor may give the same twice. */
+    private void match(long seq, boolean isStandIn, String payload) {
+        Deque<Kept> equal = byPayload.get(payload);
+        Kept kept = equal == null ? null : equal.stream().filter(each -> isStandIn || each.isStandIn).findFirst().orElse(null);
+        Kept inPlace = byNumber.get(seq);
+        if (kept == null && !isStandIn && inPlace != null && inPlace.isStandIn && front(inPlace.payload).equals(front(payload))) {
+            kept = inPlace; // its row was damaged too, and this entry has the true value
+        }
+        if (kept != null && byPayload.get(kept.payload).remove(kept)) {
+            kept.yields = true;
+            open--;
+        }
+    }
+
+    /** The sensor and the time. */
+    private static String front(String payload) {
+        return Stream.of(payload.split("\\|")).limit(3).collect(Collectors.joining("|"));
+    }
+
+    private static Stream<String> payloads(Entries entries) {
+        return Stream.of(new String(entries.run().payloads(), StandardCharsets.ISO_8859_1).split(";", -1));
+    }
+}
