@@ -197,7 +197,8 @@ final class UploadParser {
         boolean lacksReading = need == Need.READING || need == Need.NO_LOSS && readings.omitted() > leftOut;
         if (made.size() == 0 && (made.remark() != null || lacksReading && !dropsValues)) {
             throw new Rejection(400, made.remark() != null ? made.remark()
-                    : "the request holds no reading: send numbers with names, such as /in/attic?temp=21.5 or {\"temp\":21.5}");
+                    : "the request holds no reading: each value is missing, text, or a code for \"no probe\" such as 327.67; check the"
+                            + " probe, or send numbers with names, such as /in/attic?temp=21.5 or {\"temp\":21.5}");
         }
         if (made.remark() == null && readings.omitted() > leftOut) {
             made.remark("a field was left out, such as text or a time without a zone: the log of the peer names it");

@@ -19,8 +19,9 @@ public final class MissingValues {
     private static final double SMALLEST_SUSPECT = 85;
     /** A DS18B20 beyond this may really measure 85 degrees. */
     private static final double WARM = 60;
+    private static final Pattern LIGHT = Pattern.compile("(?:.*_)?(?:lx|lux|illuminance)");
     /** A kettle or a ray of sun is far from all other values. */
-    private static final Pattern SPIKY = Pattern.compile("(?:.*_)?(?:w|watts?|power|lx|lux|illuminance)");
+    private static final Pattern SPIKY = Pattern.compile("(?:.*_)?(?:w|watts?|power)|" + LIGHT);
     private static final double NEAR = 3;
     private static final double FAR_DEGREES = 40;
 
@@ -48,10 +49,26 @@ public final class MissingValues {
         return Math.abs(value) >= SMALLEST_SUSPECT && Arrays.binarySearch(SUSPECTS, value) >= 0;
     }
 
-    /** Judges a suspect that is no temperature, where there are no other values. A whole number such as 999 ppm is likely true. */
-    public static boolean isCodeAlone(double value, String column) {
-        return Math.abs(value) > 9999 || !SPIKY.matcher(column).matches() && (value == 9999
-                || value != Math.rint(value) && !SIGNED.matcher(column).matches() && !ColumnMeaning.isReception(column));
+    /**
+     * Judges a live value without any other, so that a restart changes nothing. A whole number such as 999 ppm is likely true.
+     *
+     * @param measured what the column's title says; or null
+     */
+    public static boolean isCodeAlone(double value, String column, Dimension measured) {
+        boolean isConverted = value > 600 && isSuspect(Math.rint((value - 32) / 1.8 * 100) / 100); // 621.8 °F is 327.67 °C
+        if (!isSuspect(value) && !isConverted || value > 0 && value < 200 || value == -99) {
+            return false; // a sudden 85 °C may be true, and has to ring
+        }
+        ColumnMeaning meaning = ColumnMeaning.of(column);
+        if (measured == Dimension.TEMPERATURE || meaning.unit().dimension() == Dimension.TEMPERATURE) {
+            // -196.6 °C is liquid nitrogen.
+            return Double.compare(value, -196.6) == 0 ? meaning.unit() == UnitOfMeasure.FAHRENHEIT : !(isConverted && meaning.isCelsius());
+        }
+        boolean passesThrough = meaning.kind() == ValueKind.COUNTER || value > 0 && (LIGHT.matcher(column).matches()
+                || measured == Dimension.PRESSURE && (value < 2000 || value > 10_000 && value < 110_000));
+        return !isConverted && (measured == Dimension.PERCENTAGE || !passesThrough && (Math.abs(value) > 9999
+                || !SPIKY.matcher(column).matches() && (value == 9999
+                        || value != Math.rint(value) && !SIGNED.matcher(column).matches() && !ColumnMeaning.isReception(column))));
     }
 
     /**

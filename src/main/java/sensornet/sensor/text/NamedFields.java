@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.internal.quantity.MissingValues;
 import sensornet.payload.Numbers;
 import sensornet.payload.QuantityNames;
 import sensornet.sensor.source.FieldNames;
@@ -57,6 +58,7 @@ final class NamedFields {
     private static final Pattern TIME_OF_DAY = Pattern.compile("\\d{1,2}:\\d\\d");
     /** The zone of a column, as in {@code Date Time, GMT-05:00}. */
     private static final Pattern ZONE = Pattern.compile("(?:UTC|GMT) ?([+-](?:0?\\d|1[0-4])(?::[0-5]\\d)?)\\)?$");
+    private static final Pattern DEGREES = Pattern.compile(" ?(\u00b0.*|[CF])$");
     private static final Meaning TIME = Meaning.of("time", "time");
     private static final Meaning DATE = Meaning.of("date", "date");
 
@@ -178,8 +180,11 @@ final class NamedFields {
     private boolean isCode(String id, NamedField field) {
         Unit unit = field.meaning().unit();
         boolean hasNoRange = isStdin || unit == null;
-        return hasNoRange && NoValueCodes.is(field.text(), field.meaning().name())
-                || (hasNoRange || unit.quantity() == Quantity.TEMPERATURE) && LiveCodes.isCode(field) && !isAdmitted(id, field);
+        String name = field.meaning().name();
+        String digits = Numbers.isNumber(field.text()) ? field.text() : DEGREES.matcher(field.text()).replaceFirst("");
+        return hasNoRange && NoValueCodes.is(field.text(), name)
+                || (hasNoRange || unit.quantity() == Quantity.TEMPERATURE) && Numbers.isNumber(digits)
+                && MissingValues.isCodeAlone(Double.parseDouble(digits), name, FieldTitles.of(name).quantity()) && !isAdmitted(id, field);
     }
 
     /** A kiln's owner says with its range that 999.9 °C is true. */

@@ -127,7 +127,9 @@ final class Quantities {
     private static boolean isContent(NamedField field) {
         boolean isText = field.field().quoted() && !NO_NUMBERS.contains(field.text().toLowerCase(Locale.ROOT));
         return field.text().equals(JsonFields.MEASUREMENTS) || field.text().equals(JsonFields.LIST) || isText
-                && (CONTENT.matcher(field.field().name()).matches() || ColumnMeaning.of(field.meaning().name()).kind() == ValueKind.STATE);
+                && (CONTENT.matcher(field.field().name()).matches()
+                || field.field().name().equalsIgnoreCase("state") && field.text().matches("(?s)[-+]?\\d.*") // not "discharging"
+                || ColumnMeaning.of(field.meaning().name()).kind() == ValueKind.STATE);
     }
 
     /** The unit that a message says holds for all its temperatures or pressures. Null if the field stays as it is. */

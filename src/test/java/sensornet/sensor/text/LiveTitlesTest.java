@@ -57,7 +57,8 @@ class LiveTitlesTest {
 
     @ParameterizedTest
     @CsvSource({"temp,327.67", "TempC_DS,327.67", "temp,655.35", "temp,999.9", "temp,-99.9", "temp_f,-196.6", "temp2,327.67", "t1,327.67",
-        "temp,'\"327.67 \u00b0C\"'", "temp,'\"327.67 C\"'", "wind_speed,999.9", "co2_ppm,65535", "soil_humidity,655.35"})
+        "temp,'\"327.67 \u00b0C\"'", "temp,'\"327.67 C\"'", "wind_speed,999.9", "co2_ppm,65535", "soil_humidity,655.35",
+        "temperature_f,621.8", "tempf,621.806", "temp,621.81", "power,65535"})
     void aCodeIsLeftOutWhateverCameBefore(String name, String code) {
         String line = "{\"battery\":3,\"" + name + "\":" + code + "}\n";
         for (String before : List.of("", "{\"" + name + "\":6.5}\n", "{\"" + name + "\":320}\n")) {
@@ -69,7 +70,7 @@ class LiveTitlesTest {
 
     @ParameterizedTest
     @CsvSource({"temp,85", "temp,99.9", "temp,-196.6", "pressure,999.9", "power,327.67", "rssi,-99.9", "co2_ppm,999", "lux,9999",
-        "total,65535"})
+        "total,65535", "lux,65535", "temperature_c,621.8", "temp_f,621.7", "distance,621.8"})
     void whatMayBeTrueIsKept(String name, String value) {
         assertEquals(2, Fed.stdin("{\"" + name + "\":4}\n{\"" + name + "\":" + value + "}").readings().size());
     }
