@@ -143,6 +143,24 @@ class FileFormatsTest {
     }
 
     @Test
+    void aTimeOfDayBelongsToTheTitleThatNamesItWhateverTheNextOneSays() throws Exception {
+        for (String title : List.of("Time", "Date/Time", "Zeit")) {
+            assertEquals(List.of("s|2025-02-17T09:00:00Z||||probe1=4.5"), lines(title + ",Probe1,Probe2\n2025-02-17,09:00:00,4.5\n"));
+        }
+    }
+
+    @Test
+    void titlesThatAreAllThereDoNotMove() throws Exception {
+        assertEquals(List.of("s|2025-02-17T09:00:00Z|4.5||"), lines("Time,Stamp,Temp\n,2025-02-17 09:00:00,4.5\n"));
+    }
+
+    @Test
+    void anEntityKeepsTheUnitInItsName() throws Exception {
+        assertEquals(List.of("sensor.temperatur_keller_f|2025-06-20T10:00:00Z|5.00||"),
+                lines("entity_id,state,last_changed\nsensor.temperatur_keller_f,41,2025-06-20T10:00:00Z\n"));
+    }
+
+    @Test
     void anEntityIsReadLikeATitle() throws Exception {
         Map<String, String> entities = Map.of("keller_temperatur", "14||", "keller_luftfeuchtigkeit_2", "|14|", "temperatur_keller", "14||",
                 "max_room_temperature_sensor_humidity", "|14|", "temperature_humidity_sensor_battery", "|||state=14",

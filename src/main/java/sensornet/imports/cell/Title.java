@@ -2,6 +2,7 @@ package sensornet.imports.cell;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import sensornet.base.Internal;
 import sensornet.internal.quantity.TitleWords;
 
 /**
@@ -11,10 +12,13 @@ import sensornet.internal.quantity.TitleWords;
  */
 public record Title(String text, List<String> words) {
     static final Pattern ACCENTS = Pattern.compile("\\p{M}");
-    private static final Pattern TIME = Pattern.compile("(?:utc|local|unix|obs|log|sample)?(?:time|date|datetime|timestamp)(?:utc|stamp)?"
-            + "|datum|(?:uhr|orts|mess)?zeit(?:stempel|punkt)?|fecha|hora|heure|horodatage|ora|tijd(?:stip)?|tid|dato|czas|aika"
+    /** The words for a time that say more than a day. */
+    private static final Pattern CLOCK = Pattern.compile("(?:utc|local|unix|obs|log|sample)?(?:time|datetime|timestamp)(?:utc|stamp)?"
+            + "|(?:uhr|orts|mess)?zeit(?:stempel|punkt)?|hora|heure|horodatage|ora|tijd(?:stip)?|tid|czas|aika"
+            + "|\u65f6\u95f4|\u65e5\u6642|\u6642\u523b|\u0432\u0440\u0435\u043c\u044f");
+    private static final Pattern TIME = Pattern.compile(CLOCK + "|(?:utc|local|unix|obs|log|sample)?date(?:utc|stamp)?|datum|fecha|dato"
             + "|epoch|unix|year|jahr|yy|yyyy(?:mmdd\\w*)?|created|changed|updated|observed|recorded|measured"
-            + "|\u65f6\u95f4|\u65e5\u671f|\u65e5\u6642|\u65e5\u4ed8|\u6642\u523b|\u0432\u0440\u0435\u043c\u044f|\u0434\u0430\u0442\u0430");
+            + "|\u65e5\u671f|\u65e5\u4ed8|\u0434\u0430\u0442\u0430");
     private static final Pattern ABOUT_TIME = Pattern.compile("zone|format|offset");
     private static final Pattern ZONE_OF_PLACE = Pattern.compile("(?:local|site|station|device|logger)timezone");
 
@@ -47,5 +51,10 @@ public record Title(String text, List<String> words) {
 
     public boolean namesTime() {
         return has(TIME) && (!has(ABOUT_TIME) || words.size() > 2 && !is(ZONE_OF_PLACE)) || words.equals(List.of("data"));
+    }
+
+    @Internal
+    public boolean namesClock() {
+        return has(CLOCK);
     }
 }

@@ -181,9 +181,10 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
             }
             String next = i + 1 < titles.size() ? titles.get(i + 1) : "";
             boolean isClockTitled = Title.of(next).namesTime();
-            // An empty last column makes the counts agree, but a time of day is no value of a quantity.
-            boolean isOfValues = TitleMeaning.of(next, "").quantity() != null || TitleMeaning.hasUnit(next);
-            if (CellKinds.isDate(row.cell(i)) && CellKinds.isClock(row.cell(i + 1)) && !isClockTitled && (lacksTitle || isOfValues)) {
+            // An empty last column makes the counts agree, but a time of day belongs to a title such as "Time", and to no quantity.
+            boolean isSplit = Title.of(titles.get(i)).namesClock() || TitleMeaning.of(next, "").quantity() != null
+                    || TitleMeaning.hasUnit(next);
+            if (CellKinds.isDate(row.cell(i)) && CellKinds.isClock(row.cell(i + 1)) && !isClockTitled && (lacksTitle || isSplit)) {
                 titles.add(i + 1, TIME_OF_DAY);
             } else if (lacksTitle && !CellKinds.isDate(row.cell(i)) && CellKinds.isDate(row.cell(i + 1)) && !isClockTitled) {
                 titles.add(0, "");
