@@ -99,9 +99,9 @@ public record SensorSpec(String id, String source, String argument, SensorOption
                 .anyMatch(option -> options.isShared(option.sensor(), id) && all.stream().noneMatch(s -> s.id.equals(option.sensor()))));
     }
 
-    /** The source and its argument, as in the option but without passwords. */
+    /** The source and its argument, as in the option; of a command, only the name of its program. */
     String shown() {
-        return argument.isEmpty() ? source : source + ":" + Passwords.hide(argument);
+        return argument.isEmpty() ? source : source + ":" + (isProgram() ? Passwords.program(argument) : argument);
     }
 
     /**

@@ -20,7 +20,6 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.BoundedMap;
-import sensornet.base.text.Passwords;
 import sensornet.sensor.device.Sysfs;
 import sensornet.sensor.guard.BuildTime;
 import sensornet.sensor.guard.ClockCheck;
@@ -31,7 +30,6 @@ import sensornet.sensor.source.SettledIds;
 import sensornet.sensor.source.SourceFeed;
 import sensornet.sensor.source.SourceSetup;
 import sensornet.sensor.source.SourceSharing;
-import sensornet.sensor.source.Texts;
 
 /** The running sensors of one peer, each on a daemon thread of its own. */
 public final class Sensors implements AutoCloseable {
@@ -216,9 +214,7 @@ public final class Sensors implements AutoCloseable {
 
     private static SilentSensor describe(Running sensor) {
         SensorSpec spec = sensor.spec;
-        String trouble = sensor.trouble();
-        return !spec.isProgram() ? new SilentSensor(sensor.feed.id(), spec.shown(), trouble) : new SilentSensor(sensor.feed.id(), spec.source(),
-                trouble == null ? null : trouble.replace(Texts.shown(Passwords.hide(spec.argument())), "the program"));
+        return new SilentSensor(sensor.feed.id(), spec.isProgram() ? spec.source() : spec.shown(), sensor.trouble());
     }
 
     /**

@@ -85,7 +85,7 @@ class HttpIT {
         Await.until("it is silent", () -> status(a).get("silent_sensors") instanceof List<?> some && !some.isEmpty());
         Map<?, ?> attic = (Map<?, ?>) ((List<?>) status(a).get("silent_sensors")).get(0);
         assertEquals(List.of("attic", "exec"), List.of(attic.get("id"), attic.get("source")));
-        assertTrue(attic.get("reason").toString().contains("the program"), attic.toString());
+        assertTrue(attic.get("reason").toString().contains("'false' failed"), attic.toString());
         assertFalse(get(a, "/status").contains("secret"), "the command is nobody's business");
         assertEquals(1, ((List<?>) status(a).get("silent_sensors")).size());
         assertTrue(get(a, "/sensors?match=att").contains("\"silent\":[{\"id\":\"attic\""), get(a, "/sensors"));

@@ -20,7 +20,7 @@ class SilentSensorTest {
             Eventually.until(() -> "reasons: " + peer.sensors.silent(), () -> peer.sensors.silent().stream().allMatch(s -> s.reason() != null));
             assertEquals("exec", peer.sensors.silent().get(0).source());
             String reason = peer.sensors.silent().get(0).reason();
-            assertTrue(reason.contains("the program failed: exit code 1") && !reason.contains("test -e"), reason + ": a command can hold a password");
+            assertTrue(reason.contains("'test' failed: exit code 1") && !reason.contains("test -e"), reason + ": a command can hold a password");
             assertEquals("it has ended", peer.sensors.silent().get(1).reason());
             dir.resolve("ready").toFile().mkdir();
             Eventually.until(() -> "attic has a value: " + peer.sensors.silent(), () -> ids(peer).equals(List.of("input", "follow")));

@@ -35,6 +35,10 @@ public final class Passwords {
             Pattern.compile("\\b(?:http|ws)s?://([^:/@\\s]{1,2000}+):?@"));
     private static final Pattern WORD = Pattern.compile("(?s)(?:'[^']*+'?|\"(?:[^\"\\\\]|\\\\.?)*+\"?|\\\\.?|[^\\s'\"\\\\|;])++");
 
+    /** The first word behind plain variables. It is no variable itself, whose value the shell might have to compute. */
+    private static final Pattern PROGRAM = Pattern.compile("^(?:\\s*+\\w++=(?:'[^']*+'|\"[^\"\\\\(`]*+\"|[\\w./:,+-]++)*+\\s)*+[\\s('\"]*+"
+            + "((?:[\\P{ASCII}\\w./\\\\~+-]++|:\\\\)++)(?![=:])");
+
     private Passwords() {
     }
 
@@ -43,7 +47,12 @@ public final class Passwords {
         return "\\b(?:" + programs + ")(?:\\.exe)?[\"']?\\s(?:[^|;]{0,200}?\\s)??(?:" + names + ")\\s*+";
     }
 
-    /** The command as it may be shown. */
+    /** The command as logs and findings show it. Any argument may be a password, so it is only the name of the program. */
+    public static String program(String command) {
+        return PROGRAM.matcher(command).results().map(found -> found.group(1)).findFirst().orElse(HIDDEN);
+    }
+
+    /** The command as its owner is shown it, who has to tell it from others. */
     public static String hide(String command) {
         BitSet secret = places(command);
         StringBuilder shown = new StringBuilder();

@@ -50,7 +50,7 @@ public final class ExecPoll implements PolledSource.Poll {
 
     ExecPoll(String sensor, String command, Duration limit, ProgramLines lines, Spells spells) {
         this.sensor = sensor;
-        this.command = Passwords.hide(command);
+        this.command = Passwords.program(command);
         this.limit = limit;
         this.lines = lines;
         this.spells = spells;

@@ -58,7 +58,7 @@ public final class FollowSource implements SensorSource {
     private FollowSource(String sensor, String command, Duration silence, Clock clock, SensorOptions options, FormerIds former,
                          Sleep sleep) {
         this.sensor = sensor;
-        this.command = Passwords.hide(command);
+        this.command = Passwords.program(command);
         this.silence = silence;
         this.spells = new Spells(sensor, LOG::warn, LOG::info);
         this.lines = new ProgramLines(sensor, options, clock, new Gate(sensor, sensor, () -> Ranges.PROGRAM, options, spells),

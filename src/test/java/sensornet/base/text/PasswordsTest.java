@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PasswordsTest {
@@ -55,5 +56,14 @@ class PasswordsTest {
             PasswordsFuzz.fuzzerTestOneInput(random.ints(12, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining())
                     .getBytes(UTF_8));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '#', value = {"read.py horse|read.py", "A=1 B='a horse' /opt/bin/read x|/opt/bin/read",
+        "(cd horse; read)|cd", "'curl horse'|curl", "C:\\lab\\read.exe horse|C:\\lab\\read.exe", "read<horse|read", "A='b horse|****",
+        "A=$(echo horse) read|****", "A=`echo horse` read|****", "A=b\\ horse read|****", "A=\"$(echo \" horse\")\" read|****",
+        "A=horse; read|****", "horse:staple@lab|****"})
+    void aLogGetsOnlyTheProgram(String command, String shown) {
+        assertEquals(shown, Passwords.program(command));
     }
 }

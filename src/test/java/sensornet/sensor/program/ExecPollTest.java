@@ -62,7 +62,7 @@ class ExecPollTest {
     @Test
     void aPasswordInTheCommandIsInNoLineOfTheLog() {
         for (String source : List.of("exec", "follow")) {
-            try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("x=" + source + ":echo -P horse >&2; false"))) {
+            try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("x=" + source + ":echo -P horse >&2; false horse2"))) {
                 log.await("INFO Sensor x: stderr: '-P ****'");
                 Eventually.until("the warning", () -> log.count("WARN") > 0);
                 assertEquals(List.of(), measuring.taken());

@@ -72,8 +72,8 @@ class FollowSourceTest {
                 throw new InterruptedException();
             });
             assertThrows(InterruptedException.class, () -> source.run((bytes, length) -> { }));
-            log.await("'false -P ****' ended");
-            assertTrue(source.trouble().startsWith("'false -P ****' ended"), source.trouble());
+            log.await("'false' ended");
+            assertTrue(source.trouble().startsWith("'false' ended"), source.trouble());
         }
     }
 
