@@ -9,17 +9,15 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.base.BoundedMap;
 import sensornet.sensor.device.Sysfs;
 import sensornet.sensor.guard.BuildTime;
 import sensornet.sensor.guard.ClockCheck;
@@ -35,7 +33,6 @@ import sensornet.sensor.source.SourceSharing;
 public final class Sensors implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sensors.class);
     private static final long STOP_MILLIS = 500;
-    private static final int MOST_IDS = 2000;
     /** Enough for programs that have to be ended by force on a busy host. */
     private static final long STOP_PROGRAMS_MILLIS = 1000;
 
@@ -66,15 +63,25 @@ public final class Sensors implements AutoCloseable {
         /** Why the sensor has ended; null while it runs. */
         volatile String ended;
 
-        Running(SourceFeed feed, SensorSpec spec, ReadingSink sink) {
+        /** @param senders shared by all: by the id of its first reading, the first program that has reported it */
+        Running(SourceFeed feed, SensorSpec spec, ReadingSink sink, Map<String, String> senders) {
             this.feed = feed;
             this.spec = spec;
-            thread = new Thread(() -> run(sink), "sensor-" + feed.id());
+            thread = new Thread(() -> run(sink, senders), "sensor-" + feed.id());
         }
 
-        private void run(ReadingSink sink) {
+        private void run(ReadingSink sink, Map<String, String> senders) {
             try {
                 feed.source().run((payloads, count) -> {
+                    if (!hasSpoken && spec.isProgram()) {
+                        String id = new String(payloads, 0, Math.min(payloads.length, 100), StandardCharsets.US_ASCII).split("\\|", 3)[1];
+                        String other = senders.putIfAbsent(id, spec.id());
+                        if (other != null) {
+                            LOG.warn("The sources {} and {} both report {}, so their readings are one sensor. If they are two, let them"
+                                    + " print different names, or take the field that names them out, as with --sensor-option"
+                                    + " map=device:label", other, spec.id(), id);
+                        }
+                    }
                     hasSpoken = true;
                     sink.put(payloads, count);
                 });
@@ -164,7 +171,7 @@ public final class Sensors implements AutoCloseable {
         ReadingSink checked = new ClockCheck(sink, world.clock, world.built, LOG::warn, LOG::info);
         List<Running> running = new ArrayList<>();
         Set<String> ids = new HashSet<>();
-        Map<String, String> senders = Collections.synchronizedMap(BoundedMap.of(MOST_IDS));
+        Map<String, String> senders = new ConcurrentHashMap<>();
         for (SensorSpec spec : specs) {
             FormerIds former = former(spec, specs, peerId, files);
             SourceSetup setup = new SourceSetup(spec.id(), spec.argument(), spec.shown(), options(spec, former), interval, world.stdin,
@@ -175,7 +182,7 @@ public final class Sensors implements AutoCloseable {
                     LOG.warn("Two sensors are called {}, and their readings share one file: give one of them another id", feed.id());
                 }
                 SourceFeed used = spec.mayBeShared(specs) ? new SourceFeed(feed.id(), sharing.share(setup, feed.source())) : feed;
-                Running sensor = new Running(used, spec, spec.isProgram() && specs.size() > 1 ? noting(spec, senders, checked) : checked);
+                Running sensor = new Running(used, spec, checked, senders);
                 // A read of standard input or of a stuck device cannot be interrupted; it must not keep the process alive.
                 sensor.thread.setDaemon(true);
                 sensor.thread.start();
@@ -183,20 +190,6 @@ public final class Sensors implements AutoCloseable {
             }
         }
         return new Sensors(running, interval);
-    }
-
-    /** Warns once if the lines of two programs name one sensor. The first reading of each batch tells enough. */
-    private static ReadingSink noting(SensorSpec spec, Map<String, String> senders, ReadingSink sink) {
-        AtomicBoolean told = new AtomicBoolean();
-        return (payloads, count) -> {
-            String id = new String(payloads, 0, Math.min(payloads.length, 100), StandardCharsets.US_ASCII).split("\\|", 3)[1];
-            String other = senders.computeIfAbsent(id, any -> spec.id());
-            if (!other.equals(spec.id()) && !told.getAndSet(true)) {
-                LOG.warn("The sources {} and {} both report {}, so their readings are one sensor. If they are two, let them print different"
-                        + " names, or take the field that names them out, as with --sensor-option map=device:label", other, spec.id(), id);
-            }
-            sink.put(payloads, count);
-        };
     }
 
     /** The sensors that have never given a value: at once if something is wrong, otherwise after three intervals. Any thread. */

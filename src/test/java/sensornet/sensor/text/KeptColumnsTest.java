@@ -236,4 +236,17 @@ class KeptColumnsTest {
         assertEquals(List.of("0{}", "1{}"), List.of(values(parser, 0), values(parser, 1)));
         assertEquals(written, logbook.all(FirstChoices.KIND));
     }
+
+    @Test
+    void aProbeThatComesBeforeALoneOneDoesNotReplaceIt() {
+        StdinParser parser = start();
+        parser.reading(tasmota(1).replace("DS18B20", "DS18B20-1"));
+        assertEquals("1{probe_0000a1000012_temperature=2}", values(parser, 2, 1));
+    }
+
+    @Test
+    void aProbeThatTheOwnerGivesAnotherNameLetsGoOfTheMainColumn() {
+        values(start(), 1, 2);
+        assertEquals("2{door=1}", values(start("map=ds18b20_1_temperature:door"), 1, 2));
+    }
 }
