@@ -56,6 +56,11 @@ final class ContinuedIds {
                 && id.equals(writers.computeIfAbsent(without + " by serial", file -> id)) ? without : id);
     }
 
+    /** The files alone decide, so each host and each start gives the same answer. */
+    String ofPlace(String id, String without) {
+        return decided.computeIfAbsent("at " + id, key -> former.continued(id, without));
+    }
+
     private String claim(String file, String id) {
         return id.equals(writers.computeIfAbsent(file, key -> id)) ? file : id;
     }

@@ -331,7 +331,8 @@ final class MainColumns {
         }
         // Earlier releases chose anew at each start, so that every probe may have a column. One of them has to go on.
         List<Offer> rivals = offers.stream().filter(each -> each.unit.quantity() == slot.quantity).toList();
-        return rivals.stream().allMatch(hasColumn) && rivals.stream().anyMatch(each -> !each.field.object().equals(offer.field.object()));
+        return rivals.stream().allMatch(hasColumn)
+                && rivals.stream().anyMatch(each -> !each.field.field().object().equals(offer.field.field().object()));
     }
 
     /** Where the import would ask, each field keeps a column of its own. One value in two units is no reason to. */

@@ -3,6 +3,7 @@ package sensornet.sensor.text;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import sensornet.payload.Numbers;
 import sensornet.sensor.source.Texts;
 
 /** A field and the meaning of its name. */
@@ -11,10 +12,6 @@ record NamedField(Field field, Meaning meaning) {
 
     String text() {
         return field.text();
-    }
-
-    String object() {
-        return field.object();
     }
 
     boolean isNothing() {
@@ -31,6 +28,15 @@ record NamedField(Field field, Meaning meaning) {
     /** Its name and value as the device wrote them, for messages. */
     String asSent() {
         return Texts.shown(field.path().replace(Meaning.FURTHER, "") + ": " + text());
+    }
+
+    /** Whether it stands in the one inner object that holds the line's measurement: its main quantities, or else all its numbers. */
+    boolean isBesideMeasurement(List<NamedField> line) {
+        List<NamedField> values = line.stream()
+                .filter(each -> each.meaning.kind() == Meaning.Kind.QUANTITY && !MainColumns.isOfElectronics(each.field.path())).toList();
+        boolean hasMain = values.stream().anyMatch(each -> JsonNames.isMainQuantity(each.field.name()));
+        return values.stream().filter(each -> hasMain ? JsonNames.isMainQuantity(each.field.name()) : Numbers.isNumber(each.text()))
+                .map(each -> each.field.object()).distinct().toList().equals(List.of(field.object()));
     }
 
     /** The value of the field that has that meaning, or "" if there is none. */

@@ -243,7 +243,7 @@ final class NamedFields {
     Reading live(List<Field> fields, String line) {
         List<NamedField> named = named(fields, rules(own));
         String id = sender(named);
-        return reading(id, liveTime(id, named, rules(id).zone()), fields, named, line, false);
+        return reading(id, liveTime(id, times(named)), fields, named, line, false);
     }
 
     /** The readings of a JSON message, which may tell of several devices or times. */
@@ -261,7 +261,11 @@ final class NamedFields {
                 omissions.sayOnce("Signal K", () -> Texts.shown(line) + " is read as Signal K, whose kelvins and ratios are converted;"
                         + " map= gives a value another column");
             }
-            Reading reading = reading(id, liveTime(id, named, rules(id).zone()), part.fields(), named, line, false);
+            List<Field> inner = innerTimes(id, named);
+            List<NamedField> times = times(named); // those of the top level come first
+            times.addAll(times(inner.stream().map(each -> new NamedField(each, JsonNames.meaning(each.name()))).toList()));
+            List<Field> values = inner.isEmpty() ? part.fields() : part.fields().stream().filter(each -> !inner.contains(each)).toList();
+            Reading reading = reading(id, liveTime(id, times), values, inner.isEmpty() ? named : named(values, rules(own)), line, false);
             if (reading != null) {
                 readings.add(reading);
             }
@@ -271,7 +275,21 @@ final class NamedFields {
 
     private String id(JsonPart part, List<NamedField> fields, boolean isOfOne) {
         return part.vessel() != null ? vessels.of(sender(fields), forced != null, part, fields)
-                : part.origin() == null ? sender(fields) : ids.ofPart(sender(fields), forced != null, part.origin(), isOfOne);
+                : part.origin() != null ? ids.ofPart(sender(fields), forced != null, part.origin(), isOfOne)
+                : forced != null ? forced : ids.withPlace(fields);
+    }
+
+    /**
+     * The times beside the measurement, if the sensor began with one. An older sensor keeps the time of arrival, since a clock that was
+     * never looked at may be wrong, and would then keep a thaw from ringing. The logbook tells the two apart.
+     */
+    private List<Field> innerTimes(String id, List<NamedField> fields) {
+        List<Field> times = fields.stream().filter(each -> each.meaning().inner() && JsonNames.isTime(each.field().name())
+                && each.isBesideMeasurement(fields) && !kept.has(id, rules(id), each.meaning().name())).map(NamedField::field).toList();
+        if (times.stream().anyMatch(each -> JsonFields.hasMoment(each.text())) && !kept.record().recorded().test(id)) {
+            kept.first(id, "time", "the one beside its measurement");
+        }
+        return times.isEmpty() || kept.choice(id, "time").isEmpty() ? List.of() : times;
     }
 
     private String sender(List<NamedField> fields) {
@@ -414,16 +432,15 @@ final class NamedFields {
         return Timestamps.normalise(text, said.find() ? ZoneOffset.of(said.group(1)) : field.meaning().name().endsWith("utc") ? ZoneOffset.UTC : zone);
     }
 
-    private String liveTime(String id, List<NamedField> fields, ZoneId zone) {
+    private String liveTime(String id, List<NamedField> times) {
         String fault = null;
-        List<NamedField> times = times(fields);
         for (NamedField each : times) {
             if (UPTIME.matcher(each.text()).matches()) {
                 fault = "timestamp " + each.text() + " is probably the time since a start";
                 continue;
             }
             try {
-                return time(each, times, zone);
+                return time(each, times, rules(id).zone());
             } catch (IllegalArgumentException e) {
                 fault = fault == null ? e.getMessage() : fault;
             }

@@ -85,10 +85,26 @@ final class NamedIds {
                 : continued.ofDevice(of(id + (serial == null ? inner : '-' + serial.text())), id);
     }
 
+    /**
+     * The same for a whole message. If nothing else tells its device from others, a place beside the measurement does, as at the top
+     * level. A sensor that has a file without the place goes on there, with all its devices: its rules must keep judging them.
+     */
+    String withPlace(List<NamedField> fields) {
+        String id = of(fields);
+        for (NamedField each : fields) {
+            if (each.meaning().inner() && PLACES.contains(JsonNames.plain(each.field().name())) && each.field().quoted()
+                    && !each.isNothing() && !Numbers.isNumber(each.text()) && each.isBesideMeasurement(fields) && isShared(fields)
+                    && others(fields).isEmpty() && !id.isEmpty() && id.equals(withoutSerial(fields))) {
+                return continued.ofPlace(of(id + '-' + each.text()), id);
+            }
+        }
+        return id;
+    }
+
     /** Whether it names the device inside an object that only wraps the message. The address of a network or a gateway does not. */
     private static boolean isInnerId(NamedField field, List<NamedField> fields) {
         if (field.meaning().kind() != Meaning.Kind.QUANTITY || field.isNothing()
-                || !(field.meaning().inner() ? WRAPPERS.matcher(field.object()).matches() : field.meaning().name().equals("instance"))) {
+                || !(field.meaning().inner() ? WRAPPERS.matcher(field.field().object()).matches() : field.meaning().name().equals("instance"))) {
             return false;
         }
         String name = JsonNames.plain(field.field().name());
@@ -105,8 +121,8 @@ final class NamedIds {
     }
 
     private static boolean isBesideValue(NamedField field, List<NamedField> fields) {
-        return !field.object().toLowerCase(Locale.ROOT).endsWith("state.")
-                && fields.stream().anyMatch(each -> each.meaning().unit() != null && each.object().equals(field.object()));
+        return !field.field().object().toLowerCase(Locale.ROOT).endsWith("state.")
+                && fields.stream().anyMatch(each -> each.meaning().unit() != null && each.field().object().equals(field.field().object()));
     }
 
     /** Whether several devices can have the id that these fields make. */

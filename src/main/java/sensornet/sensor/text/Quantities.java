@@ -161,7 +161,7 @@ final class Quantities {
         }
         for (NamedField each : fields) {
             boolean isOfAny = each.meaning().saysUnit();
-            if (isOfAny ? value.object().startsWith(each.object()) : isUnitOf(unit.quantity(), each) && !isOfDisplay(each, value, fields)) {
+            if (isOfAny ? value.field().object().startsWith(each.field().object()) : isUnitOf(unit.quantity(), each) && !isOfDisplay(each, value, fields)) {
                 String said = Unit.word(each.text());
                 Unit other = said.isEmpty() ? null : Unit.said(unit.quantity(), said);
                 if (other != null || !isOfAny && !said.isEmpty()) {
@@ -175,7 +175,7 @@ final class Quantities {
     /** Zigbee's values are always in °C, whatever a device is set to show. Without its link quality, Zigbee2MQTT's spelling tells it. */
     private static boolean isOfDisplay(NamedField unit, NamedField value, List<NamedField> fields) {
         boolean isSpelled = unit.field().path().startsWith("temperature_unit") && unit.text().equals("fahrenheit");
-        return !value.object().startsWith(unit.object()) && SETTINGS.matcher(unit.object()).find()
+        return !value.field().object().startsWith(unit.field().object()) && SETTINGS.matcher(unit.field().object()).find()
                 || fields.stream().anyMatch(each -> LINK.matcher(each.field().name()).matches()
                         || isSpelled && each.field().path().equals("battery")
                         || each.field().path().equals("topic") && each.text().contains("zigbee2mqtt"));

@@ -249,4 +249,52 @@ class KeptColumnsTest {
         values(start(), 1, 2);
         assertEquals("2{door=1}", values(start("map=ds18b20_1_temperature:door"), 1, 2));
     }
+
+    private static Reading read(StdinParser parser, String line) {
+        return parser.reading(line.replace('`', '"'));
+    }
+
+    @Test
+    void aSensorThatBeginsWithATimeBesideItsMeasurementKeepsUsingIt() {
+        for (FormerIds files : List.of(FormerIds.NONE, new FormerIds(id -> true, null))) {
+            for (String time : List.of("1758178800", "`2025-09-18T07:00:00Z`")) {
+                Reading reading = read(start(files, () -> true), "{`ok`:1,`data`:{`timestamp`:" + time + ",`temp`:-3}}");
+                assertEquals("2025-09-18T07:00:00Z{ok=1}", reading.timestamp() + reading.further());
+            }
+        }
+    }
+
+    @Test
+    void noOtherInnerTimeIsThatOfTheReading() {
+        String now = read(start(), "{`temp`:-3}").timestamp();
+        String line = "{`data`:{`time`:`2025-09-18T07:00:00Z`,`temp`:-3}}";
+        assertEquals(now, read(start(new FormerIds(id -> true, null), () -> true), line).timestamp(), "of an earlier release");
+        assertEquals(now, read(start("drop=data_time"), line).timestamp());
+        for (String other : List.of("{`boot`:{`time`:1758178800},`data`:{`temp`:-3}}", "{`data`:{`time`:30,`temp`:-3}}",
+                "{`temp`:-3,`yesterday`:{`time`:1758178800,`temp`:-4}}")) {
+            assertEquals(now, read(start(), other).timestamp(), other);
+        }
+        assertEquals(List.of(), List.copyOf(logbook.all(FirstChoices.KIND)));
+        Reading both = read(start(), "{`received_at`:`2025-09-18T08:00:00Z`,`data`:{`timestamp`:1758178800,`temp`:-3}}");
+        assertEquals("2025-09-18T08:00:00Z{}", both.timestamp() + both.further());
+    }
+
+    private List<String> places(Set<String> files, String... options) {
+        StdinParser parser = start(new FormerIds(files::contains, null), () -> true, options);
+        return Stream.of("hall", "shed").map(place -> read(parser, "{`data`:{`location`:`" + place + "`,`temp`:-3}}").sensor()).toList();
+    }
+
+    @Test
+    void anInnerPlaceTakesNoDeviceOutOfItsFile() {
+        assertEquals(List.of("own-hall", "own-shed"), places(Set.of()));
+        assertEquals(List.of("own", "own"), places(Set.of("own")));
+        assertEquals(List.of("own-hall", "own"), places(Set.of("own", "own-hall")));
+    }
+
+    @Test
+    void theOwnerLetsAnOlderSensorUseItsInnerTimeAndPlace() {
+        assertEquals(List.of("own-hall", "own-shed"), places(Set.of("own"), "map=data_location:location"));
+        assertEquals("2025-09-18T07:00:00Z", read(start(new FormerIds(id -> true, null), () -> true, "map=data_timestamp:time"),
+                "{`data`:{`timestamp`:1758178800,`temp`:-3}}").timestamp());
+    }
 }

@@ -48,14 +48,18 @@ class NarrowGuessesTest {
     @ValueSource(strings = {"{`model`:`mB`,`temperature`:-19,`state`:{`name`:`step@`}}", "{`state`:{`name`:`step@`,`temperature`:-19}}",
         "{`temperature`:-3,`header`:{`id`:`a1b2c3d4e5f6071@`}}", "{`temperature`:-3,`header`:{`id`:@}}",
         "{`temperature`:-3,`meta`:{`uid`:`m@`}}", "{`data`:{`id`:`a1b2c3d4e5f6071@`,`temperature`:-3}}",
-        "{`data`:{`id`:471@,`temperature`:-3}}", "{`data`:{`location`:`dock@`,`temperature`:-3}}", "{`instance`:`run@`,`temp`:-3}"})
+        "{`data`:{`id`:471@,`temperature`:-3}}", "{`gateway`:{`location`:`dock@`},`data`:{`temperature`:-3}}",
+        "{`instance`:`run@`,`temp`:-3}", "{`id`:7,`data`:{`location`:`dock@`,`temp`:-3}}",
+        "{`data`:{`mac`:`C20000000A01`,`location`:`dock@`,`temp`:-3}}"})
     void whatMayChangeWithEachMessageSplitsNoSensor(String form) {
         assertEquals(1, sensors(form, "0", "1", "2"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{`data`:{`id`:@,`temperature`:-3}}", "{`data`:{`channel`:@,`temperature`:-3}}", "{`instance`:@,`temp`:-3}",
-        "{`result`:{`mac`:`C20000000A0@`,`temperature`:-3}}", "{`data`:{`name`:`Freezer@`,`temperature`:-3}}"})
+        "{`result`:{`mac`:`C20000000A0@`,`temperature`:-3}}", "{`data`:{`name`:`Freezer@`,`temperature`:-3}}",
+        "{`data`:{`location`:`dock@`,`temperature`:-3}}", "{`v`:1,`env`:{`room`:`lab@`,`temperature`:-3}}",
+        "{`data`:{`location`:`room@`,`co2`:600}}"})
     void whatNamesAProbeMakesASensor(String form) {
         assertEquals(2, sensors(form, "0", "1"));
     }
