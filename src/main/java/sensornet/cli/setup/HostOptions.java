@@ -227,7 +227,7 @@ final class HostOptions {
         return id;
     }
 
-    private String idByPlace(int place) {
+    String idByPlace(int place) {
         return place == 1 ? peerId() : peerId() + "-" + place;
     }
 

@@ -81,6 +81,9 @@ public final class SetupCommand implements Subcommand {
             if (joins) {
                 new GroupListeners(options, prompter).takeListeners(pasted);
             }
+            if (!options.all(Opt.SENSOR).equals(before.all(Opt.SENSOR))) { // only now is the host's name settled
+                SourceIds.write(options, true);
+            }
             options.tokens().guardListeners();
             options.check();
         } catch (IllegalArgumentException e) {
@@ -126,8 +129,11 @@ public final class SetupCommand implements Subcommand {
         if (joins) {
             group.join(pasted);
         }
-        if (hasRecorded && !HostOptions.given(line, Opt.PEER_ID).stream().allMatch(options.peerId()::equals)) {
+        boolean isRenamed = !HostOptions.given(line, Opt.PEER_ID).stream().allMatch(options.peerId()::equals);
+        if (isRenamed && hasRecorded) {
             options.removeSensors(List.of()); // writes their ids out, so that they keep their names and rules
+        } else if (isRenamed) {
+            SourceIds.write(options, false);
         }
         boolean hasOptions = takeOptions(line, options);
         group.keepOrFound(hasRecorded);
@@ -147,7 +153,7 @@ public final class SetupCommand implements Subcommand {
         if (options.has(Opt.SENSOR) || !options.has(Opt.SENSOR_OPTION)) {
             options.check(); // or every later answer would be refused for a fault that is not its own
         }
-        questions.firstTime(joins);
+        questions.firstTime(pasted);
         if (!options.dataDir().isAbsolute() && !options.path().startsWith(SystemService.CONFIG)) {
             // Or a later run in another directory would see no record to warn about, and a peer would begin a new one.
             options.set(Opt.DATA_DIR, options.dataDir().toAbsolutePath().toString());

@@ -33,6 +33,7 @@ final class SetupQuestions {
     private String schedule = "";
     private boolean reviewsSensors;
     private boolean hasNewKey;
+    private boolean hadSeveral;
 
     /**
      * What is left for the running peer.
@@ -88,8 +89,10 @@ final class SetupQuestions {
         }));
     }
 
-    /** Asks for what no option has settled. */
-    void firstTime(boolean joins) throws IOException {
+    /** Asks for what no option has settled. The join line is null on the first host. */
+    void firstTime(JoinLine pasted) throws IOException {
+        hadSeveral = pasted != null
+                && List.of(pasted.options().getOrDefault(SourceIds.HOSTS_WITH_SEVERAL, "").split(",")).contains(options.peerId());
         if (!options.has(Opt.BIND)) {
             network();
         }
@@ -100,7 +103,7 @@ final class SetupQuestions {
             options.set(Opt.SENSOR, "none");
             addSensors();
         }
-        if (!joins && prompter.asks()) {
+        if (pasted == null && prompter.asks()) {
             for (String given : options.all(Opt.NOTIFY)) {
                 offerExtras(given);
             }
@@ -181,10 +184,11 @@ final class SetupQuestions {
     }
 
     private void wish(SensorSpec spec, String label, Double celsius) throws IOException {
+        String id = hadSeveral ? SourceIds.ask(spec, options, prompter) : spec.id();
         if (STREAMS.contains(spec.source())) {
             reviewsSensors = true;
         } else if (prompter.asks() && !spec.source().equals("none")) {
-            wishes.add(SensorWish.ask(prompter, spec.id(), label, wishes.stream().map(SensorWish::name).toList(), celsius));
+            wishes.add(SensorWish.ask(prompter, id, label, wishes.stream().map(SensorWish::name).toList(), celsius));
         }
     }
 

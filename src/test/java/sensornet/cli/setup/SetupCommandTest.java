@@ -334,12 +334,12 @@ class SetupCommandTest {
         write("a/a.env", "PEER_SENSOR=stdin\nhttps_proxy=http://127.0.0.1:2\n");
         String line = setup("a", "", "--sensor", "exec:true");
         assertEquals(shared, read("a/peer.env"));
-        assertTrue(read("a/a.env").startsWith("PEER_SENSOR=stdin,exec:true\n"));
+        assertTrue(read("a/a.env").startsWith("PEER_SENSOR=stdin,a-2=exec:true\n"));
         assertTrue(run(dir, "a", "", "--print-config").matches("(?s).*exec:true +\\S+a\\.env\n.*"));
         setup("b", line, "--yes", "--join");
         assertTrue(read("b/peer.env").contains("https_proxy=http://127.0.0.1:2\n"));
         setup("a", "", "--peer-id", "c");
-        assertEquals(read("a/a.env"), read("a/c.env"));
+        assertEquals(read("a/a.env").replace("a-2=", "c-2="), read("a/c.env"));
     }
 
     @Test

@@ -1,0 +1,63 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import sensornet.cli.Opt;
+import sensornet.sensor.SensorSpec;
+import sensornet.sensor.source.RecordedIds;
+import sensornet.sensor.source.SensorIds;
+
+/** The ids of programs and serial ports. These say nothing of themselves, so only an id in the option outlasts another order. */
+final class SourceIds {
+    /** In the join line, since a new card learns what the group knows only when it records already. */
+    static final String HOSTS_WITH_SEVERAL = "HOSTS_WITH_SEVERAL";
+    private static final String UNNAMED = "(?s)(?:exec|follow|serial):.*";
+    /** A terminal cuts a long line. Radio sensors have ids that end in a number too, but longer ones. */
+    private static final int MOST_HOSTS = 30;
+
+    private SourceIds() {
+    }
+
+    /** The names that the record has with the number of a further sensor behind them, with commas between them. */
+    static String hostsWithSeveral(HostOptions options) throws IOException {
+        return !Files.isReadable(options.peerDir()) ? "" : new RecordedIds(options.peerDir()).list().stream()
+                .filter(id -> id.matches(".+-[2-9]")).map(id -> id.substring(0, id.length() - 2)).distinct().sorted()
+                .sorted(Comparator.comparingInt(String::length)).limit(MOST_HOSTS).collect(Collectors.joining(","));
+    }
+
+    /** For a host that had several sensors. Returns the sensor's id, and asks for it if only the order has given it. */
+    static String ask(SensorSpec spec, HostOptions options, Prompter prompter) throws IOException {
+        String source = spec.source() + ':' + spec.argument();
+        List<String> values = new ArrayList<>(options.all(Opt.SENSOR));
+        if (!source.matches(UNNAMED) || !values.contains(source)) {
+            return spec.id();
+        }
+        prompter.say("Warning: " + options.peerId() + " has had several sensors, and only the order makes " + Opt.SENSOR.show(source) + " "
+                + spec.id() + ". A wrong id swaps two freezers, so give each its old one, as in --sensor ID=SOURCE."
+                + " 'sudo peer setup --print-config' on another host shows the ids with their names.");
+        String id = prompter.ask("The id of " + Opt.SENSOR.show(source), spec.id(), answer -> {
+            if (values.stream().anyMatch(value -> value.startsWith(answer + '='))) {
+                throw new IllegalArgumentException("another sensor has that id: type the one that this sensor had");
+            }
+            return SensorIds.check("sensor id", answer);
+        });
+        values.set(values.indexOf(source), id + '=' + source);
+        options.set(Opt.SENSOR, values);
+        return id;
+    }
+
+    /** @param isWritten false takes out the ids that only repeat the order, so that they follow a new name of the host */
+    static void write(HostOptions options, boolean isWritten) {
+        List<String> values = options.all(Opt.SENSOR);
+        options.set(Opt.SENSOR, IntStream.range(0, values.size()).mapToObj(i -> {
+            String id = options.idByPlace(i + 1) + '=';
+            String source = values.get(i).substring(values.get(i).startsWith(id) ? id.length() : 0);
+            return !source.matches(UNNAMED) ? values.get(i) : isWritten ? id + source : source;
+        }).toList());
+    }
+}
