@@ -78,7 +78,7 @@ class LauncherIT {
     void theScriptsUseNothingThatAMacLacks() throws IOException {
         String later = "(declare|local|typeset) -\\w*[Agnlu]|exec \\{|mapfile|readarray|coproc|wait -n|&>>|\\|&|;&|\\[\\[ -v|BASHPID|EPOCH"
                 + "|\\$\\{\\w+(\\^|,|@|\\[-)|readlink -|realpath|sed -[ir]|stat -c|date -d|grep -\\w*P|mktemp -d\\)";
-        for (String script : List.of("scripts/start-peers.sh", "scripts/peer")) {
+        for (String script : List.of("scripts/start-peers.sh", "scripts/demo.sh", "scripts/peer")) {
             assertEquals(List.of(), Files.readAllLines(Path.of(script)).stream().filter(l -> l.matches("(?! *#).*(" + later + ").*")).toList());
         }
     }
@@ -126,11 +126,11 @@ class LauncherIT {
     }
 
     /** A process that nobody has waited for is alive to the system, but it runs nothing any more. */
-    private static boolean runs(ProcessHandle process) {
+    static boolean runs(ProcessHandle process) {
         return process.isAlive() && process.info().command().isPresent();
     }
 
-    private static String text(Path file) {
+    static String text(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {

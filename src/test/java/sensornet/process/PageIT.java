@@ -194,7 +194,7 @@ class PageIT {
         browser.view("Sensors");
         browser.await("the small lines", "[...document.querySelectorAll('.tile path')].filter(p => p.getAttribute('d')).length > 10");
         browser.size(WIDTH, 695, false);
-        browser.screenshot(PICTURES.resolve("page.png"));
+        browser.screenshot(PICTURES.resolve("page-tiles.png"));
         browser.size(WIDTH, 860, false);
         browser.press("#alarms", "Chart");
         browser.awaitText("#sensor", "freezer-1[^]*-58.6 °C");

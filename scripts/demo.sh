@@ -1,0 +1,213 @@
+#!/usr/bin/env bash
+# Shows a lab with made-up values: three real peers, twelve sensors in three rooms, a month of history, and alarm rules.
+# A freezer thaws, the leader is killed, and one message still arrives. The page stays open until Ctrl-C.
+#
+#   scripts/demo.sh
+#
+# The peers talk on loopback only, and their files are in a temporary folder that is deleted at the end.
+# macOS has bash 3.2 and the tools of BSD, so nothing newer is used here.
+if [ -z "${BASH_VERSION-}" ]; then
+    exec bash "$0" "$@"
+fi
+set -u +o posix
+
+# id, usual °C, swing, hours of one cycle, usual humidity (0: none), name. The id begins with the room.
+sensors='
+cold-1   -20  0.8  2  0 Freezer 1
+cold-2   -21  0.9  3  0 Freezer 2
+cold-3   -80  1.2  2  0 Ultra-low 1
+cold-4   -79  1.0  3  0 Ultra-low 2
+lab-1    4.5  0.9  2  0 Fridge 1
+lab-2      5  0.7  3  0 Fridge 2
+lab-3     37  0.1  4  0 Incubator
+lab-4     21  1.2 24 45 Lab air
+green-1   19  4.0 24 72 Bench north
+green-2   21  5.0 24 65 Bench south
+green-3   23  1.5 24 85 Seedlings
+green-4   17  1.5 24  0 Soil'
+
+# Prints a row for each sensor and each 5 minutes from the time "from" to the time "to". Freezer 1 has been warming up for three hours
+# at the time "start", and is just below its limit then. It passes the limit when "thaw" is 1.
+thermometers='
+NF { n++; id[n] = $1; usual[n] = $2; swing[n] = $3; hours[n] = $4; humidity[n] = $5 }
+END {
+    print "sensor_id,timestamp,temperature_c,humidity_pct"
+    for (t = from; t <= to; t += 300) {
+        for (i = 1; i <= n; i++) {
+            wave = sin(6.2832 * (t / 3600 - 8) / hours[i]) + 0.3 * sin(t / 50000 + i) + 0.1 * sin(t / 700 * i)
+            value = usual[i] + swing[i] * wave
+            if (i == 1 && t > start - 10800) {
+                warmed = t < start ? 1 - (start - t) / 10800 : 1
+                value += warmed * (-15.3 - value) + 1.1 * thaw
+            }
+            printf "%s,%d,%.1f,%s\n", id[i], t, value, humidity[i] ? int(humidity[i] - 2 * swing[i] * wave) : ""
+        }
+    }
+}'
+
+say() {
+    printf '\n%s\n' "$*"
+}
+
+indent() {
+    sed 's/^/    /'
+}
+
+fail() {
+    printf '%s\n' "demo: $*" >&2
+    exit 1
+}
+
+# The files are about to be deleted, so the peers need not leave in order.
+clean_up() {
+    trap '' INT TERM HUP PIPE
+    exec 2>/dev/null
+    local running
+    running=$(jobs -rp)
+    [[ -z $running ]] || kill -KILL $running
+    wait
+    cd / && rm -rf "$lab"
+    say "The peers are stopped, and $lab is deleted."
+}
+
+# Waits until the command after $1 succeeds. $1 says what that means.
+await() {
+    local what=$1 deadline=$((SECONDS + 90))
+    shift
+    until "$@"; do
+        if ((SECONDS > deadline)) || [[ -z $(jobs -rp) ]]; then
+            tail -n 5 peer?.out >&2
+            fail "gave up waiting until $what; above are the last lines of the peers"
+        fi
+        sleep 0.2
+    done
+}
+
+# Every peer can read all thermometers, as if they were on the network, and every peer can send messages. The "phone" is a file.
+start_peer() {
+    "$root/scripts/peer" --peer-id "$1" --group "demo-$$" --keep-data --show-election \
+        --sensor 'thermometers=exec:sh thermometers.sh' --sensor-option shared=true --sensor-interval 3s \
+        --notify 'phone=text:cat >>phone' </dev/null >"$1.out" 2>&1 &
+}
+
+# Runs a command of Sensornet, and shows what it says only if it fails. So short a run is faster without Java's second compiler.
+peer() {
+    JAVA_OPTS="-XX:TieredStopAtLevel=1 ${JAVA_OPTS-}" "$root/scripts/peer" "$@" --data-dir data --peer "$address" </dev/null >answer 2>&1 ||
+        fail "peer $* failed: $(cat answer)"
+}
+
+# Succeeds if the newest view of each peer has all three, and sets $leader.
+together() {
+    local name view
+    for name in peer1 peer2 peer3; do
+        view=$(grep -s 'Updated group view' "$name.out" | tail -n 1)
+        [[ $view =~ leader=(peer.)\ members=.peer.,\ peer.,\ peer. ]] || return
+    done
+    leader=${BASH_REMATCH[1]}
+}
+
+# The main lines of the peers' logs since the kill, in the order of time, as "time peer | text".
+election() {
+    awk -v since="$killed_at" '$1 >= since && /Peer peer. failed|Sent (ELECTION|OK|COORDINATOR)|became the Group Leader/ {
+        time = $1; sub(/^[^]]*] /, ""); print time, substr(FILENAME, 1, 5), "|", $0 }' peer?.out | sort -s -k 1,1 | cut -c 12-23,25-
+}
+
+elected() {
+    [[ $(election) == *"became the Group Leader"* ]]
+}
+
+case ${1-} in
+    '') ;;
+    -h | --help) exec sed -n '2,6s/^# \{0,1\}//p' "$0" ;;
+    *) echo "demo: it takes no argument, but got '$1'; scripts/start-peers.sh passes options to peers" >&2 && exit 2 ;;
+esac
+root=$(cd "$(dirname "$0")/.." && pwd) || exit 1
+if [[ ! -f $root/target/peer.jar ]]; then
+    echo "Building target/peer.jar ..."
+    (cd "$root" && mvn -q -B -Pjar package) || fail "the build failed; it needs JDK 17 and Maven"
+fi
+# Options in the environment could put made-up values on a real network, into a real record, or on a real phone.
+for variable in ${!PEER_*}; do
+    [[ $variable == PEER_BROADCAST_PORT ]] || unset "$variable"
+done
+
+lab=$(mktemp -d "${TMPDIR:-/tmp}/sensornet-demo.XXXXXX") && cd "$lab" || exit 1
+lab=$PWD
+trap clean_up EXIT
+trap 'exit 0' INT TERM HUP PIPE
+
+start=$(date +%s)
+echo "$sensors" >sensors.txt
+echo "$thermometers" >thermometers.awk
+echo 0 >thaw
+: >phone
+echo "now=\$(date +%s); awk -v start=$start -v from=\$now -v to=\$now -v thaw=\$(cat thaw) -f thermometers.awk sensors.txt" >thermometers.sh
+
+echo "This is a demo: the peers are real, and all values are made up. It takes a minute or two, and Ctrl-C ends it."
+say "1. Three peers start in $lab, and elect a leader."
+for name in peer1 peer2 peer3; do
+    start_peer $name
+done
+await "the three peers are one group" together
+echo "$leader leads." | indent
+survivor=peer1
+[[ $leader != peer1 ]] || survivor=peer2
+address=$(sed -n 's|.*Page, /status and /metrics at http://\([^/]*\)/.*|\1|p' $survivor.out)
+
+say "2. They get a month of history, names, rooms and alarm rules."
+LC_ALL=C awk -v start="$start" -v from=$((start - 30 * 86400)) -v to=$((start - 1)) -f thermometers.awk sensors.txt >history.csv
+echo "peer import history.csv" | indent
+peer import history.csv
+peer set title 'Demo lab (made-up values)'
+echo "peer name cold-1 'Freezer 1'    # and so on" | indent
+while read -r id _ _ _ _ name; do
+    [[ -z $id ]] || peer name "$id" "$name"
+done <sensors.txt
+peer place 'cold-*' 'Freezer room'
+peer place 'lab-*' 'Lab 2.14'
+peer place 'green-*' Greenhouse
+# A real freezer would get 20 minutes, so that an open door does not ring.
+for rule in 'Freezer* above -15 for 20s' 'Ultra-low* above -70 for 20m' 'Fridge* outside 2..8 for 30m' 'Incubator outside 36..38 for 10m' \
+    'Lab* above 28 for 1h' 'green-* outside 8..35 for 30m'; do
+    peer alarm add "$rule"
+    echo "peer alarm add '$rule'" | indent
+done
+peer link --change
+link=$(grep -o 'http://[^ ]*' answer | head -n 1)
+say "Open this address: $link"
+sleep 10
+
+say "3. Freezer 1 thaws. It passes its limit of -15 °C, and the rule's 20 seconds begin. This is its row in data/$survivor/cold-1.csv:"
+echo 1 >thaw
+await "the thaw is recorded" grep -q ',cold-1,-14' "data/$survivor/cold-1.csv"
+grep -m 1 ',cold-1,-14' "data/$survivor/cold-1.csv" | indent
+
+together
+killed=$leader
+say "4. Before the alarm is due, the leader $killed dies by kill -9. The others elect a new one."
+pid=$(cat "data/$killed/lock")
+killed_at=$(date -u +%Y-%m-%dT%H:%M:%S)
+{ kill -KILL "$pid" && wait "$pid"; } 2>/dev/null
+await "there is a new leader" elected
+election | indent
+
+say "5. The new leader continues the rule's timer. This is what your phone would get:"
+await "the message has come" test -s phone
+indent <phone
+shown=$(wc -l <phone)
+
+say "6. $killed starts again, and fetches what it has missed."
+start_peer "$killed"
+await "$killed is back" together
+"$root/scripts/peer" verify data 2>&1 | indent
+
+say "The lab runs until Ctrl-C, and further messages appear here. Acknowledge the alarm on the page, or try this in another terminal:"
+printf '%q status --data-dir %q\n' "$root/scripts/peer" "$lab/data" | indent
+say "Open this address: $link"
+while [[ -n $(jobs -rp) ]]; do
+    sleep 1
+    lines=$(wc -l <phone)
+    ((lines == shown)) || { echo && sed -n "$((shown + 1)),$((lines))p" phone | indent; }
+    shown=$lines
+done
+fail "all peers have ended"
