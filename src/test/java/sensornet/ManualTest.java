@@ -1,0 +1,186 @@
+package sensornet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import sensornet.cli.Opt;
+import sensornet.cli.Subcommands;
+
+/**
+ * The manual's tables name what the code has, and nothing else. Routes, metrics and kinds of findings are read from the sources, because a
+ * running peer shows many of them only when something is wrong.
+ */
+class ManualTest {
+    private static final String OPTION = "(?<![\\w-])(--[a-z][a-z-]*)";
+    private static final List<CommandSpec> COMMANDS = Subcommands.specs();
+    /** By the name of the file. */
+    private static final Map<String, String> SOURCES = new TreeMap<>();
+
+    @BeforeAll
+    static void readSources() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                SOURCES.put(file.getFileName().toString(), Files.readString(file));
+            }
+        }
+    }
+
+    @Test
+    void theOptionsOfAPeerAndTheirDefaults() throws IOException {
+        Set<String> documented = new TreeSet<>();
+        for (List<String> row : rows(section("reference.md", "## Options"))) {
+            // A default is a value in code type, a number or "off". Other words describe that there is none.
+            String value = find("^(`[^`]+`|\\d+|off)", row.get(1)).stream().findAny().orElse("none").replace("`", "");
+            find(OPTION, row.get(0)).forEach(flag -> documented.add(flag + " " + value));
+        }
+        assertAgree(Stream.of(Opt.values())
+                .map(opt -> opt.flag + " " + (opt.byDefault == null ? "none" : opt.byDefault.replace("false", "off")))
+                .collect(Collectors.toSet()), documented);
+    }
+
+    @Test
+    void theCommands() throws IOException {
+        Set<String> documented = new TreeSet<>();
+        rows(section("reference.md", "## Commands")).forEach(row -> documented.addAll(commandsIn(row.get(0))));
+        assertAgree(commands().keySet(), documented);
+    }
+
+    /** An option stands in its command's row, in the table of those that commands share, or in the section that the row refers to. */
+    @Test
+    void theOptionsOfEachCommand() throws IOException {
+        List<List<String>> rows = rows(section("reference.md", "## Commands"));
+        Map<String, String> elsewhere = Map.of("setup", section("reference.md", "### Options of setup"),
+                "import", section("import.md", "# Import"), "export", section("out.md", "## A table for a spreadsheet"),
+                "report", section("report.md", "## Options"));
+        Set<String> shared = new TreeSet<>(Set.of("--help"));
+        rows(section("reference.md", "### Options that commands share")).forEach(row -> shared.addAll(find(OPTION, row.get(0))));
+        Set<String> inCode = new TreeSet<>();
+        Set<String> documented = new TreeSet<>();
+        commands().forEach((command, spec) -> {
+            String first = command.split(" ")[0];
+            Set<String> own = spec.options().stream().filter(option -> !option.hidden()).map(OptionSpec::longestName)
+                    .collect(Collectors.toSet());
+            Set<String> mentioned = find(OPTION, elsewhere.getOrDefault(first, ""));
+            mentioned.addAll(shared);
+            if (Set.of("setup", "doctor").contains(command)) {
+                Stream.of(Opt.values()).forEach(opt -> mentioned.add(opt.flag));
+            }
+            mentioned.retainAll(own);
+            for (List<String> row : rows) {
+                if (commandsIn(row.get(0)).contains(command)) {
+                    mentioned.addAll(find(OPTION, row.get(0) + " " + row.get(1)));
+                }
+            }
+            // The words of "alarm" share one row, which has the options of them all.
+            String label = first.equals("bridge") ? command : first;
+            own.forEach(option -> inCode.add(label + " " + option));
+            mentioned.forEach(option -> documented.add(label + " " + option));
+        });
+        assertAgree(inCode, documented);
+    }
+
+    @Test
+    void theRoutes() throws IOException {
+        Set<String> inCode = inSources(".*", "\\bserve(?:Change)?\\(\"(/[^\"]*)\"");
+        inCode.addAll(inSources(".*", "public static final String \\w+ = \"(/[^\"]*)\""));
+        inCode.addAll(inSources("DeviceRoutes.java", "\"(/[\\w./]*\\w)/?\""));
+        inCode.add("/"); // the page, which also gets all unknown paths
+        Set<String> documented = new TreeSet<>();
+        rows(section("routes.md", "# HTTP routes"))
+                .forEach(row -> documented.addAll(find("[` ](/[a-z0-9./]*)", row.get(0).replace("/SENSOR", ""))));
+        assertAgree(inCode, documented);
+    }
+
+    @Test
+    void theMetrics() throws IOException {
+        Set<String> documented = new TreeSet<>(); // without the endings that Prometheus' library adds
+        rows(section("reference.md", "## Metrics")).forEach(row -> documented.addAll(find("`([a-z_]+?)(?:_total|_info)?[`{]", row.get(0))));
+        assertAgree(inSources(".*", "\"sensornet_([a-z_]+)\""), documented);
+    }
+
+    @Test
+    void theKindsOfFindings() throws IOException {
+        String made = "(?:(?:Finding\\.|[ (])(?:trouble|advice)|new Finding)\\(\\s*";
+        Set<String> inCode = inSources(".*", made + "\"([a-z_]*[a-z])\",");
+        inCode.addAll(inSources("Lapses.java", "[?:] \"([a-z]+_[a-z]+)\""));
+        for (String constant : inSources(".*", made + "(?:\\w+\\.)?([A-Z_]+),")) {
+            inCode.addAll(inSources(".*Findings?.java|HostReports.java", "String " + constant + " = \"([a-z_]+)\""));
+        }
+        Set<String> documented = new TreeSet<>();
+        for (String heading : List.of("## Trouble", "## Advice", "## What the views add")) {
+            rows(section("findings.md", heading)).forEach(row -> documented.addAll(find("`([a-z_]+)`", row.get(0))));
+        }
+        assertAgree(inCode, documented);
+    }
+
+    private static void assertAgree(Set<String> inCode, Set<String> documented) {
+        assertTrue(inCode.size() > 20, () -> "the search in the code found only " + inCode);
+        List<String> differences = new ArrayList<>();
+        inCode.stream().filter(name -> !documented.contains(name)).sorted().forEach(name -> differences.add("not in the manual: " + name));
+        documented.stream().filter(name -> !inCode.contains(name)).forEach(name -> differences.add("not in the code: " + name));
+        assertEquals("", String.join("\n", differences));
+    }
+
+    /** By what one types, such as "alarm add". */
+    private static Map<String, CommandSpec> commands() {
+        Map<String, CommandSpec> commands = new TreeMap<>();
+        for (CommandSpec spec : COMMANDS) {
+            spec.subcommands().forEach((word, sub) -> commands.put(spec.name() + " " + word, sub.getCommandSpec()));
+            if (spec.subcommands().isEmpty()) {
+                commands.put(spec.name(), spec);
+            }
+        }
+        return commands;
+    }
+
+    /** A cell such as {@code `alarm add\|edit`} gives "alarm add" and "alarm edit". */
+    private static Set<String> commandsIn(String cell) {
+        Set<String> commands = new TreeSet<>();
+        for (String words : find("`([a-z]+(?: [a-z|]+)?)", cell.replace("\\|", "|"))) {
+            String[] parts = words.split("[ |]");
+            boolean hasWords = COMMANDS.stream().anyMatch(spec -> spec.name().equals(parts[0]) && !spec.subcommands().isEmpty());
+            commands.addAll(hasWords ? Stream.of(parts).skip(1).map(word -> parts[0] + " " + word).toList() : List.of(parts[0]));
+        }
+        return commands;
+    }
+
+    /** From the heading to the next one of its level or above. */
+    private static String section(String page, String heading) throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("docs", page));
+        assertTrue(lines.contains(heading), page + " has no line " + heading);
+        String next = "#{1," + heading.indexOf(' ') + "} [A-Z].*";
+        return lines.stream().skip(lines.indexOf(heading) + 1L).takeWhile(line -> !line.matches(next)).collect(Collectors.joining("\n"));
+    }
+
+    private static List<List<String>> rows(String text) {
+        return text.lines().filter(line -> line.startsWith("| `"))
+                .map(line -> Stream.of(line.substring(1).split("(?<!\\\\)\\|")).map(String::strip).toList()).toList();
+    }
+
+    private static Set<String> inSources(String files, String pattern) {
+        Set<String> found = new TreeSet<>();
+        SOURCES.forEach((name, text) -> found.addAll(name.matches(files) ? find(pattern, text) : Set.of()));
+        return found;
+    }
+
+    private static Set<String> find(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(each -> each.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}
