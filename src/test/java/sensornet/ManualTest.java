@@ -129,6 +129,12 @@ class ManualTest {
         assertAgree(inCode, documented);
     }
 
+    @Test
+    void theTraceInTheTour() throws IOException {
+        assertEquals(Files.readString(Path.of("src/test/resources/golden/leader-killed.txt")),
+                Files.readString(Path.of("docs", "tour.md")).split("```\n")[1]);
+    }
+
     private static void assertAgree(Set<String> inCode, Set<String> documented) {
         assertTrue(inCode.size() > 20, () -> "the search in the code found only " + inCode);
         List<String> differences = new ArrayList<>();
