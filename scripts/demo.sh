@@ -40,7 +40,7 @@ END {
                 warmed = t < start ? 1 - (start - t) / 10800 : 1
                 value += warmed * (-15.3 - value) + 1.1 * thaw
             }
-            printf "%s,%d,%.1f,%s\n", id[i], t, value, humidity[i] ? int(humidity[i] - 2 * swing[i] * wave) : ""
+            printf "%s,%.0f,%.1f,%s\n", id[i], t, value, humidity[i] ? int(humidity[i] - 2 * swing[i] * wave) : ""
         }
     }
 }'
@@ -137,8 +137,8 @@ trap clean_up EXIT
 trap 'exit 0' INT TERM HUP PIPE
 
 start=$(date +%s)
-echo "$sensors" >sensors.txt
-echo "$thermometers" >thermometers.awk
+printf '%s\n' "$sensors" >sensors.txt
+printf '%s\n' "$thermometers" >thermometers.awk
 echo 0 >thaw
 : >phone
 echo "now=\$(date +%s); awk -v start=$start -v from=\$now -v to=\$now -v thaw=\$(cat thaw) -f thermometers.awk sensors.txt" >thermometers.sh

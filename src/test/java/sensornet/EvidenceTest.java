@@ -26,7 +26,7 @@ class EvidenceTest {
                 manual.append(Files.readString(file));
             }
         }
-        Set<String> named = find("[`=']([A-Z]\\w+(?:Test|IT))\\b", manual.toString());
+        Set<String> named = find("[`=']([A-Z][a-z]\\w*(?:Test|IT))\\b", manual.toString());
         assertTrue(named.size() > 20, named::toString);
         Set<String> classes;
         try (Stream<Path> files = Files.walk(TESTS)) {
