@@ -29,14 +29,13 @@ import sensornet.cli.Subcommands;
 class ManualTest {
     private static final String OPTION = "(?<![\\w-])(--[a-z][a-z-]*)";
     private static final List<CommandSpec> COMMANDS = Subcommands.specs();
-    /** By the name of the file. */
-    private static final Map<String, String> SOURCES = new TreeMap<>();
+    private static final List<String> SOURCES = new ArrayList<>();
 
     @BeforeAll
     static void readSources() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                SOURCES.put(file.getFileName().toString(), Files.readString(file));
+                SOURCES.add(Files.readString(file));
             }
         }
     }
@@ -97,9 +96,9 @@ class ManualTest {
 
     @Test
     void theRoutes() throws IOException {
-        Set<String> inCode = inSources(".*", "\\bserve(?:Change)?\\(\"(/[^\"]*)\"");
-        inCode.addAll(inSources(".*", "public static final String \\w+ = \"(/[^\"]*)\""));
-        inCode.addAll(inSources("DeviceRoutes.java", "\"(/[\\w./]*\\w)/?\""));
+        Set<String> inCode = inSources("serve", "\\bserve(?:Change)?\\(\"(/[^\"]*)\"");
+        inCode.addAll(inSources("= \"/", "public static final String \\w+ = \"(/[^\"]*)\""));
+        inCode.addAll(inSources("class DeviceRoutes", "\"(/[\\w./]*\\w)/?\""));
         inCode.add("/"); // the page, which also gets all unknown paths
         Set<String> documented = new TreeSet<>();
         rows(section("routes.md", "# HTTP routes"))
@@ -111,16 +110,16 @@ class ManualTest {
     void theMetrics() throws IOException {
         Set<String> documented = new TreeSet<>(); // without the endings that Prometheus' library adds
         rows(section("reference.md", "## Metrics")).forEach(row -> documented.addAll(find("`([a-z_]+?)(?:_total|_info)?[`{]", row.get(0))));
-        assertAgree(inSources(".*", "\"sensornet_([a-z_]+)\""), documented);
+        assertAgree(inSources("sensornet_", "\"sensornet_([a-z_]+)\""), documented);
     }
 
     @Test
     void theKindsOfFindings() throws IOException {
         String made = "(?:(?:Finding\\.|[ (])(?:trouble|advice)|new Finding)\\(\\s*";
-        Set<String> inCode = inSources(".*", made + "\"([a-z_]*[a-z])\",");
-        inCode.addAll(inSources("Lapses.java", "[?:] \"([a-z]+_[a-z]+)\""));
-        for (String constant : inSources(".*", made + "(?:\\w+\\.)?([A-Z_]+),")) {
-            inCode.addAll(inSources(".*Findings?.java|HostReports.java", "String " + constant + " = \"([a-z_]+)\""));
+        Set<String> inCode = inSources("Finding", made + "\"([a-z_]*[a-z])\",");
+        inCode.addAll(inSources("record Lapses", "[?:] \"([a-z]+_[a-z]+)\""));
+        for (String constant : inSources("Finding", made + "(?:\\w+\\.)?([A-Z_]+),")) {
+            inCode.addAll(inSources("Finding", "String " + constant + " = \"([a-z_]+)\""));
         }
         Set<String> documented = new TreeSet<>();
         for (String heading : List.of("## Trouble", "## Advice", "## What the views add")) {
@@ -179,9 +178,10 @@ class ManualTest {
                 .map(line -> Stream.of(line.substring(1).split("(?<!\\\\)\\|")).map(String::strip).toList()).toList();
     }
 
-    private static Set<String> inSources(String files, String pattern) {
+    /** Searches only the files that contain {@code mark}, which is faster. */
+    private static Set<String> inSources(String mark, String pattern) {
         Set<String> found = new TreeSet<>();
-        SOURCES.forEach((name, text) -> found.addAll(name.matches(files) ? find(pattern, text) : Set.of()));
+        SOURCES.stream().filter(text -> text.contains(mark)).forEach(text -> found.addAll(find(pattern, text)));
         return found;
     }
 
