@@ -13,6 +13,7 @@ import sensornet.internal.health.Finding;
 import sensornet.internal.past.IndexedLogbook;
 import sensornet.logbook.EventLog;
 import sensornet.logbook.Logbook;
+import sensornet.logbook.LostEvents;
 import sensornet.protocol.GroupLogbook;
 import sensornet.protocol.PeerProtocol;
 import sensornet.store.RealDisk;
@@ -25,6 +26,8 @@ import sensornet.store.logbook.LogbookThread;
 final class PeerLogbook implements AutoCloseable {
     private final Path directory;
     private final EventLog log = new EventLog();
+    private final SecureRandom origins = new SecureRandom();
+    private final LostEvents lost;
     private final LogbookThread thread;
     private final AtomicBoolean hasAnswered = new AtomicBoolean(true);
     private GroupLogbook logbook;
@@ -34,8 +37,11 @@ final class PeerLogbook implements AutoCloseable {
         this.directory = directory;
         LogbookFile file = new LogbookFile(new RealDisk(directory));
         file.onDamage(onDamage);
+        lost = new LostEvents(directory.resolve(LogbookFile.NAME).toFile().lastModified());
+        String host = String.valueOf(directory.getFileName());
         try {
-            file.open(log::recover);
+            file.open(log::recover,
+                    bytes -> List.of(lost.note(bytes, host, log.state(), origins.nextLong(), System.currentTimeMillis())));
         } catch (IOException e) {
             file.close();
             throw e;
@@ -45,13 +51,14 @@ final class PeerLogbook implements AutoCloseable {
 
     /** Call it once, before the protocol starts. */
     Logbook start(PeerProtocol protocol) {
-        logbook = new GroupLogbook(protocol, log, thread, new SecureRandom().nextLong(), System::currentTimeMillis, reader -> {
+        logbook = new GroupLogbook(protocol, log, thread, origins.nextLong(), System::currentTimeMillis, reader -> {
             try {
                 LogbookScan.of(directory, reader);
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
             }
         });
+        lost.awaitIn(logbook);
         thread.onRepaired(logbook::onRepaired);
         DamageReports.listen(directory.resolve(LogbookFile.NAME), thread::checkSoon);
         thread.start(logbook::onStored, logbook::onRead);

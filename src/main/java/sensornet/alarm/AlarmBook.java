@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
+import sensornet.logbook.LostEvents;
 
 /** What the logbook says about alarms. Things that different hosts may write at once have registers of their own. */
 final class AlarmBook {
@@ -52,6 +53,8 @@ final class AlarmBook {
     final Register<String> retired = hosts(RETIRED);
     /** The warning, by host. */
     final Register<String> disks = new Register<>("host.disk", e -> Optional.of(e.field("warning")));
+    /** The host, for each loss of events that nobody has acknowledged. */
+    final Register<String> losses = new Register<>(LostEvents.KIND, e -> Optional.of(e.host()));
 
     private static Register<String> hosts(String kind) {
         return new Register<>(kind, e -> Optional.of(e.key()));
@@ -68,7 +71,7 @@ final class AlarmBook {
 
     void read(Logbook logbook, Now now, boolean isWitness) {
         for (Register<?> register : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks,
-                lasting, memos, starts, graces)) {
+                lasting, memos, starts, graces, losses)) {
             register.read(logbook, now, isWitness);
         }
     }

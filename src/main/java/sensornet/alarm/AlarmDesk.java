@@ -109,6 +109,11 @@ public final class AlarmDesk {
                 answer += cover(alarm, shown, fields);
                 edits.add(book.acks.put(alarm.id(), fields));
             }
+            if (alarm.source().equals(HostCheck.LOSS) && open.contains(alarm)) {
+                Stamped<Alarm> told = book.raised.get(alarm.id()); // a later loss still has to ring
+                book.losses.all().stream().filter(loss -> told == null || HostCheck.isTold(loss, List.of(told)))
+                        .forEach(loss -> edits.add(book.losses.forget(loss.event().key())));
+            }
             answers.add(answer);
         }
         return new Accepted(edits, String.join("\n", answers));

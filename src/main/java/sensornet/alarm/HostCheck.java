@@ -2,8 +2,13 @@ package sensornet.alarm;
 
 import java.util.List;
 
-/** Finds hosts that are missing, and disks that are filling up. */
+/** Finds hosts that are missing, disks that are filling up, and what they have lost of the logbook. */
 record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean hasChannel) {
+    /** It names no host, or a member of release 0.5.0 would end it as a disk that has room again. */
+    static final Alarm.Source LOSS = Alarm.Source.builtIn(Alarm.Kind.DISK, "logbook damaged", "");
+    /** For so long after a host has come, lost events may be on their way. */
+    private static final long FETCH_MS = 10_000;
+
     /** Returns the absent hosts whose going the logbook has to remember. {@code silence} has run, and knows their watched sensors. */
     List<String> run(SilenceCheck silence) {
         List<String> missed = presence.absent().stream().filter(host -> judge(host, silence)).toList();
@@ -16,7 +21,35 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
             }
         }
         book.raised.all().stream().filter(alarm -> !alarm.value().source().host().isEmpty()).forEach(this::review);
+        judgeLosses();
         return missed;
+    }
+
+    /** One alarm stands for all losses. They wait for the hosts that may have the events, until those count as missing. */
+    private void judgeLosses() {
+        long fetched = presence.absent().isEmpty() ? presence.viewChanged() + FETCH_MS : Now.NEVER;
+        List<Stamped<Alarm>> open = result.open(Topic.of(LOSS, result.names));
+        List<Stamped<String>> due = book.losses.all().stream().filter(loss -> isTold(loss, open)
+                || result.isDue(Math.min(fetched, presence.came(loss.value()) + RuleParser.MISSING_MS))).toList();
+        if (book.losses.keys().isEmpty()) {
+            open.forEach(alarm -> result.unwatched(alarm, book.acks.has(alarm.value().id()) ? "the loss was acknowledged"
+                    : "what was lost has come back from another host"));
+        }
+        if (due.isEmpty()) {
+            return;
+        }
+        Stamped<String> last = due.get(due.size() - 1);
+        Alarm alarm = result.alarm(LOSS, last.event().key(), last.at(result.now), Alarm.Evidence.NONE, "Rules or other settings may be"
+                + " lost: the logbook of host " + Sentences.some(due.stream().map(Stamped::value).distinct().toList()) + " was damaged."
+                + " Check the rules with peer alarm list, add what is missing, and then run peer alarm ack group");
+        result.found(alarm);
+        if (!open.isEmpty() && !isTold(last, open)) {
+            result.renew(alarm, "more was lost", 0);
+        }
+    }
+
+    static boolean isTold(Stamped<String> loss, List<Stamped<Alarm>> open) {
+        return open.stream().anyMatch(alarm -> alarm.event().clock() > loss.event().clock());
     }
 
     /** Returns whether it is missed. */

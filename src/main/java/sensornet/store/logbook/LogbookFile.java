@@ -7,11 +7,14 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.Internal;
 import sensornet.logbook.EventBatch;
+import sensornet.logbook.EventText;
 import sensornet.logbook.LogbookEvent;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
@@ -56,12 +59,19 @@ public final class LogbookFile implements AutoCloseable {
      * @param taker gets each event, and returns false for one that it has already
      */
     public void open(Predicate<LogbookEvent> taker) throws IOException {
+        open(taker, bytes -> List.of());
+    }
+
+    /** @param onLoss makes the events that say how many bytes are lost. They replace the damage in one step, so no crash hides it */
+    @Internal
+    public void open(Predicate<LogbookEvent> taker, LongFunction<List<LogbookEvent>> onLoss) throws IOException {
         if (!disk.exists(NAME)) {
             return;
         }
         file = disk.open(NAME);
         size = file.size();
         BitSet damaged = new BitSet();
+        long lost = 0;
         LogbookLines lines = new LogbookLines(file.salvaged(), 0, size);
         for (int number = 0; lines.next(); number++) {
             if (lines.type() == LogbookLines.Type.TORN) {
@@ -71,10 +81,12 @@ public final class LogbookFile implements AutoCloseable {
                 index(lines.offset(), lines.text());
             } else if (lines.type() != LogbookLines.Type.HEADER) {
                 damaged.set(number);
+                lost += lines.type() == LogbookLines.Type.DAMAGED ? lines.bytes().length : 0; // else it is there twice
+                lost -= number == 0 ? LogbookLines.line(LogbookLines.HEADER).length : 0;
             }
         }
         if (!damaged.isEmpty()) {
-            rewrite(damaged);
+            rewrite(damaged, lost > 0 ? onLoss.apply(lost).stream().filter(taker).map(EventText::encode).toList() : List.of());
             LOG.warn("{}: moved {} damaged lines of the logbook to {}; their events come back if another host has them", disk,
                     damaged.cardinality(), DAMAGED);
             damage.accept("found damaged lines in its logbook; they come back if another host has them");
@@ -90,7 +102,7 @@ public final class LogbookFile implements AutoCloseable {
         }
     }
 
-    private void rewrite(BitSet damaged) throws IOException {
+    private void rewrite(BitSet damaged, List<String> added) throws IOException {
         offsets.clear();
         count = 0;
         try (LogbookCopy copy = new LogbookCopy(disk)) {
@@ -102,6 +114,10 @@ public final class LogbookFile implements AutoCloseable {
                     index(copy.size(), lines.text());
                     copy.keep(lines.bytes());
                 }
+            }
+            for (String event : added) {
+                index(copy.size(), event);
+                copy.keep(LogbookLines.line(event));
             }
             size = copy.size();
             copy.finish();

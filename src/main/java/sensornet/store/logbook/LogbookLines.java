@@ -14,6 +14,7 @@ final class LogbookLines {
     /** The text of the first line. */
     static final String HEADER = "logbook 1";
     private static final int PREFIX = 9;
+    private static final int SECTOR = 512;
 
     enum Type {
         HEADER,
@@ -64,8 +65,18 @@ final class LogbookLines {
                 }
             }
         } while (fill());
-        type = to - from == buffer.length ? Type.DAMAGED : Type.TORN;
+        type = to - from == buffer.length || to > from && hasLostItsEnd() ? Type.DAMAGED : Type.TORN;
         return to > from;
+    }
+
+    /** Whether an unfinished last line may once have been whole: only its line feed is wrong, or it ends in a sector of zeros. */
+    private boolean hasLostItsEnd() {
+        int zeros = to;
+        while (zeros > from && buffer[zeros - 1] == 0) {
+            zeros--;
+        }
+        check();
+        return zeros == to ? type != Type.DAMAGED : (base + zeros) % SECTOR == 0;
     }
 
     private boolean fill() throws IOException {

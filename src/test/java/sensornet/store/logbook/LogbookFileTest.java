@@ -124,6 +124,32 @@ class LogbookFileTest {
         assertEquals(new LogbookScan(199, 0, -1), LogbookScan.of(disk.open(NAME), event -> true));
     }
 
+    private long lostOf(byte[] content) throws IOException {
+        disk.put(NAME, content);
+        long[] lost = {0};
+        new LogbookFile(disk).open(new EventLog()::recover, bytes -> {
+            lost[0] = bytes;
+            return List.of();
+        });
+        return lost[0];
+    }
+
+    @Test
+    void aLossIsAsLongAsTheLinesOfItsEventsAndATornEndIsNone() throws IOException {
+        byte[] whole = withEvents(12);
+        for (int at = whole.length - 1; at >= 0; at -= at < 20 ? 1 : 17) {
+            byte[] flipped = whole.clone();
+            flipped[at] ^= (byte) (1 << at % 8);
+            byte[] zeroed = whole.clone();
+            Arrays.fill(zeroed, at / 512 * 512, Math.min(whole.length, at / 512 * 512 + 512), (byte) 0);
+            for (byte[] damaged : List.of(flipped, zeroed)) {
+                long lost = lostOf(damaged);
+                assertEquals(whole.length - disk.length(NAME), lost, "byte " + at);
+            }
+            assertEquals(0, lostOf(Arrays.copyOf(whole, at)));
+        }
+    }
+
     @Test
     void aRepairKeepsTheNumberOfPositionsAndMovesNoEventToAnEarlierOne() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
