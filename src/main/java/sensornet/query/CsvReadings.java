@@ -201,7 +201,8 @@ public final class CsvReadings implements PastReadings {
 
     @Override
     public void between(String sensor, long from, long to, Consumer<CommittedReading> sink) throws IOException {
-        if (!Ids.isId(sensor) || !LiveFiles.isFile(file(sensor))) {
+        // A file that is away while it is rebuilt must be refused, and not pass for a sensor without rows.
+        if (!Ids.isId(sensor) || !LiveFiles.isFile(file(sensor)) && !sensors().contains(sensor)) {
             return;
         }
         history.visit(sensor, System.nanoTime() + INDEX_NANOS, new Search.Visitor() {
