@@ -62,7 +62,8 @@ public final class GroupView {
         this.journal = new OwnJournal(recovered, settings.options().keepForMs() > 0, effects, this::now);
         this.promised = recovered.promised();
         this.history = worth(recovered);
-        this.proven = recovered.proven();
+        boolean mayBeUnshared = history == History.NONE || promised.leader().id().equals(self.id()); // just repaired, or led since
+        this.proven = mayBeUnshared && settings.options().quorum() == 1 ? recovered.proven() : Long.MAX_VALUE;
         this.epochs = new Epochs(Math.max(promised.epoch(), journal.tag().epoch()), effects);
         this.releases = new Releases(this);
     }

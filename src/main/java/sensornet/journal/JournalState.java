@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import sensornet.base.Internal;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.Standing;
@@ -81,12 +80,6 @@ public class JournalState {
     /** The origin's highest counter in the journal, 0 if none. */
     public long lastOf(Identity origin) {
         return lastOf.getOrDefault(origin, 0L);
-    }
-
-    /** Whether it has readings whose true origin it does not know. */
-    @Internal
-    public boolean hasStandIn() {
-        return lastOf.keySet().stream().anyMatch(Identity::isStandIn);
     }
 
     public ViewId tag() {

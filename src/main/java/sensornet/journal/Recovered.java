@@ -13,7 +13,7 @@ import sensornet.model.ViewId;
  * @param kept whether there are kept runs to submit again
  * @param further whether the journal or the kept runs may have readings with further quantities; once true for a journal, it
  *     stays so, even if a cut takes those readings away
- * @param proven this start has repaired what follows that entry without proof; {@code Long.MAX_VALUE} if it has not
+ * @param proven the last entry before those of a stand-in origin; {@code Long.MAX_VALUE} if the growing file has none
  */
 public record Recovered(JournalSnapshot log, ViewId promised, History history, int quorum, boolean kept, boolean further,
                         @Internal long proven) {

@@ -1,6 +1,7 @@
 package sensornet.journal;
 
 import java.util.List;
+import sensornet.base.Internal;
 import sensornet.model.Base;
 import sensornet.model.JournalRecord;
 import sensornet.model.Run;
@@ -58,7 +59,15 @@ public interface StoreEvents {
     /**
      * @param next position for the next read
      * @param end whether everything kept has been read
+     * @param leavesGaps some of these readings have a stand-in origin, or are left out for one. So their true origins lack them for good
      */
-    record KeptResult(long position, List<Run> runs, long next, boolean end) {
+    record KeptResult(long position, List<Run> runs, long next, boolean end, @Internal boolean leavesGaps) {
+        @Internal
+        public KeptResult {
+        }
+
+        public KeptResult(long position, List<Run> runs, long next, boolean end) {
+            this(position, runs, next, end, false);
+        }
     }
 }

@@ -66,8 +66,8 @@ public final class Outbox implements ViewListener {
     private boolean keptEnd;
     private long keptPosition;
     private boolean unfillable;
-    /** Whether a stand-in origin has readings in the journal or among the kept ones. Their true origins then have gaps. */
-    private boolean hasStandIns;
+    /** See {@link KeptResult#leavesGaps}: of any piece since the last cut. */
+    private boolean leavesGaps;
     /** From when on this member may submit stand-in readings in the view in force, and whether they wait for that. */
     private long turnAt;
     private boolean awaitsTurn;
@@ -236,10 +236,10 @@ public final class Outbox implements ViewListener {
     /**
      * Kept runs come in an order in which the predecessors of each stand before it, so a gap here means that the disk
      * has lost bytes (attack F24): such readings stay in their file and are not submitted. With {@code --keep-for} those before
-     * them were too old, and the rest is put in without them; likewise if a stand-in origin may have them.
+     * them were too old, and the rest is put in without them; likewise if a stand-in origin has them.
      */
     private void submitKept() {
-        boolean mayLack = mayHaveLeft() || hasStandIns;
+        boolean mayLack = mayHaveLeft() || leavesGaps;
         for (Iterator<Run> i = kept.iterator(); i.hasNext() && hasRoom();) {
             Run run = i.next();
             long done = done(run.origin());
@@ -270,6 +270,9 @@ public final class Outbox implements ViewListener {
             return false;
         }
         long before = group.journal().lastOf(run.origin());
+        if (leavesGaps) {
+            return done(run.origin()) == before; // nothing is to be waited for, but it must not overtake a request that gets lost
+        }
         Gap gap = gaps.get(run.origin());
         if (gap == null || gap.before != before) {
             gap = new Gap(before, group.now());
@@ -352,9 +355,8 @@ public final class Outbox implements ViewListener {
             return; // asked before a cut put something in front
         }
         keptAsked = false;
-        boolean standsIn = result.runs().stream().anyMatch(run -> run.origin().isStandIn());
-        hasStandIns |= standsIn || group.journal().hasStandIn();
-        awaitsTurn = standsIn && group.now() < turnAt;
+        leavesGaps |= result.leavesGaps();
+        awaitsTurn = group.now() < turnAt && result.runs().stream().anyMatch(run -> run.origin().isStandIn());
         if (awaitsTurn) {
             return; // they are read again then, without those that others have put in meanwhile
         }
@@ -377,6 +379,7 @@ public final class Outbox implements ViewListener {
         keptEnd = false;
         keptPosition = 0;
         unfillable = false;
+        leavesGaps = false;
         repeat();
     }
 

@@ -187,8 +187,10 @@ public final class Store {
         boolean isFull = keepData && keepForMs > 0 && disk.free() < TrimGate.RESERVE;
         boolean whole = journal.open(isFull);
         // Kept readings may be these rows. With a quorum, their view would outrank the one that the group has agreed on.
-        if (keepData && kept.isEmpty() && promise.quorum() <= 1 && disk.free() >= TrimGate.RESERVE + journal.size()) {
+        if (keepData && kept.isEmpty() && promise.quorum() == 1 && disk.free() >= TrimGate.RESERVE + journal.size()) {
+            long last = journal.last();
             journal.takeFurtherRows();
+            whole &= journal.last() == last;
         }
         time.open();
         if (isFull && whole && journal.last() > 0) {
@@ -204,15 +206,17 @@ public final class Store {
         disk.forceDirectory();
         // Attack F4: a peer that lost something which it may have acknowledged must not count towards a quorum. A journal
         // that was cut to nothing still has a record; one without any record was lost.
-        boolean lost = !whole || journal.proven() < Long.MAX_VALUE || promise.history() == History.FULL && !journal.hasRecords();
+        boolean lost = !whole || promise.history() == History.FULL && !journal.hasRecords();
         if (lost && !journal.hasRecords()) {
             damage.accept("has lost its journal; rows that no other host has are in its orphaned-rows files");
         }
         History history = lost ? History.NONE : promise.history();
         ViewId promised = promise.promised();
         if (journal.tag().isAbove(promised)) {
-            LOG.warn("{}: the promise on disk is older than the last view of the journal, {}, which is taken instead",
-                    disk, journal.tag());
+            if (whole) { // otherwise the repair has named that view
+                LOG.warn("{}: the promise on disk is older than the last view of the journal, {}, which is taken instead",
+                        disk, journal.tag());
+            }
             promised = journal.tag();
         }
         if (history != promise.history() || !promised.equals(promise.promised())) {

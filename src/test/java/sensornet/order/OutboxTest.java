@@ -290,6 +290,22 @@ class OutboxTest {
         assertEquals(new StoreOp.ReadKept(0, 256 << 10), member.stored(member.stored() - 1), "and no ClearKept");
     }
 
+    @Test
+    void standInsWaitForTheTurnOfTheirMemberAndTheirGapsForNothing() {
+        Outbox kept = new Outbox(member.group(), sequencer, true);
+        member.install(A, A, B, C);
+        Run standIn = new Run(Identity.standIn(1), 1, 2, readings(2));
+        KeptResult piece = new KeptResult(0, List.of(standIn, GroupFixture.run(C, 3, 2), GroupFixture.run(C, 7, 1)), 100, true, true);
+        for (int turn = 0; turn < 2; turn++) {
+            kept.onKept(piece);
+            assertEquals(List.of(), requested());
+            member.pass(member.group().settings().electionTimeoutMs());
+            kept.pump();
+        }
+        kept.onKept(piece);
+        assertEquals(List.of(1L), requested(), "members of the first release know no gaps");
+    }
+
     /** With one byte more, its line would be too long for the others. */
     @Test
     void aRunIsAsLongAsALineHolds() {

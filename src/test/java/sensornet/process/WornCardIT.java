@@ -150,7 +150,7 @@ class WornCardIT {
         host = peers.start("a", "--keep-data");
         host.awaitLogged("has got " + rows + " further readings back");
         Path copy = Files.createDirectory(peers.dir().resolve("data").resolve("copy"));
-        for (String name : List.of("keep-data", "freezer.csv")) {
+        for (String name : List.of("promised", "keep-data", "freezer.csv")) {
             Files.copy(file("a", name), copy.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
         }
         PeerProcess joiner = peers.start("copy", "--keep-data");

@@ -376,7 +376,7 @@ final class Invariants {
     /** What a starting peer finds on its disk against what it wrote there. */
     void recovered(SimHost host, JournalModel found, Recovered recovered) {
         JournalModel known = host.journal();
-        if (recovered.proven() < Long.MAX_VALUE) {
+        if (found.hasStandInUnlike(known)) {
             repaired(host, found);
         }
         int common = 0;

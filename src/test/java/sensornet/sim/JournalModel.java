@@ -3,6 +3,7 @@ package sensornet.sim;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
@@ -210,6 +211,11 @@ final class JournalModel {
     /** How far it is forced to the disk. */
     int synced() {
         return synced;
+    }
+
+    /** Whether it has a reading under a stand-in origin that the other one has not at that place. */
+    boolean hasStandInUnlike(JournalModel other) {
+        return IntStream.rangeClosed(trimmed + 1, last).anyMatch(seq -> ledger.isStandIn(at(seq)) && at(seq) != other.at(seq));
     }
 
     /** Null if equal, else where they differ. */

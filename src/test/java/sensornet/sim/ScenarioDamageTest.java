@@ -145,10 +145,57 @@ class ScenarioDamageTest {
         group.awaitView("A");
         group.feed("A", 5);
         group.awaitDelivered(14, "A");
+        group.run(100);
+        group.crash("A");
         group.converge();
         group.same(shown, group.rows("B", 1, 9), "rows");
-        group.check("the true origins stay", !group.state("B").journal().hasStandIn());
+        group.check("the true origins stay",
+                IntStream.rangeClosed(1, 9).map(group.host("B").journal()::at).noneMatch(group.sim.ledger::isStandIn));
         group.same(14, group.last("B"), "rows");
+    }
+
+    /** The winner lacks the rows of the holes, so the readings behind each follow a gap. Nobody waits for it. */
+    @Test
+    void aRepairedHistoryThatLosesIsPutInAtOnce() {
+        ScenarioGroup group = ScenarioGroup.withProductTimes(1, "A", "B").withNineRows("A", "B");
+        group.run(100);
+        group.crash("B");
+        group.awaitView("A");
+        for (int rows = 10; rows < 70; rows++) {
+            group.feed("A", 1);
+            group.awaitDelivered(rows, "A");
+        }
+        group.run(100);
+        group.crash("A");
+        Map<String, byte[]> files = group.host("A").disk().backup();
+        for (int at = 300; at < files.get("journal").length - 1_000; at += 1_500) {
+            Arrays.fill(files.get("journal"), at, at + 300, (byte) 0);
+        }
+        group.host("A").disk().restore(files);
+        group.start("A", "B");
+        group.awaitWithin(20_000, "all rows are back", () -> group.inView("A", "B") && group.delivered("B") == 69);
+    }
+
+    /** Once others have the repaired rows, the longer history wins again. */
+    @Test
+    void rowsThatAreSharedCountAgain() {
+        ScenarioGroup group = ScenarioGroup.inDefaultMode(ALL).withNineRows("A", "B");
+        group.run(100);
+        group.crashLosingData("B");
+        group.crash("A");
+        Map<String, byte[]> files = group.host("A").disk().backup();
+        files.put("journal", new byte[0]);
+        group.host("A").disk().restore(files);
+        group.split("A B | C");
+        group.start("A", "C");
+        group.awaitView("A");
+        group.start("B");
+        group.awaitView("A", "B");
+        group.feed("C", 3);
+        group.awaitDelivered(3, "C");
+        List<String> shown = group.rows("A", 1, 9);
+        group.converge();
+        group.same(shown, group.rows("C", 1, 9), "rows");
     }
 
     /** On all hosts at once. None stops, and the view stays. */

@@ -204,6 +204,7 @@ class CheckedDiskTest {
         try (SensorHistory history = new SensorHistory(file().getParent())) {
             assertEquals(List.of("s1"), new CsvReadings(history).sensors());
             assertThrows(DamagedFile.class, () -> SensorExtent.of(history, "s1", () -> { }));
+            assertThrows(DamagedFile.class, () -> new CsvReadings(history).between("s1", 0, Long.MAX_VALUE, reading -> { }));
         }
         pass(1);
         assertEquals(sound, read());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.StoreOp;
+import sensornet.model.History;
 
 /**
  * A copy of the files of a running peer, made in any order and a piece at a time, is a sound data directory: its record is the one
@@ -40,6 +41,7 @@ class StoreBackupTest {
     }
 
     private void copyWhileItRuns() throws IOException {
+        f.execute(new StoreOp.Promised(StoreFixture.mark(1, 1).id(), History.FULL, 1));
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         for (int i = 0; i < 40; i++) {
             step();

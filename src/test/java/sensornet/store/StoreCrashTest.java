@@ -140,10 +140,6 @@ class StoreCrashTest {
             MemoryDisk.Loss now = random.nextInt(3) == 0 ? MemoryDisk.Loss.NONE : loss;
             powerFailed |= now == MemoryDisk.Loss.UNFORCED;
             restart(now);
-            if (f.recovered.log().lastOf().keySet().stream().anyMatch(Identity::isStandIn)) {
-                assertTrue(powerFailed && !fsync, "rows were ahead of the journal");
-                return; // the promise with its quorum was lost too. The simulation follows such a journal further
-            }
             check(now);
             if (!syncStores && now == MemoryDisk.Loss.NONE) {
                 model.stored = 0;
@@ -185,7 +181,7 @@ class StoreCrashTest {
             case 9 -> cut(random.nextInt(3) == 0 ? last : random.nextInt(last + 1));
             case 10 -> {
                 ViewId id = new ViewId(1000 + model.promised.epoch() + 1, StoreFixture.B);
-                f.execute(new StoreOp.Promised(id, History.FULL, 2));
+                f.execute(new StoreOp.Promised(id, History.FULL, 2)); // the simulation has the starts that take rows back
                 model.promised = id;
             }
             case 11 -> clearKept(last);

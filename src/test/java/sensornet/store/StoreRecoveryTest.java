@@ -228,7 +228,7 @@ class StoreRecoveryTest {
         assertEquals(mark(9, 21).id(), f.reopen().promised());
         f.disk.delete("journal");
         assertEquals(mark(9, 21).id(), f.reopen().promised(), "written again at the start before");
-        assertEquals(0, f.recovered.proven());
+        assertEquals(0, f.recovered.log().last());
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import sensornet.cli.Opt;
@@ -43,6 +44,9 @@ final class SourceIds {
         String id = prompter.ask("The id of " + Opt.SENSOR.show(source), spec.id(), answer -> {
             if (values.stream().anyMatch(value -> value.startsWith(answer + '='))) {
                 throw new IllegalArgumentException("another sensor has that id: type the one that this sensor had");
+            }
+            if (!answer.matches(Pattern.quote(options.peerId()) + "(-\\d+)?")) {
+                throw new IllegalArgumentException("type an id such as " + options.peerId() + "-2, not a name; any other goes into --sensor");
             }
             return SensorIds.check("sensor id", answer);
         });

@@ -230,8 +230,8 @@ public final class CsvCheck {
     private void cutFiles() throws IOException {
         boolean keeps = CsvFiles.hasRoomBeside(disk, existing.stream().filter(s -> s.rebuild).mapToLong(s -> s.wanted).sum());
         for (Sensor s : existing) {
-            if (s.rebuild) {
-                csv.moveAway(s.file, s.whole == s.actual, keeps); // an editor would hardly leave the length of whole rows
+            if (s.rebuild) { // an editor would hardly leave the length of whole rows
+                csv.moveAway(s.file, s.whole == s.actual, keeps || s.lastWanted == 0);
             }
             boolean lacksRoom = csv.columns().of(s.file).size() > s.columns.size() && disk.free() <= 2 * s.actual; // for a wider copy
             if (s.rebuild || lacksRoom || s.lastWanted == 0 || s.whole == 0) {

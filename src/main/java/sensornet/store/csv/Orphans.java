@@ -64,8 +64,8 @@ public final class Orphans {
     public void finish() throws IOException {
         if (aside != null) {
             aside.finish();
-            LOG.warn("{}: {} CSV rows that the journal lacks were moved to {}, out of {} (--sensor stdin can record them again)", disk, rows,
-                    name, CsvCheck.some(files));
+            LOG.warn("{}: {} CSV rows that the journal lacks were moved to {}, out of {} (--sensor stdin can record them again;"
+                    + " look first whether the CSV files get them back)", disk, rows, name, CsvCheck.some(files));
         }
     }
 }

@@ -10,14 +10,14 @@ import sensornet.store.file.LineScanner;
 /**
  * What the lines of a CSV file that differs from the record say of the cause.
  *
- * @param isSorted more than a single row is out of its place, which a program does and a card does not
+ * @param isEdited as by a spreadsheet and no card: several rows are out of their place, or the first line has a row or a semicolon
  * @param hasZeros as a power cut or a card leaves them, and no person
  * @param hasOwn there is a whole line that is no row behind the end of the journal
  */
-record WrongLines(boolean isSorted, boolean hasZeros, boolean hasOwn) {
+record WrongLines(boolean isEdited, boolean hasZeros, boolean hasOwn) {
     /** @param last the last entry of the journal */
     static WrongLines of(Disk disk, String name, long offset, long last) throws IOException {
-        boolean isSorted = false;
+        boolean isEdited = false;
         boolean hasZeros = false;
         boolean hasOwn = false;
         long[] before = new long[3]; // the numbers of the last rows, the oldest first
@@ -26,12 +26,13 @@ record WrongLines(boolean isSorted, boolean hasZeros, boolean hasOwn) {
                 long seq = CsvLine.sequence(lines.buf, lines.from, lines.to);
                 hasZeros |= Scan.indexOf(lines.buf, lines.from, lines.to, (byte) 0) < lines.to;
                 hasOwn |= lines.complete && seq <= last;
+                isEdited |= lines.offset == 0 && (seq > 0 || Scan.indexOf(lines.buf, lines.from, lines.to, (byte) ';') < lines.to);
                 if (seq > 0) {
-                    isSorted |= before[0] > before[2] && before[1] > seq;
+                    isEdited |= before[0] > before[2] && before[1] > seq;
                     before = new long[] {before[1], before[2], seq};
                 }
             }
         }
-        return new WrongLines(isSorted, hasZeros, hasOwn);
+        return new WrongLines(isEdited, hasZeros, hasOwn);
     }
 }

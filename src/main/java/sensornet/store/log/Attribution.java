@@ -76,7 +76,8 @@ final class Attribution {
             toCome.merge(behind.get(sensor), -1L, Long::sum);
             return Stream.of(lastOrigin.get(sensor), behind.get(sensor)).filter(lacks).findFirst().orElseGet(() -> {
                 lastOrigin.put(sensor, hole.nextCounter().keySet().stream().filter(lacks).sorted()
-                        .max(Comparator.comparingLong(origin -> lacking.applyAsLong(origin) - toCome.getOrDefault(origin, 0L))).orElse(standIn));
+                        .max(Comparator.comparingLong(origin -> lacking.applyAsLong(origin) - toCome.getOrDefault(origin, 0L)))
+                        .orElse(standIn));
                 return lastOrigin.get(sensor);
             });
         };

@@ -25,6 +25,7 @@ final class CsvPayloads {
     private final CsvRow row = new CsvRow();
     private final Payload grammar = new Payload();
     private long following;
+    private int disputed;
 
     CsvPayloads(Disk disk) {
         this.disk = disk;
@@ -50,6 +51,7 @@ final class CsvPayloads {
     byte[][] found(long from, long to) throws IOException {
         byte[][] found = new byte[(int) Math.min(WINDOW, to - from + 1)][];
         following = Long.MAX_VALUE;
+        disputed = 0;
         for (String name : disk.list()) {
             if (CsvName.matches(name) && disk.isUsable(name)) {
                 try (DiskFile file = disk.open(name).salvaged()) {
@@ -65,6 +67,11 @@ final class CsvPayloads {
         return following;
     }
 
+    /** How many rows of the last call of {@link #found} had the number of another. */
+    int disputed() {
+        return disputed;
+    }
+
     private void collect(DiskFile file, byte[] sensor, long from, byte[][] found) throws IOException {
         CsvHeader header = CsvHeader.read(file);
         int fields = header == null ? FIRST_FURTHER : header.columns().size();
@@ -76,6 +83,7 @@ final class CsvPayloads {
             following = beyond > 0 ? Math.min(following, seq) : following;
             if (seq >= from && beyond == 0) {
                 int at = (int) (seq - from);
+                disputed += found[at] == null ? 0 : 1;
                 found[at] = found[at] == null ? payload(lines, header) : DISPUTED;
             }
         }

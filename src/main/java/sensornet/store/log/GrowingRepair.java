@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import sensornet.model.Base;
 import sensornet.model.Entries;
@@ -22,6 +21,14 @@ import sensornet.store.log.Holes.Hole;
 
 /** Writes a damaged growing file anew, at a start. What it cannot repair it leaves as it is, and the journal then ends there. */
 final class GrowingRepair extends Refill {
+    enum Result {
+        NOT_REPAIRED,
+        /** Each hole was one line, which its checksum proves. */
+        EXACT,
+        /** A view, or entries that had no rows yet, may be lost. */
+        INEXACT
+    }
+
     private final SideFile file;
     private final DiskFile old;
     /** The last entry before this file. */
@@ -30,7 +37,6 @@ final class GrowingRepair extends Refill {
     private boolean saysFurther;
     /** The end of the newest hole. It has its row, so it was committed. */
     private long shown;
-    private long proven = Long.MAX_VALUE;
     /** Depends on all holes without proof so far; 0 before the first. */
     private long shift;
 
@@ -42,25 +48,22 @@ final class GrowingRepair extends Refill {
         view = before == null ? ViewId.NONE : before.view().id();
     }
 
-    /**
-     * @param numbers of the lines before the first damage
-     * @return the last entry before the first hole whose line is not proven, or {@code Long.MAX_VALUE}; empty if nothing has changed
-     */
-    static OptionalLong run(Disk disk, JournalNumbers numbers) throws IOException {
+    /** @param numbers of the lines before the first damage */
+    static Result run(Disk disk, JournalNumbers numbers) throws IOException {
         try (DiskFile text = disk.open(Journal.NAME)) {
             boolean lacksHead = numbers.last() == 0;
             Head head = lacksHead ? Heads.ofGrowing(disk, text) : new Head(numbers.startBase(), numbers, numbers.begin());
             if (head == null) {
-                return OptionalLong.empty();
+                return Result.NOT_REPAIRED;
             }
             Base expired = new BaseFile(disk).read();
-            if (expired != null && (head.base() == null || expired.seq() > head.base().seq())) { // its entries have no rows, and are left out
-                head = new Head(expired, head.known(), head.begin());
+            if (expired != null && (head.base() == null || expired.seq() > head.base().seq())) {
+                head = new Head(expired, head.known(), head.begin()); // its entries have no rows, and are left out
             }
             Holes found = Holes.in(text, head.begin(), head.base() == null ? 0 : head.base().seq(), null);
             List<Hole> holes = fillable(disk, found.all());
             if (holes.isEmpty() && (!lacksHead || head.begin() == 0)) {
-                return OptionalLong.empty();
+                return Result.NOT_REPAIRED;
             }
             try (SideFile file = new SideFile(disk, Journal.NAME)) {
                 GrowingRepair repair = new GrowingRepair(disk, head.base(), file, text);
@@ -69,7 +72,7 @@ final class GrowingRepair extends Refill {
                 repair.run(text, head.begin(), end, holes);
                 file.copy(text, end);
                 file.finish();
-                return OptionalLong.of(repair.proven);
+                return repair.shift == 0 ? Result.EXACT : Result.INEXACT;
             }
         }
     }
@@ -124,7 +127,6 @@ final class GrowingRepair extends Refill {
             return List.of(asItWas);
         }
         if (last() < hole.from() && !(runs.isEmpty() && isCommitMark(hole))) {
-            proven = Math.min(proven, last());
             shift += 1 + Integer.toUnsignedLong(standIn.hashCode());
             mark(new ViewMark(view.isNone() ? new ViewId(1, standIn) : view, hole.from()));
         }
@@ -143,7 +145,8 @@ final class GrowingRepair extends Refill {
         Bytes line = new Bytes(was.length);
         int sum = JournalLine.CHECKSUM - 1;
         for (Identity origin : Stream.concat(lastOf.keySet().stream(), hole.nextCounter().keySet().stream()).toList()) {
-            Entries run = new Entries(rows.first(), new Run(origin, lastOf.getOrDefault(origin, 0L) + 1, rows.run().count(), rows.run().payloads()));
+            long next = lastOf.getOrDefault(origin, 0L) + 1;
+            Entries run = new Entries(rows.first(), new Run(origin, next, rows.run().count(), rows.run().payloads()));
             line.clear();
             JournalLine.entries(line, run);
             if (line.size == was.length

@@ -3,7 +3,6 @@ package sensornet.store.log;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -59,7 +58,6 @@ public final class Journal {
     private boolean triedRepair;
     private boolean toldPastRepair;
     private boolean hadTornEnd;
-    private long proven = Long.MAX_VALUE;
     private Consumer<String> damage = what -> { };
     /** Where this round of checks goes on in the growing file; -1 if it is through. */
     private long checked = -1;
@@ -119,7 +117,6 @@ public final class Journal {
         }
         long before = last();
         if (TailRepair.run(disk, file, numbers, hadTornEnd)) {
-            proven = Math.min(proven, before);
             readAgain();
             LOG.warn("{}: the journal ended at sequence {}, and has got {} further readings back from the CSV files", disk, before,
                     last() - before);
@@ -130,7 +127,7 @@ public final class Journal {
     /** See {@link sensornet.journal.Recovered#proven}. */
     @Internal
     public long proven() {
-        return proven;
+        return numbers.proven();
     }
 
     boolean hasStandIn() {
@@ -232,18 +229,17 @@ public final class Journal {
         }
     }
 
-    private OptionalLong repair() throws IOException {
+    private GrowingRepair.Result repair() throws IOException {
         boolean isFirst = !triedRepair;
         triedRepair = true;
-        return isFirst ? GrowingRepair.run(disk, numbers) : OptionalLong.empty();
+        return isFirst ? GrowingRepair.run(disk, numbers) : GrowingRepair.Result.NOT_REPAIRED;
     }
 
-    private boolean readRepaired(long provenUpTo) throws IOException {
-        proven = provenUpTo;
+    private boolean readRepaired(GrowingRepair.Result result) throws IOException {
         LOG.warn("{}: the journal was damaged after sequence {}, and is repaired from the CSV files", disk, last());
         damage.accept("repaired a damaged part of its journal");
         file.close();
-        return readLines() && proven == Long.MAX_VALUE;
+        return readLines() && result == GrowingRepair.Result.EXACT;
     }
 
     private boolean readLines() throws IOException {
@@ -284,9 +280,9 @@ public final class Journal {
         while (scanner.next()) {
             tailOnly &= !(scanner.complete && line.parse(scanner.buf, scanner.from, scanner.to));
         }
-        OptionalLong repaired = tailOnly ? OptionalLong.empty() : repair();
-        if (repaired.isPresent()) {
-            return readRepaired(repaired.getAsLong());
+        GrowingRepair.Result result = tailOnly ? GrowingRepair.Result.NOT_REPAIRED : repair();
+        if (result != GrowingRepair.Result.NOT_REPAIRED) {
+            return readRepaired(result);
         }
         hadTornEnd = true;
         String aside = SideFile.nextName(disk, "damaged-");

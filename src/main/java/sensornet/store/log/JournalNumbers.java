@@ -21,6 +21,8 @@ final class JournalNumbers {
     private long hash;
     /** Whether the growing file says that readings may have further quantities. */
     private boolean further;
+    /** The last entry before the first line of a stand-in origin that was taken. */
+    private long proven = Long.MAX_VALUE;
     /** What comes before the growing file; null if that begins with entry 1. */
     private Base start;
     /** While the first lines of a growing file are taken that does not begin with entry 1; else null. */
@@ -36,6 +38,7 @@ final class JournalNumbers {
     void reset() {
         clear();
         further = false;
+        proven = Long.MAX_VALUE;
     }
 
     /** Nothing is left; the next entry is entry 1. */
@@ -71,6 +74,7 @@ final class JournalNumbers {
                 }
                 index.add(line.first, scanner.offset, hash);
                 hash = RunningHash.add(hash, line.buf, line.payloadFrom, line.payloadTo);
+                proven = proven > last && origins.identity(line).isStandIn() ? last : proven;
                 origins.add(line);
                 last = line.last();
             }
@@ -152,6 +156,10 @@ final class JournalNumbers {
                 origins.add(line);
             }
         }
+    }
+
+    long proven() {
+        return proven;
     }
 
     ViewList views() {

@@ -197,14 +197,20 @@ public final class KeptFiles {
                     }
                     bytes += line.payloadTo - line.payloadFrom;
                     if (!runs.isEmpty() && bytes > maxBytes) {
-                        return new KeptResult(position, Yielding.rest(runs, journal), segment.position(scanner.offset), false);
+                        return result(position, runs, journal, segment.position(scanner.offset), false);
                     }
                     runs.add(line.toEntries(line.toIdentity()));
                 }
                 next = segment.position(file.size());
             }
         }
-        return new KeptResult(position, Yielding.rest(runs, journal), next, true);
+        return result(position, runs, journal, next, true);
+    }
+
+    private static KeptResult result(long position, List<Entries> piece, Journal journal, long next, boolean end) throws IOException {
+        List<Run> rest = Yielding.rest(piece, journal);
+        return new KeptResult(position, rest, next, end, rest.stream().anyMatch(run -> run.origin().isStandIn())
+                || rest.stream().mapToLong(Run::count).sum() < piece.stream().mapToLong(each -> each.run().count()).sum());
     }
 
     /** Deletes the files. Call it when everything that could be read is delivered. */

@@ -38,7 +38,7 @@ final class TailRepair {
         long last = numbers.last();
         TailRepair tail = new TailRepair(disk, last + 1, wasTorn || last == 0);
         byte[][] found = tail.nextRows();
-        if (found.length == 0) {
+        if (found.length == 0 || hasForeignRows(disk, last)) {
             return false;
         }
         Identity leader = Refill.standIn(last + 1, numbers.hash() + numbers.views().tag().leader().incarnation(), found);
@@ -63,6 +63,13 @@ final class TailRepair {
             file.finish();
         }
         return true;
+    }
+
+    /** Somebody has put a file of another record there if it shares numbers with this one's. One such number may only be damaged. */
+    private static boolean hasForeignRows(Disk disk, long last) throws IOException {
+        CsvPayloads before = new CsvPayloads(disk);
+        before.found(Math.max(0, last - CsvPayloads.WINDOW) + 1, last);
+        return before.disputed() > 1;
     }
 
     static boolean hasRows(Disk disk, long from) throws IOException {

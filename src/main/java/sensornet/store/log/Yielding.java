@@ -23,7 +23,7 @@ import sensornet.model.Run;
  * <p>See "Damage" in docs/protocol.md.
  */
 final class Yielding {
-    /** A reading is looked for up to so many entries behind the number that it had. The store does nothing else meanwhile. */
+    /** A reading is looked for up to so many entries away from the number that it had. The store does nothing else meanwhile. */
     private static final int REACH = 200_000;
     private static final int PIECE = 1 << 20;
 
@@ -57,7 +57,10 @@ final class Yielding {
         }
         Yielding search = new Yielding();
         List<List<Kept>> readings = piece.stream().map(each -> search.add(each, journal.before())).toList();
-        search.lookInto(journal);
+        if (search.open > 0) { // mostly they are at their old numbers, or a little later
+            search.lookInto(journal, search.byNumber.firstKey(), search.byNumber.lastKey() + REACH);
+            search.lookInto(journal, search.byNumber.firstKey() - REACH, search.byNumber.firstKey() - 1);
+        }
         List<Run> rest = new ArrayList<>();
         for (int i = 0; i < piece.size(); i++) {
             Run run = piece.get(i).run();
@@ -88,14 +91,14 @@ final class Yielding {
         return readings;
     }
 
-    private void lookInto(Journal journal) throws IOException {
-        long next = open == 0 ? Long.MAX_VALUE : Math.max(byNumber.firstKey(), journal.before() + 1);
-        while (open > 0 && next <= Math.min(journal.last(), byNumber.lastKey() + REACH)) {
+    private void lookInto(Journal journal, long from, long to) throws IOException {
+        long next = Math.max(from, journal.before() + 1);
+        while (open > 0 && next <= Math.min(journal.last(), to)) {
             ReadResult read = journal.read(new StoreOp.Read(next, 0, PIECE, null));
             for (JournalRecord record : read.records()) {
                 if (record instanceof Entries entries) {
                     List<String> payloads = payloads(entries).toList();
-                    for (int i = 0; i < payloads.size(); i++) {
+                    for (int i = 0; i < payloads.size() && entries.first() + i <= to; i++) {
                         match(entries.first() + i, entries.run().origin().isStandIn(), payloads.get(i));
                     }
                 }

@@ -292,6 +292,11 @@ class KeptColumnsTest {
     }
 
     @Test
+    void aMessageWithOnlyTheBatteryIsOfTheSamePlace() {
+        assertEquals("own-hall", read(start(), "{`rssi`:-60,`data`:{`location`:`hall`,`battery`:90}}").sensor());
+    }
+
+    @Test
     void theOwnerLetsAnOlderSensorUseItsInnerTimeAndPlace() {
         assertEquals(List.of("own-hall", "own-shed"), places(Set.of("own"), "map=data_location:location"));
         assertEquals("2025-09-18T07:00:00Z", read(start(new FormerIds(id -> true, null), () -> true, "map=data_timestamp:time"),

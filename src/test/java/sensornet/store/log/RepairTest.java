@@ -138,6 +138,7 @@ class RepairTest extends DamagedRecord {
         Arrays.fill(journal, f.text(Journal.NAME).indexOf(" E 46 "), f.text(Journal.NAME).indexOf(" E 64 ") + 50, (byte) 0);
         f.disk.put(Journal.NAME, journal);
         assertEquals(45, f.reopen().proven());
+        assertEquals(45, f.reopen().proven());
         assertNothingIsLost("shared");
     }
 

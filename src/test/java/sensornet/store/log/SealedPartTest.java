@@ -345,7 +345,6 @@ class SealedPartTest {
     @Test
     void aRecordWithoutFurtherQuantitiesHasNoneAfterARepair() throws IOException {
         StoreFixture plain = new StoreFixture();
-        plain.joinAQuorum();
         plain.execute(new StoreOp.Mark(mark(1, 1)));
         for (int n = 1; n <= 300; n++) {
             plain.append(n, run(A, n, n));

@@ -10,8 +10,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.StoreOp;
+import sensornet.model.History;
 import sensornet.store.MemoryDisk;
 import sensornet.store.StoreFixture;
 
@@ -60,6 +62,16 @@ class TailRepairTest extends DamagedRecord {
         assertNothingButRowsIsChanged();
     }
 
+    @Test
+    void aFileOfAnotherRecordStaysOutOfThisOne() throws IOException {
+        record(18, UNSEALED);
+        List<String> readings = LongStream.rangeClosed(1, 900).mapToObj(n -> StoreFixture.payload("cellar", n)).toList();
+        String foreign = StoreFixture.expectedCsv(readings, 900).get("cellar.csv");
+        f.disk.put("cellar.csv", foreign.getBytes(StandardCharsets.US_ASCII));
+        assertNothingButRowsIsChanged();
+        assertEquals(foreign, f.text("cellar.replaced"));
+    }
+
     private void assertNothingButRowsIsChanged() throws IOException {
         assertEquals(sound, f.reopen().log());
         assertEquals(rows, f.actualCsv());
@@ -103,6 +115,7 @@ class TailRepairTest extends DamagedRecord {
 
     private void longRecord() throws IOException {
         f = new StoreFixture(new MemoryDisk(), false, 8 << 20);
+        f.execute(new StoreOp.Promised(StoreFixture.mark(1, 1).id(), History.FULL, 1));
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         for (long first = 1; first < 30_000; first += 100) {
             f.append(first, StoreFixture.run(StoreFixture.A, first, first + 99));

@@ -1,6 +1,7 @@
 package sensornet.store.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.store.StoreFixture.A;
 import static sensornet.store.StoreFixture.B;
 import static sensornet.store.StoreFixture.payload;
@@ -44,6 +45,17 @@ class YieldingTest {
     @Test
     void aTrueOriginIsNotRecordedBesideItsStandIn() throws IOException {
         assertEquals(List.of("a:3"), submitted(of(A, 1, 2, 3), of(STAND_IN, 1, 2), 0));
+    }
+
+    @Test
+    void norBesideOneThatHasMovedUp() throws IOException {
+        StoreFixture f = new StoreFixture();
+        f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
+        f.append(1, of(STAND_IN, 2));
+        f.append(2, of(A, 2, 3));
+        f.execute(new StoreOp.Cut(1));
+        assertEquals(List.of("a:2"), f.kept(1 << 20));
+        assertTrue(f.events.lastKept().leavesGaps());
     }
 
     @Test
