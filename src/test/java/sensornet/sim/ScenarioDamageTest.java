@@ -191,6 +191,8 @@ class ScenarioDamageTest {
         group.awaitView("A");
         group.start("B");
         group.awaitView("A", "B");
+        group.crashLosingData("B");
+        group.awaitView("A");
         group.feed("C", 3);
         group.awaitDelivered(3, "C");
         List<String> shown = group.rows("A", 1, 9);

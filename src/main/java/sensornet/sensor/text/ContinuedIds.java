@@ -61,6 +61,10 @@ final class ContinuedIds {
         return decided.computeIfAbsent("at " + id, key -> former.continued(id, without));
     }
 
+    boolean hasFile(String id) {
+        return former.recorded().test(id);
+    }
+
     private String claim(String file, String id) {
         return id.equals(writers.computeIfAbsent(file, key -> id)) ? file : id;
     }

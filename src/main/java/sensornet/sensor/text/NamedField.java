@@ -34,10 +34,6 @@ record NamedField(Field field, Meaning meaning) {
     boolean isBesideMeasurement(List<NamedField> line) {
         List<NamedField> values = line.stream()
                 .filter(each -> each.meaning.kind() == Meaning.Kind.QUANTITY && !MainColumns.isOfElectronics(each.field.path())).toList();
-        if (values.stream().noneMatch(each -> JsonNames.isMainQuantity(each.field.name()) || Numbers.isNumber(each.text()))) {
-            // A message with only the battery's state is of the same sensor as one with the measurement.
-            values = line.stream().filter(each -> each.meaning.kind() == Meaning.Kind.QUANTITY && each.meaning.inner()).toList();
-        }
         boolean hasMain = values.stream().anyMatch(each -> JsonNames.isMainQuantity(each.field.name()));
         return values.stream().filter(each -> hasMain ? JsonNames.isMainQuantity(each.field.name()) : Numbers.isNumber(each.text()))
                 .map(each -> each.field.object()).distinct().toList().equals(List.of(field.object()));

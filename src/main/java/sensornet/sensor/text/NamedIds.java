@@ -93,8 +93,9 @@ final class NamedIds {
         String id = of(fields);
         for (NamedField each : fields) {
             if (each.meaning().inner() && PLACES.contains(JsonNames.plain(each.field().name())) && each.field().quoted()
-                    && !each.isNothing() && !Numbers.isNumber(each.text()) && each.isBesideMeasurement(fields) && isShared(fields)
-                    && others(fields).isEmpty() && !id.isEmpty() && id.equals(withoutSerial(fields))) {
+                    && !each.isNothing() && !Numbers.isNumber(each.text()) && isShared(fields)
+                    && others(fields).isEmpty() && !id.isEmpty() && id.equals(withoutSerial(fields))
+                    && (each.isBesideMeasurement(fields) || continued.hasFile(of(id + '-' + each.text())))) { // a message may lack it
                 return continued.ofPlace(of(id + '-' + each.text()), id);
             }
         }

@@ -293,7 +293,8 @@ class KeptColumnsTest {
 
     @Test
     void aMessageWithOnlyTheBatteryIsOfTheSamePlace() {
-        assertEquals("own-hall", read(start(), "{`rssi`:-60,`data`:{`location`:`hall`,`battery`:90}}").sensor());
+        StdinParser parser = start(new FormerIds("own-hall"::equals, null), () -> true);
+        assertEquals("own-hall", read(parser, "{`rssi`:-60,`data`:{`location`:`hall`,`battery`:90}}").sensor());
     }
 
     @Test
