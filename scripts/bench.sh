@@ -1,6 +1,6 @@
 #!/bin/sh
 # The benchmark: compares the product with JGroups SEQUENCER and with bare sockets, in real processes on loopback.
-#   scripts/bench.sh [--quick] [--only CONTENDER,...] [--minutes N] [SECTION...]
+#   scripts/bench.sh [--quick] [--only CONTENDER,...] [--against RELEASE|JAR,...] [--rounds N] [--minutes N] [SECTION...]
 # Sections by default: throughput failover year alarms idle start
 # On request: latency delay fsync crowd history logbook
 # Prints tables and writes them to target/bench. BENCH_DIR is the directory for the data of the peers (default target/bench/run).
@@ -8,7 +8,7 @@
 set -eu
 cd "$(dirname "$0")/.."
 out=target/bench
-mkdir -p "$out/archive"
+mkdir -p "$out"
 if [ ! -f target/peer.jar ] || [ -n "$(find src/main pom.xml -newer target/peer.jar -type f | head -1)" ]; then
     mvn -q -B -Pjar package >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }
 fi
@@ -16,13 +16,15 @@ if [ ! -f "$out/classpath" ] || [ pom.xml -nt "$out/classpath" ]; then
     mvn -q -B -Pbench dependency:build-classpath -Dmdep.outputFile="$out/classpath" -Dmdep.includeScope=test \
         >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }
 fi
-previous=09dd3bfd
-if [ ! -f "$out/peer-0.4.0.jar" ] && git cat-file -e $previous 2>/dev/null; then
-    git archive --prefix=previous/ $previous | tar -x -C "$out"
+for release in 0.4.0:09dd3bfd 0.5.0:7e3d44fa; do
+    version=${release%:*}
+    case " $* " in *[\ ,]"$version"[\ ,]*) ;; *) continue ;; esac
+    [ ! -f "$out/peer-$version.jar" ] || continue
+    git archive --prefix=previous/ "${release#*:}" | tar -x -C "$out"
     mvn -q -B -f "$out/previous" -Dmaven.test.skip package >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }
-    mv "$out/previous/target/peer.jar" "$out/peer-0.4.0.jar"
+    mv "$out/previous/target/peer.jar" "$out/peer-$version.jar"
     rm -rf "$out/previous"
-fi
+done
 # Uses the product's jar, because another build may be writing target/classes. Compiled by javac, because Maven has no
 # third kind of sources.
 classpath="target/peer.jar:$(cat "$out/classpath")"

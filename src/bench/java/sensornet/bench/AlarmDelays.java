@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class AlarmDelays {
     static final String SECTION = "alarms";
-    static final String HEALTHY = "healthy group";
-    static final String KILLED = "watcher killed";
-    static final String OUTAGE = "40 s outage";
+    static final String HEALTHY = "alarms, healthy group";
+    static final String KILLED = "alarms, watcher killed";
+    static final String OUTAGE = "alarms, 40 s outage";
 
     private static final int PEERS = 3;
     private static final int ALARMS = 10;
@@ -37,20 +37,26 @@ final class AlarmDelays {
     }
 
     static void run(Results results, Scale scale) throws Exception {
+        for (Contender contender : Bench.products()) {
+            run(results, scale, contender);
+        }
+    }
+
+    private static void run(Results results, Scale scale, Contender contender) throws Exception {
         ExecutorService beside = Executors.newSingleThreadExecutor();
-        try (AlarmPeers peers = new AlarmPeers(PEERS)) {
+        try (AlarmPeers peers = new AlarmPeers(contender, PEERS)) {
             AlarmDelays delays = new AlarmDelays(peers, results);
             delays.prepare();
             delays.healthy();
             delays.killed(Math.min(MOST_KILLS, scale.kills()));
-            Future<RuleCost.Shares> cost = beside.submit(() -> RuleCost.measure(scale)); // the outage is mostly waiting
+            Future<RuleCost.Shares> cost = beside.submit(() -> RuleCost.measure(contender, scale)); // the outage is mostly waiting
             delays.outage();
-            cost.get().record(results);
+            cost.get().record(results, contender);
         } finally {
             beside.shutdownNow();
             beside.awaitTermination(AlarmPeers.PATIENCE_SECONDS, TimeUnit.SECONDS);
         }
-        ButtonDelays.run(results, Math.min(MOST_KILLS, scale.kills()));
+        ButtonDelays.run(results, contender, Math.min(MOST_KILLS, scale.kills()));
     }
 
     private static String sensor(int number) {
@@ -135,17 +141,18 @@ final class AlarmDelays {
     }
 
     /** @param millis of the latest alarms */
-    private void record(String row, double... millis) {
+    private void record(String section, double... millis) {
+        String row = peers.group.contender.name;
         int messages = 0;
         for (int i = bad - millis.length; i < bad; i++) {
             messages += peers.webhook.arrivals(sensor(i)).size();
         }
-        results.put(SECTION, row, "first", "ms", millis[0]);
-        results.put(SECTION, row, "median", "ms", Stats.median(millis));
-        results.put(SECTION, row, "worst", "ms", Stats.max(millis));
-        results.put(SECTION, row, "alarms", "", millis.length);
-        results.put(SECTION, row, "messages", "", messages);
-        Bench.say("alarms, %s: first %.0f ms, median %.0f ms, worst %.0f ms, %d messages for %d alarms", row, millis[0],
+        results.put(section, row, "first", "ms", millis[0]);
+        results.put(section, row, "median", "ms", Stats.median(millis));
+        results.put(section, row, "worst", "ms", Stats.max(millis));
+        results.put(section, row, "alarms", "", millis.length);
+        results.put(section, row, "messages", "", messages);
+        Bench.say("%s, %s: first %.0f ms, median %.0f ms, worst %.0f ms, %d messages for %d alarms", section, row, millis[0],
                 Stats.median(millis), Stats.max(millis), messages, millis.length);
     }
 }

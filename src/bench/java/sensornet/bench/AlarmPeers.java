@@ -25,9 +25,9 @@ final class AlarmPeers implements AutoCloseable {
     private final int size;
 
     /** Nothing runs before {@link #start()}. */
-    AlarmPeers(int size) throws IOException {
+    AlarmPeers(Contender contender, int size) throws IOException {
         this.size = size;
-        group = new Group(Contender.OURS, size + 1); // for one more free port
+        group = new Group(contender, size + 1); // for one more free port
         webhook = new WebhookReceiver(group.ports.get(size));
         channel = webhook.url();
     }

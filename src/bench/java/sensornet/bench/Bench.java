@@ -6,14 +6,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The benchmark; see {@code scripts/bench.sh} and {@code docs/benchmark.md}. */
 public final class Bench {
     /** Of every measured process. */
     static final String HEAP = "-Xmx256m";
+    private static final String NUMBER = "[1-9][0-9]{0,3}";
     /** Names of contenders; empty: the usual ones of each section. */
     private static List<String> only = List.of();
+    /** Other jars of the product. */
+    private static List<Contender> others = List.of();
     /** {@link Throughput} begins no round that would end later. */
     static int throughputMinutes = 15;
     /** Below it is everything that a run writes, but its results. */
@@ -47,15 +51,15 @@ public final class Bench {
     public static void main(String[] args) throws Exception {
         List<String> chosen = new ArrayList<>(List.of(args));
         Scale scale = chosen.remove("--quick") ? Scale.QUICK : Scale.FULL;
-        int option = chosen.indexOf("--only");
-        if (option >= 0 && option + 1 < chosen.size()) {
-            only = List.of(chosen.remove(option + 1).split(","));
-            chosen.remove(option);
-        }
-        option = chosen.indexOf("--minutes");
-        if (option >= 0 && option + 1 < chosen.size() && chosen.get(option + 1).matches("[1-9][0-9]{0,3}")) {
-            throughputMinutes = Integer.parseInt(chosen.remove(option + 1));
-            chosen.remove(option);
+        only = take(chosen, "--only", ".+").map(names -> List.of(names.split(","))).orElse(only);
+        throughputMinutes = take(chosen, "--minutes", NUMBER).map(Integer::parseInt).orElse(throughputMinutes);
+        scale = take(chosen, "--rounds", NUMBER).map(Integer::parseInt).map(scale::withRounds).orElse(scale);
+        others = take(chosen, "--against", ".+").stream().flatMap(jars -> Stream.of(jars.split(","))).map(Contender::other).toList();
+        for (Contender other : others) {
+            if (!Files.isRegularFile(other.jar) || products().stream().filter(each -> each.name.equals(other.name)).count() > 1) {
+                System.err.println(other.jar + " is missing, or another contender has its name: give --against releases or jars");
+                System.exit(2);
+            }
         }
         for (String name : chosen) {
             if (!SECTIONS.containsKey(name)) {
@@ -86,11 +90,10 @@ public final class Bench {
                 say("%s took %.0f s", e.getKey(), (System.nanoTime() - start) / 1e9);
             }
         }
-        List<Goals.Goal> goals = Goals.of(results);
         System.out.print(results.table());
-        String summary = String.join("\n", ReadmeTable.of(results), Goals.table(goals), YearOnDisk.table(results));
+        String summary = SummaryTables.of(results, others);
         System.out.print("\n" + summary);
-        results.write(Path.of("target/bench/results.json"), goals);
+        results.write(Path.of("target/bench/results.json"));
         Files.writeString(Path.of("target/bench/summary.md"), summary);
         System.exit(results.anyFailed() ? 1 : 0);
     }
@@ -100,10 +103,25 @@ public final class Bench {
         return only.isEmpty() || only.contains(contender.name);
     }
 
-    /** Those that {@code --only} names, or else the usual ones. A shallow clone has no earlier release. */
+    /** Those that {@code --only} names, or else the usual ones; and in any case the jars of {@code --against}. */
     static List<Contender> contenders(List<Contender> usual, Contender... onRequest) {
-        return Stream.concat(usual.stream(), only.isEmpty() ? Stream.empty() : Stream.of(onRequest))
-                .filter(contender -> measures(contender) && Files.exists(contender.jar())).toList();
+        return Stream.concat(Stream.concat(usual.stream(), only.isEmpty() ? Stream.empty() : Stream.of(onRequest)).filter(Bench::measures),
+                others.stream()).toList();
+    }
+
+    /** This jar and those of {@code --against}. */
+    static List<Contender> products() {
+        return Stream.concat(Stream.of(Contender.OURS), others.stream()).toList();
+    }
+
+    /** Removes an option with its value. One without a fitting value stays, and is then refused as a section. */
+    private static Optional<String> take(List<String> words, String option, String pattern) {
+        int at = words.indexOf(option);
+        if (at < 0 || at + 1 == words.size() || !words.get(at + 1).matches(pattern)) {
+            return Optional.empty();
+        }
+        words.remove(at);
+        return Optional.of(words.remove(at));
     }
 
     /** On stderr, as it happens; the table goes to stdout. */

@@ -33,8 +33,8 @@ final class ButtonDelays {
         peers.channel = "ntfy://" + server + "/lab?reply=yes";
     }
 
-    static void run(Results results, int rounds) throws Exception {
-        try (AlarmPeers peers = new AlarmPeers(PEERS)) {
+    static void run(Results results, Contender contender, int rounds) throws Exception {
+        try (AlarmPeers peers = new AlarmPeers(contender, PEERS)) {
             peers.webhook.close(); // ntfy takes its port
             String server = "127.0.0.1:" + peers.group.ports.get(PEERS);
             Path config = Files.writeString(peers.group.base.resolve("ntfy.yml"),
@@ -133,9 +133,10 @@ final class ButtonDelays {
         return HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(AlarmPeers.PATIENCE_SECONDS));
     }
 
-    private static void record(Results results, String row, double[] millis) {
-        results.put(AlarmDelays.SECTION, row, "median", "ms", Stats.median(millis));
-        results.put(AlarmDelays.SECTION, row, "worst", "ms", Stats.max(millis));
-        Bench.say("alarms, %s: median %.0f ms, worst %.0f ms", row, Stats.median(millis), Stats.max(millis));
+    private void record(Results results, String section, double[] millis) {
+        String row = peers.group.contender.name;
+        results.put(section, row, "median", "ms", Stats.median(millis));
+        results.put(section, row, "worst", "ms", Stats.max(millis));
+        Bench.say("%s, %s: median %.0f ms, worst %.0f ms", section, row, Stats.median(millis), Stats.max(millis));
     }
 }

@@ -1,5 +1,7 @@
 package sensornet.bench;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,24 +10,15 @@ import java.util.stream.IntStream;
 
 /** Who is measured: how one process of it is started. All read the same lines from stdin and say their views alike. */
 abstract class Contender {
+    private static final Path OUR_JAR = Path.of("target/peer.jar");
+
     /** The product as it is, with its default options. */
     static final Contender OURS = ours("ours");
-    /** The release before this one, which scripts/bench.sh builds from the history. */
-    static final Contender PREVIOUS = ours("0.4.0");
     static final Contender OURS_TLS = ours("ours-tls", "--tls-keystore", Certificates.DIR + "/{id}.p12", "--tls-password-file",
             Certificates.DIR + "/{id}.password");
     static final Contender OURS_FSYNC = ours("ours-fsync", "--fsync");
 
-    /** As the Debian package starts it: with an archive of the classes that a start needs. */
-    static final Contender OURS_INSTALLED = new Contender("ours-installed", true) {
-        @Override
-        List<String> command(Group group, int index, List<String> flags) {
-            List<String> command = new ArrayList<>(List.of("env", "CACHE_DIRECTORY=" + Path.of("target/bench/archive").toAbsolutePath(),
-                    "JAVA_HOME=" + System.getProperty("java.home"), "JAVA_OPTS=" + String.join(" ", flags), "scripts/peer"));
-            command.addAll(options(group, index));
-            return command;
-        }
-    };
+    static final Contender OURS_INSTALLED = OURS.installed("ours-installed");
 
     /** Bare sockets. */
     static final Contender FLOOR = floor("floor", "plain");
@@ -42,22 +35,49 @@ abstract class Contender {
     final String name;
     /** Whether all may be started at the same time and find each other; else one after the other. */
     final boolean startsTogether;
+    final Path jar;
 
     private Contender(String name, boolean startsTogether) {
+        this(name, startsTogether, OUR_JAR);
+    }
+
+    private Contender(String name, boolean startsTogether, Path jar) {
         this.name = name;
+        this.jar = jar.toAbsolutePath();
         this.startsTogether = startsTogether;
     }
 
     /** @param flags of Java, the same for all */
-    abstract List<String> command(Group group, int index, List<String> flags);
+    abstract List<String> command(Group group, int index, List<String> flags) throws IOException;
 
-    Path jar() {
-        return Path.of(this == PREVIOUS ? "target/bench/peer-" + name + ".jar" : "target/peer.jar").toAbsolutePath();
+    /** @param word a jar of the product, or a release that scripts/bench.sh has built from the history */
+    static Contender other(String word) {
+        Path jar = Path.of(word.endsWith(".jar") ? word : "target/bench/peer-" + word + ".jar");
+        return product(Path.of(word).getFileName().toString().replaceFirst("\\.jar$", ""), jar);
+    }
+
+    /** This jar as the Debian package starts it: through scripts/peer, with an archive of the classes that a start needs. */
+    Contender installed(String newName) {
+        return new Contender(newName, true, jar) {
+            @Override
+            List<String> command(Group group, int index, List<String> flags) throws IOException {
+                Path home = Bench.dir.resolve("installed-" + name);
+                Path script = home.resolve("scripts/peer");
+                if (Files.notExists(script)) { // it finds its jar by its own place
+                    Files.copy(jar, Files.createDirectories(home.resolve("target")).resolve("peer.jar"));
+                    Files.copy(Path.of("scripts/peer"), Files.createDirectories(script.getParent()).resolve("peer"));
+                }
+                List<String> command = new ArrayList<>(List.of("env", "CACHE_DIRECTORY=" + Files.createDirectories(home.resolve("archive")),
+                        "JAVA_HOME=" + System.getProperty("java.home"), "JAVA_OPTS=" + String.join(" ", flags), "sh", script.toString()));
+                command.addAll(options(group, index));
+                return command;
+            }
+        };
     }
 
     /** Such as {@code status}, from the jar of this contender. */
     List<String> subcommand(String... words) {
-        return java(List.of("-jar", jar().toString()), words);
+        return java(List.of("-jar", jar.toString()), words);
     }
 
     private static List<String> java(List<String> flags, String... rest) {
@@ -68,10 +88,14 @@ abstract class Contender {
     }
 
     private static Contender ours(String name, String... more) {
-        return new Contender(name, true) {
+        return product(name, OUR_JAR, more);
+    }
+
+    private static Contender product(String name, Path file, String... more) {
+        return new Contender(name, true, file) {
             @Override
             List<String> command(Group group, int index, List<String> flags) {
-                List<String> command = java(flags, "-jar", jar().toString());
+                List<String> command = java(flags, "-jar", jar.toString());
                 command.addAll(options(group, index));
                 for (String option : more) {
                     command.add(option.replace("{id}", group.ids.get(index)));

@@ -39,7 +39,7 @@ final class Failover {
     }
 
     static void run(Results results, Scale scale) throws Exception {
-        for (Contender c : Bench.contenders(List.of(Contender.OURS, Contender.JGROUPS_TCP), Contender.PREVIOUS)) {
+        for (Contender c : Bench.contenders(List.of(Contender.OURS, Contender.JGROUPS_TCP))) {
             int kills = c == Contender.JGROUPS_TCP ? Math.min(JGROUPS_KILLS, scale.kills()) : scale.kills();
             List<Double> still = new ArrayList<>();
             List<Double> kernel = new ArrayList<>();

@@ -1,5 +1,6 @@
 package sensornet.bench;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** What a process takes when no readings come, as on most hosts most of the time. All contenders at once: none of them does much. */
@@ -11,12 +12,16 @@ final class Idle {
     }
 
     static void run(Results results, Scale scale) throws Exception {
-        try (Group first = Group.started(Contender.OURS_INSTALLED, 1, HEAP)) {
-            Bench.say("the archive of classes is made");
-        }
-        try (Group installed = Group.started(Contender.OURS_INSTALLED, PEERS, HEAP);
-             Group floor = Group.started(Contender.FLOOR, PEERS, HEAP)) {
-            List<Group> groups = List.of(installed, floor);
+        List<Contender> installed = Bench.products().stream().map(product -> product.installed(product.name)).toList();
+        List<Group> groups = new ArrayList<>();
+        try {
+            for (Contender contender : installed) {
+                Group.started(contender, 1, HEAP).close(); // makes the archive of classes
+            }
+            for (Contender contender : installed) {
+                groups.add(Group.started(contender, PEERS, HEAP));
+            }
+            groups.add(Group.started(Contender.FLOOR, PEERS, HEAP));
             Thread.sleep(1_000L * scale.idleSeconds());
             double[] before = new double[groups.size()];
             for (int i = 0; i < before.length; i++) {
@@ -36,6 +41,8 @@ final class Idle {
                 results.put("idle", group.contender.name, "rss", "MiB", rss);
                 Bench.say("idle %s: %.2f %% of a core, RSS %.0f MiB", group.contender.name, percent, rss);
             }
+        } finally {
+            groups.forEach(Group::close);
         }
     }
 }

@@ -3,6 +3,7 @@ package sensornet.bench;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** A table for the documentation. */
 final class MarkdownTable {
@@ -19,6 +20,10 @@ final class MarkdownTable {
     void row(String... cells) {
         String line = "| " + String.join(" | ", cells) + " |".repeat(1 + columns - cells.length);
         lines.append(line.replaceAll(" +", " ")).append('\n');
+    }
+
+    void row(String first, Stream<String> others) {
+        row(Stream.concat(Stream.of(first), others).toArray(String[]::new));
     }
 
     /** Three digits at most: no more of them would be the same in the next run. What was not measured is a dash. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Every figure of a run, as section, row, column: for the table, the file and the goals. */
+/** Every figure of a run, as section, row, column: for the tables and the file. */
 final class Results {
     record Figure(String section, String row, String column, String unit, double value) {
     }
@@ -90,7 +90,7 @@ final class Results {
         return String.format(Locale.ROOT, format, value);
     }
 
-    void write(Path file, List<Goals.Goal> goals) throws IOException {
+    void write(Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         StringBuilder s = new StringBuilder("{\n  \"measured\": \"").append(Instant.now().truncatedTo(ChronoUnit.SECONDS))
                 .append("\",\n  \"processors\": ").append(Runtime.getRuntime().availableProcessors())
@@ -100,14 +100,6 @@ final class Results {
             s.append(separator).append("    {\"section\": ").append(quoted(f.section)).append(", \"row\": ")
                     .append(quoted(f.row)).append(", \"column\": ").append(quoted(f.column)).append(", \"unit\": ")
                     .append(quoted(f.unit)).append(", \"value\": ").append(number(f.value)).append('}');
-            separator = ",\n";
-        }
-        s.append("\n  ],\n  \"goals\": [");
-        separator = "\n";
-        for (Goals.Goal g : goals) {
-            s.append(separator).append("    {\"goal\": ").append(quoted(g.what())).append(", \"value\": ")
-                    .append(number(g.value())).append(", \"bound\": ").append(number(g.bound())).append(", \"reached\": ")
-                    .append(g.reached()).append('}');
             separator = ",\n";
         }
         s.append("\n  ],\n  \"failures\": [");

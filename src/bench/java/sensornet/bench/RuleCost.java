@@ -9,6 +9,7 @@ import java.util.Locale;
  * whatever disturbs one disturbs the other. Only one has the rules.
  */
 final class RuleCost {
+    static final String SECTION = "alarms, processor time";
     static final String WITH = "100 rules";
     static final String WITHOUT = "no rule";
 
@@ -19,9 +20,9 @@ final class RuleCost {
 
     /** Percent of one core, without Java's compilers. */
     record Shares(double with, double without) {
-        void record(Results results) {
-            results.put(AlarmDelays.SECTION, WITH, "cpu", "%", with);
-            results.put(AlarmDelays.SECTION, WITHOUT, "cpu", "%", without);
+        void record(Results results, Contender contender) {
+            results.put(SECTION, contender.name, WITH, "%", with);
+            results.put(SECTION, contender.name, WITHOUT, "%", without);
             Bench.say("alarms: %.1f %% of a core with %d rules, %.1f %% without", with, RULES, without);
         }
     }
@@ -33,8 +34,8 @@ final class RuleCost {
         this.both = both;
     }
 
-    static Shares measure(Scale scale) throws Exception {
-        try (AlarmPeers with = new AlarmPeers(1); AlarmPeers without = new AlarmPeers(1)) {
+    static Shares measure(Contender contender, Scale scale) throws Exception {
+        try (AlarmPeers with = new AlarmPeers(contender, 1); AlarmPeers without = new AlarmPeers(contender, 1)) {
             RuleCost cost = new RuleCost(List.of(with, without));
             with.start();
             without.start();

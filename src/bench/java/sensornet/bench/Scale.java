@@ -9,4 +9,9 @@ record Scale(int rounds, int floodLines, int jgroupsLines,
             new int[] {12, 50});
 
     static final Scale QUICK = new Scale(1, 250_000, 30_000, 2, 3, 2, 2, new int[] {100_000}, 3, 30_000, new int[] {5});
+
+    Scale withRounds(int other) {
+        return new Scale(other, floodLines, jgroupsLines, latencyWarmSeconds, latencySlowSeconds, latencyFastSeconds, kills, histories,
+                idleSeconds, yearMinutes, crowds);
+    }
 }

@@ -19,8 +19,11 @@ final class StartUp {
 
     static void run(Results results, Scale scale) throws Exception {
         Map<Contender, Timings> all = new LinkedHashMap<>();
+        if (Bench.contenders(List.of(), Contender.OURS_INSTALLED).contains(Contender.OURS_INSTALLED)) {
+            Group.started(Contender.OURS_INSTALLED, 1, Bench.HEAP).close(); // makes the archive of classes
+        }
         for (int round = 0; round < scale.rounds(); round++) {
-            for (Contender contender : Bench.contenders(List.of(Contender.OURS, Contender.PREVIOUS), Contender.OURS_INSTALLED)) {
+            for (Contender contender : Bench.contenders(List.of(Contender.OURS), Contender.OURS_INSTALLED)) {
                 round(contender, all.computeIfAbsent(contender, first -> new Timings()));
                 Bench.say("start %s: %s", contender.name, all.get(contender).latest());
             }

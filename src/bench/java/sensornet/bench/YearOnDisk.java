@@ -48,7 +48,7 @@ final class YearOnDisk {
     private static void run(Results results, Scale scale, String section, int minutes) throws Exception {
         List<YearOnDisk> all = new ArrayList<>();
         try {
-            for (Contender contender : Bench.contenders(List.of(Contender.OURS), Contender.PREVIOUS)) {
+            for (Contender contender : Bench.contenders(List.of(Contender.OURS))) {
                 YearOnDisk host = new YearOnDisk(contender, minutes);
                 all.add(host);
                 host.prepare();

@@ -1,0 +1,76 @@
+package sensornet.bench;
+
+import java.util.List;
+
+/** The tables of README.md and docs/benchmark.md, and the comparison with other jars. All are Markdown. */
+final class SummaryTables {
+    private static final String OURS = Contender.OURS.name;
+    private static final List<String> TIMES_AND_SIZES = List.of("s", "ms", "us", "%", "MiB", "/s");
+
+    private SummaryTables() {
+    }
+
+    static String of(Results r, List<Contender> others) {
+        return String.join("\n", readme(r), group(r), YearOnDisk.table(r)) + (others.isEmpty() ? "" : "\n" + comparison(r, others));
+    }
+
+    /** What a user feels, beside what the machine itself allows. */
+    private static String readme(Results r) {
+        MarkdownTable table = new MarkdownTable("on one machine with " + Runtime.getRuntime().availableProcessors() + " cores",
+                "Sensornet", "bare sockets", "JGroups");
+        table.row("from a bad reading to its alarm at a webhook", r.cell(AlarmDelays.HEALTHY, OURS, "median"));
+        table.row("the same with `kill -9` of the leader", r.cell(AlarmDelays.KILLED, OURS, "median"));
+        table.row("no new rows after `kill -9` of the leader", r.cell("failover", OURS, "median"), "",
+                r.cell("failover", "jgroups-tcp", "median"));
+        table.row("readings a second on three peers, from 300 sensors", MarkdownTable.number(r.get("throughput", OURS, "warm median")),
+                MarkdownTable.number(r.get("throughput", "floor", "warm median")), MarkdownTable.number(Throughput.ofPackedJGroups(r)));
+        table.row("three start together and are one group", r.cell("start", OURS, StartUp.THREE));
+        table.row("`peer status`", r.cell("start", OURS, StartUp.STATUS));
+        table.row("a year of 20 sensors: a new host has all of it", r.cell(YearOnDisk.YEAR, OURS, YearOnDisk.JOIN));
+        table.row("that year as a daily export", r.cell(YearOnDisk.YEAR, OURS, YearOnDisk.EXPORT));
+        table.row("memory of an idle peer", r.cell("idle", OURS, "rss"), r.cell("idle", "floor", "rss"));
+        return table.toString();
+    }
+
+    private static String group(Results r) {
+        MarkdownTable table = new MarkdownTable("a group of three", "Sensornet", "bare sockets", "JGroups");
+        List<String> flooded = List.of(OURS, Contender.FLOOR.name, Contender.JGROUPS_TCP_PACKED.name);
+        table.row("readings a second, third flood", flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "warm median"))));
+        table.row("... first flood after a start", flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "fresh median"))));
+        table.row("microseconds of processor time for a reading at each process",
+                flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "cpu"))));
+        table.row("no new rows after `kill -9` of the leader", r.cell("failover", OURS, "median"), "",
+                r.cell("failover", Contender.JGROUPS_TCP.name, "median"));
+        table.row("... of that, until the system has ended its connections", r.cell("failover", OURS, "connection ended, median"));
+        table.row("... the first kill after a start", r.cell("failover", OURS, "first"));
+        table.row("from a bad reading to the webhook", r.cell(AlarmDelays.HEALTHY, OURS, "median"));
+        table.row("... the first alarm after a start", r.cell(AlarmDelays.HEALTHY, OURS, "first"));
+        table.row("... with the watcher killed at that moment", r.cell(AlarmDelays.KILLED, OURS, "median"));
+        table.row("from a tap on Acknowledge to its confirmation at ntfy", r.cell(ButtonDelays.HEALTHY, OURS, "median"));
+        table.row("... with the listener killed at that moment", r.cell(ButtonDelays.KILLED, OURS, "median"));
+        table.row("messages for one alarm when the receiver is down for 40 s", r.cell(AlarmDelays.OUTAGE, OURS, "messages"));
+        table.row("processor time with 100 rules over 10,000 sensors, as a ratio to none",
+                MarkdownTable.number(r.get(RuleCost.SECTION, OURS, RuleCost.WITH) / r.get(RuleCost.SECTION, OURS, RuleCost.WITHOUT)));
+        table.row("three start together and are one group", r.cell("start", OURS, StartUp.THREE));
+        table.row("`peer status`", r.cell("start", OURS, StartUp.STATUS));
+        table.row("an idle process: memory", r.cell("idle", OURS, "rss"), r.cell("idle", Contender.FLOOR.name, "rss"));
+        table.row("... share of a core", r.cell("idle", OURS, "cpu"), r.cell("idle", Contender.FLOOR.name, "cpu"));
+        return table.toString();
+    }
+
+    private static String comparison(Results r, List<Contender> others) {
+        MarkdownTable table = new MarkdownTable("", OURS, "other jar", "its figure", "ratio of " + OURS + " to it");
+        for (String section : r.sections()) {
+            for (Results.Figure figure : r.columns(section)) {
+                for (Contender other : others) {
+                    double ratio = r.get(section, OURS, figure.column()) / r.get(section, other.name, figure.column());
+                    if (Double.isFinite(ratio) && TIMES_AND_SIZES.contains(figure.unit())) {
+                        table.row(section + ": " + figure.column(), r.cell(section, OURS, figure.column()), other.name,
+                                r.cell(section, other.name, figure.column()), MarkdownTable.number(ratio));
+                    }
+                }
+            }
+        }
+        return table.toString();
+    }
+}
