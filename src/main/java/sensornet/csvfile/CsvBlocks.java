@@ -17,6 +17,8 @@ public final class CsvBlocks implements Closeable {
     public static final int BLOCK = 16 * 1024;
     /** A row with all columns is shorter. */
     private static final int LONGEST_LINE = 16 * 1024;
+    /** A reader by time opens the file for each block, and must not read and check two more to find the header. */
+    private static final int USUAL_HEADER = 1024;
 
     /** Takes rows one by one. */
     @FunctionalInterface
@@ -44,7 +46,10 @@ public final class CsvBlocks implements Closeable {
         this.skipped = skipped;
         this.file = CheckedFile.open(file);
         try {
-            fill(0, buf.length);
+            fill(0, USUAL_HEADER);
+            if (newline(0) < 0) {
+                fill(0, buf.length);
+            }
         } catch (IOException e) {
             this.file.close();
             throw e;

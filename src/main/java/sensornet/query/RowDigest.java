@@ -31,10 +31,14 @@ public final class RowDigest {
             public void row(List<String> quantities, CsvRow row) {
                 long time = row.time();
                 if (time >= rows.from() && time < rows.to() && row.sequence() <= rows.lastSequence()) {
-                    digest.update(csv.buf, row.from(0), CsvLine.end(csv.buf, row.from(0), row.to(row.fields() - 1)) - row.from(0));
-                    digest.update((byte) '\n');
+                    feed(digest, csv.buf, row.from(0), row.to(row.fields() - 1));
                 }
             }
         });
+    }
+
+    static void feed(MessageDigest digest, byte[] line, int from, int to) {
+        digest.update(line, from, CsvLine.end(line, from, to) - from);
+        digest.update((byte) '\n');
     }
 }

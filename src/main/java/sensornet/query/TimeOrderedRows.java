@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Consumer;
+import sensornet.base.Internal;
 import sensornet.csvfile.CsvBlocks;
 import sensornet.csvfile.CsvRow;
 import sensornet.query.FileBlocks.Block;
@@ -47,6 +49,9 @@ public final class TimeOrderedRows {
     private int position;
     /** The end of the newest batch; null before the first. */
     private TimedRow last;
+    /** Earlier rows are not wanted. */
+    private long start;
+    private Consumer<TimedRow> onlooker = row -> { };
 
     /** @param memory about how many bytes it may take */
     public TimeOrderedRows(SensorHistory history, Question question, int memory, Heartbeat heartbeat) {
@@ -55,30 +60,64 @@ public final class TimeOrderedRows {
         this.memory = memory;
         this.heartbeat = heartbeat;
         horizon = question.from;
+        start = question.from;
+    }
+
+    /** Whether it gives all rows of that question. */
+    boolean includes(Question other) {
+        return question.sensor.equals(other.sensor) && question.from <= other.from && question.to >= other.to
+                && question.lastSequence == other.lastSequence;
+    }
+
+    /** @param other gets whatever {@link #next} returns */
+    void showTo(Consumer<TimedRow> other) {
+        onlooker = other;
+    }
+
+    /** Leaves out the rows before that time, and does not read their blocks. A new reader would go through the whole index again. */
+    @Internal
+    public void skipTo(long time) {
+        start = Math.max(start, time);
+        while (position < batch.size() && batch.get(position).time() < time) {
+            position++;
+        }
     }
 
     /** Null after the last row. */
     public TimedRow next() throws IOException {
+        TimedRow row = position < batch.size() || fill() ? batch.get(position++) : null;
+        onlooker.accept(row);
+        return row;
+    }
+
+    /** Reads until the batch has rows. False if there are no more. */
+    private boolean fill() throws IOException {
         int replans = 0;
         while (position == batch.size()) {
             boolean isPlanDone = plan.isEmpty() || plan.element().next >= horizon;
             if (isPlanDone && horizon >= question.to) {
-                return null;
+                return false;
             }
             try {
                 if (isPlanDone) {
-                    planFrom(horizon);
+                    planFrom(Math.max(start, horizon));
+                } else if (plan.element().block.latest() < start) {
+                    plan.remove();
                 } else if (!readBatch()) { // expiry, a merge or a new column has moved the rows
                     if (++replans > MAX_REPLANS) {
                         throw new IOException("the file of sensor " + question.sensor + " keeps changing while it is read");
                     }
-                    planFrom(last == null ? question.from : last.time());
+                    planFrom(resumeAt());
                 }
             } catch (NoSuchFileException e) {
                 throw new IOException("the file of sensor " + question.sensor + " disappeared while it was read", e);
             }
         }
-        return batch.get(position++);
+        return true;
+    }
+
+    private long resumeAt() {
+        return last == null ? start : Math.max(start, last.time());
     }
 
     private void planFrom(long from) throws IOException {
@@ -148,7 +187,7 @@ public final class TimeOrderedRows {
         private final CsvBlocks csv;
         private final int[] columns;
         private final List<TimedRow> rows = new ArrayList<>();
-        private final long from = last == null ? question.from : last.time();
+        private final long from = resumeAt();
         /** Inclusive. */
         private long limit;
         /** After an overflow, the last row that was kept. */
@@ -171,18 +210,18 @@ public final class TimeOrderedRows {
             latest = Long.MIN_VALUE;
             firstBeyond = Long.MAX_VALUE;
             csv.read(block.start(), block.length());
-            csv.forEach(this::take);
+            csv.forEach(row -> take(block, row));
             return csv.length == block.length() && earliest == block.earliest() && latest == block.latest();
         }
 
-        private void take(CsvRow stored) {
+        private void take(Block block, CsvRow stored) {
             long time = stored.time();
             earliest = Math.min(earliest, time);
             latest = Math.max(latest, time);
             if (time > limit) {
                 firstBeyond = Math.min(firstBeyond, time);
             } else if (time >= from) {
-                TimedRow row = new TimedRow(csv.buf, stored, time, columns);
+                TimedRow row = new TimedRow(csv.buf, block.start(), stored, time, columns);
                 if (row.sequence() <= question.lastSequence && (last == null || TimedRow.compare(row, last) > 0)
                         && (cut == null || TimedRow.compare(row, cut) < 0)) {
                     add(row);

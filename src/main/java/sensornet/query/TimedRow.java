@@ -1,6 +1,7 @@
 package sensornet.query;
 
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import sensornet.csvfile.CsvHeader;
 import sensornet.csvfile.CsvRow;
@@ -11,18 +12,20 @@ public final class TimedRow {
     private static final int FINER_DIGITS_AT = "0000-00-00T00:00:00.000".length();
     private static final int FINER_DIGITS = 6;
     /** Object headers, fields, and a slot in a list. */
-    private static final int OVERHEAD_BYTES = 96;
+    private static final int OVERHEAD_BYTES = 112;
 
     private final long time;
     private final int nanos;
     private final long sequence;
     private final double[] values;
     private final int[] columns;
-    /** The fields of the row from its first value on. */
-    private final byte[] fields;
+    private final long place;
+    /** Without its line feed. */
+    private final byte[] line;
+    private final int firstValue;
 
     /** @param columns for each wanted quantity its place among those of the file, or -1; not changed later */
-    TimedRow(byte[] block, CsvRow row, long time, int[] columns) {
+    TimedRow(byte[] block, long blockStart, CsvRow row, long time, int[] columns) {
         this.time = time;
         this.columns = columns;
         sequence = row.sequence();
@@ -36,7 +39,9 @@ public final class TimedRow {
         for (int q = 0; q < columns.length; q++) {
             values[q] = columns[q] < 0 ? Double.NaN : row.value(columns[q]);
         }
-        fields = Arrays.copyOfRange(block, row.from(CsvHeader.BEFORE_VALUES), row.to(row.fields() - 1));
+        place = blockStart + row.from(0);
+        line = Arrays.copyOfRange(block, row.from(0), row.to(row.fields() - 1));
+        firstValue = row.from(CsvHeader.BEFORE_VALUES) - row.from(0);
     }
 
     /** Milliseconds since 1970. */
@@ -59,16 +64,16 @@ public final class TimedRow {
         if (Double.isNaN(values[quantity])) {
             return "";
         }
-        int from = 0;
+        int from = firstValue;
         for (int skipped = 0; skipped < columns[quantity]; skipped++) {
             from = endOfField(from) + 1;
         }
-        return new String(fields, from, endOfField(from) - from, StandardCharsets.US_ASCII);
+        return new String(line, from, endOfField(from) - from, StandardCharsets.US_ASCII);
     }
 
     private int endOfField(int from) {
         int end = from;
-        while (end < fields.length && fields[end] != ',') {
+        while (end < line.length && line[end] != ',') {
             end++;
         }
         return end;
@@ -86,7 +91,16 @@ public final class TimedRow {
         return sequence;
     }
 
+    /** Where it begins in its file. */
+    long place() {
+        return place;
+    }
+
+    void feed(MessageDigest digest) {
+        RowDigest.feed(digest, line, 0, line.length);
+    }
+
     int bytes() {
-        return OVERHEAD_BYTES + Double.BYTES * values.length + fields.length;
+        return OVERHEAD_BYTES + Double.BYTES * values.length + line.length;
     }
 }

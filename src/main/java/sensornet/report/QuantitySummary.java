@@ -94,13 +94,10 @@ final class QuantitySummary {
             return;
         }
         readingsAfter += time >= period.to() ? 1 : 0;
-        CounterGrowth counter = counters.computeIfAbsent(id, same -> new CounterGrowth());
-        double grown = counter.next(time, value);
+        double grown = meaning.kind() == ValueKind.COUNTER ? growth(id, time, value, isExcluded) : 0;
         boolean opens = value == open && !wasOpen;
         wasOpen = value == open;
-        if (isExcluded) {
-            counter.interrupt();
-        } else {
+        if (!isExcluded) {
             evidence.add(value, value);
         }
         if (!period.contains(time)) {
@@ -125,6 +122,15 @@ final class QuantitySummary {
                 }
             }
         }
+    }
+
+    private double growth(String id, long time, double value, boolean isExcluded) {
+        CounterGrowth counter = counters.computeIfAbsent(id, same -> new CounterGrowth());
+        double grown = counter.next(time, value);
+        if (isExcluded) {
+            counter.interrupt();
+        }
+        return grown;
     }
 
     /** Whether later readings can no longer change anything. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import sensornet.export.table.NamedSensor;
 import sensornet.export.table.RecordView;
 import sensornet.export.table.RequestRefused;
@@ -17,6 +18,8 @@ import sensornet.export.table.SensorChoice;
 import sensornet.export.table.SensorRows;
 import sensornet.internal.series.Figures;
 import sensornet.internal.timeline.SensorTimeline;
+import sensornet.query.PassingDigest;
+import sensornet.query.TimeOrderedRows;
 
 /** One report. The constructor refuses what cannot be done, so that a refusal never follows half a page. */
 public final class SensorReport {
@@ -95,25 +98,36 @@ public final class SensorReport {
         if (request.isCsv()) {
             ReportCsv csv = new ReportCsv(out, period, expiredBefore);
             for (NamedSensor sensor : sensors) {
-                csv.write(summarize(sensor, 0, false));
+                csv.write(summarize(sensor, 0, false, UnaryOperator.identity()));
             }
         } else {
-            List<List<QuantitySummary>> all = new ArrayList<>();
-            for (NamedSensor sensor : sensors) {
-                all.add(summarize(sensor, MAX_EXCURSIONS / charts, false));
-            }
-            new ReportPage(out, request, source, period, new PeriodAlarms(source.logbook(), sensors, period))
-                    .write(all, expiredBefore, Fingerprint.of(source, sensors, period, request.withFullHash()));
+            writePage(out, expiredBefore);
         }
         out.flush();
     }
 
-    private List<QuantitySummary> summarize(NamedSensor sensor, int mostExcursions, boolean mayUpload) throws IOException {
+    private void writePage(Writer out, long expiredBefore) throws IOException {
+        boolean hashesRows = !request.withFullHash() && Fingerprint.isLong(source);
+        RowsHash hash = new RowsHash(record, period);
+        List<List<QuantitySummary>> all = new ArrayList<>();
+        for (NamedSensor sensor : sensors) {
+            PassingDigest digest = hash.begin(sensor);
+            all.add(summarize(sensor, MAX_EXCURSIONS / charts, false, hashesRows ? digest::follow : UnaryOperator.identity()));
+            if (hashesRows) {
+                hash.add(sensor, digest);
+            }
+        }
+        new ReportPage(out, request, source, period, new PeriodAlarms(source.logbook(), sensors, period)).write(all, expiredBefore,
+                hashesRows ? hash.fingerprint(Fingerprint.LONG_RECORD) : Fingerprint.ofRecord(source, sensors, period));
+    }
+
+    private List<QuantitySummary> summarize(NamedSensor sensor, int mostExcursions, boolean mayUpload,
+            UnaryOperator<TimeOrderedRows> onOpen) throws IOException {
         List<QuantitySummary> summaries = new ArrayList<>();
         for (String quantity : sensor.quantities()) {
             summaries.add(new QuantitySummary(sensor, quantity, period, range(sensor, quantity), mostExcursions));
         }
-        SensorRows rows = record.rowsAround(sensor, period.from(), period.to());
+        SensorRows rows = record.rowsAround(sensor, period.from(), period.to(), onOpen);
         for (; !rows.isDone() && (rows.time() < period.to() || !summaries.stream().allMatch(QuantitySummary::isComplete)); rows.advance()) {
             for (int q = 0; q < summaries.size(); q++) {
                 summaries.get(q).add(rows.id(), rows.time(), rows.value(q));
@@ -127,7 +141,8 @@ public final class SensorReport {
     public Map<String, Map<String, Figures>> totals() throws IOException {
         Map<String, Map<String, Figures>> totals = new LinkedHashMap<>();
         for (NamedSensor sensor : sensors) {
-            for (QuantitySummary summary : summarize(sensor, 0, true)) { // a summary has the findings for what is silent now
+            // A summary has the findings for what is silent now.
+            for (QuantitySummary summary : summarize(sensor, 0, true, UnaryOperator.identity())) {
                 totals.computeIfAbsent(sensor.name(), name -> new LinkedHashMap<>()).put(summary.quantity(), summary.total());
             }
         }

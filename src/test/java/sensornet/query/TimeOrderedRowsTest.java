@@ -74,6 +74,40 @@ class TimeOrderedRowsTest {
     }
 
     @Test
+    void aSkipLeavesOutExactlyTheEarlierRows() throws IOException {
+        Random random = new Random(11);
+        List<IntToLongFunction> orders = List.of(i -> i * 1_000L, i -> random.nextInt(3_000_000), i -> i / 400 * 400_000L);
+        for (IntToLongFunction order : orders) {
+            Files.deleteIfExists(dir.resolve("s.times"));
+            long[] times = write(order, 0, "");
+            for (int memory : new int[] {600, 20_000, 1 << 20}) {
+                List<Integer> left = new ArrayList<>(IntStream.rangeClosed(1, ROWS).boxed()
+                        .sorted(Comparator.comparingLong(number -> times[number - 1])).toList());
+                TimeOrderedRows rows = open(0, START, ROWS, memory);
+                for (long time = 0; !left.isEmpty(); time += random.nextInt(4) * 400_000L + random.nextInt(2) * 30_000L) {
+                    long wanted = time;
+                    rows.skipTo(START + time);
+                    left.removeIf(number -> times[number - 1] < wanted);
+                    List<Integer> next = left.subList(0, Math.min(10, left.size()));
+                    assertEquals(next, take(rows, 10), "memory " + memory + ", at " + time);
+                    next.clear();
+                }
+            }
+        }
+    }
+
+    @Test
+    void aSkipDoesNotReadTheBlocksBetween() throws IOException {
+        write(i -> i * 1_000L, 0, "");
+        TimeOrderedRows rows = open(0, START, ROWS, 1 << 20);
+        rows.next();
+        beats = 0;
+        rows.skipTo(START + (ROWS - 1) * 1_000L);
+        assertEquals(List.of(ROWS), take(rows, 2));
+        assertEquals(1, beats);
+    }
+
+    @Test
     void aPlanOfFewBlocksIsRenewedUntilTheEnd() throws IOException {
         write(i -> i * 1_000L, 0, "");
         assertEquals(IntStream.rangeClosed(1, ROWS).boxed().toList(), take(open(0, START, ROWS, 600), ROWS + 1));

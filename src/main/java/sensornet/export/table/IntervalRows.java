@@ -59,14 +59,13 @@ final class IntervalRows {
             Iterator<TimeWeights> columns = weights.iterator();
             Selection.Span span = new Selection.Span(Math.max(start, request.start()), Math.min(end, request.end()));
             for (int i = 0; i < sensors.size(); i++) {
-                NamedSensor sensor = sensors.get(i).sensor();
-                SummedIntervals sums = summed.get(sensor);
+                SummedIntervals sums = summed.get(sensors.get(i).sensor());
                 Optional<List<Totals>> totals = sums == null ? Optional.empty() : sums.take(span.to());
                 if (totals.isPresent()) {
                     totals.get().forEach(each -> addCells(each, Double.NaN, request.statistics(), cells));
                 } else {
-                    SensorRows rows = sums == null ? sensors.get(i) : record.rows(List.of(sensor), span.from(), span.to()).get(0);
-                    summarize(rows, exclusions.get(i), columns, span, request.statistics(), cells);
+                    sensors.get(i).skipTo(span.from()); // past the intervals that came from sums
+                    summarize(sensors.get(i), exclusions.get(i), columns, span, request.statistics(), cells);
                 }
             }
             sink.row(Instant.ofEpochMilli(start), cells);

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import sensornet.base.Internal;
 import sensornet.base.text.SensorPattern;
 import sensornet.base.text.UserText;
 import sensornet.catalog.Catalog;
@@ -126,20 +128,31 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
 
     /** With enough readings on both sides to tell the first value and the sensor's pace, so that a day's figures are always the same. */
     public SensorRows rowsAround(NamedSensor sensor, long from, long to) throws IOException {
-        return rows(List.of(sensor), from, to, TemperatureScale.C, true).get(0);
+        return rowsAround(sensor, from, to, UnaryOperator.identity());
+    }
+
+    /** @param onOpen sees the reader of each stint before it has read anything */
+    @Internal
+    public SensorRows rowsAround(NamedSensor sensor, long from, long to, UnaryOperator<TimeOrderedRows> onOpen) throws IOException {
+        return open(sensor, from, to, TemperatureScale.C, true, MEMORY / Math.max(1, sensor.ids().size()), onOpen);
     }
 
     List<SensorRows> rows(List<NamedSensor> sensors, long from, long to, TemperatureScale scale, boolean around) throws IOException {
         int memory = MEMORY / Math.max(1, sensors.stream().mapToInt(sensor -> sensor.ids().size()).sum());
         List<SensorRows> rows = new ArrayList<>();
         for (NamedSensor sensor : sensors) {
-            long start = around && from > sensor.earliest() ? from - lead(sensor, from) : from;
-            long end = around && to <= sensor.latest() ? to + FAR_MS : to;
-            rows.add(new SensorRows(sensor, catalog.titles(sensor.ids()), scale, (stint, quantities) -> new TimeOrderedRows(history,
-                    new TimeOrderedRows.Question(stint.id(), quantities, Math.max(start, stint.from()), Math.min(end, stint.to()),
-                            lastSequence), memory, heartbeat)));
+            rows.add(open(sensor, from, to, scale, around, memory, UnaryOperator.identity()));
         }
         return rows;
+    }
+
+    private SensorRows open(NamedSensor sensor, long from, long to, TemperatureScale scale, boolean around, int memory,
+            UnaryOperator<TimeOrderedRows> onOpen) throws IOException {
+        long start = around && from > sensor.earliest() ? from - lead(sensor, from) : from;
+        long end = around ? Math.min(to, Long.MAX_VALUE - FAR_MS) + FAR_MS : to;
+        return new SensorRows(sensor, catalog.titles(sensor.ids()), scale, (stint, quantities) -> onOpen.apply(new TimeOrderedRows(history,
+                new TimeOrderedRows.Question(stint.id(), quantities, Math.max(start, stint.from()), Math.min(end, stint.to()),
+                        lastSequence), memory, heartbeat)));
     }
 
     /** How far before a period the readings begin that tell the silence limit, and the state of a contact that reports only changes. */

@@ -71,6 +71,14 @@ public final class SensorRows {
         } while (row != null && !hasValue());
     }
 
+    /** Goes on to the first reading that is not before that time. */
+    void skipTo(long time) throws IOException {
+        heads.forEach(head -> head.rest.skipTo(time));
+        while (time() < time) {
+            advance();
+        }
+    }
+
     private boolean hasValue() {
         for (int q = 0; q < sensor.quantities().size(); q++) {
             if (!Double.isNaN(recorded(q))) {
