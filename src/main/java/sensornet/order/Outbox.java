@@ -412,9 +412,9 @@ public final class Outbox implements ViewListener {
 
     @Override
     public void onInstalled() {
+        repeat();
         // No counter shows that two members have the same reading under different origins. So true origins go first, then one member at a time.
         turnAt = group.now() + (1 + group.view().members().indexOf(group.self())) * group.settings().electionTimeoutMs();
-        repeat();
         pump();
     }
 }

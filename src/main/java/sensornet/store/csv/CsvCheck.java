@@ -228,7 +228,8 @@ public final class CsvCheck {
 
     /** Leaves of each file only right rows up to the mark. So the rest can be appended, which takes no room for a second copy. */
     private void cutFiles() throws IOException {
-        boolean keeps = CsvFiles.hasRoomBeside(disk, existing.stream().filter(s -> s.rebuild).mapToLong(s -> s.wanted).sum());
+        long toWrite = existing.stream().filter(s -> s.rebuild).mapToLong(s -> s.wanted).sum();
+        boolean keeps = toWrite == 0 || CsvFiles.hasRoomBeside(disk, toWrite);
         for (Sensor s : existing) {
             if (s.rebuild) { // an editor would hardly leave the length of whole rows
                 csv.moveAway(s.file, s.whole == s.actual, keeps || s.lastWanted == 0);
