@@ -22,6 +22,8 @@ import sensornet.sensor.source.Texts;
 final class Program {
     /** The time between the polite signal and the forced end: a program may have to reset its radio. */
     private static final long GRACE_MILLIS = 300;
+    /** A slow host needs about a second for its first line of stderr, and the failure is logged only once. */
+    private static final long STDERR_MILLIS = 2_000;
     private static final int MAX_ERROR = 500;
     /** The exit codes after SIGINT and SIGTERM. */
     private static final Set<Integer> ASKED_TO_STOP = Set.of(130, 143);
@@ -67,7 +69,7 @@ final class Program {
 
     /** How the program ended, in words. Call it only after the end. */
     String ending() throws InterruptedException {
-        errors.join(GRACE_MILLIS); // not for ever: a child of it may still have the pipe
+        errors.join(STDERR_MILLIS); // not for ever: a child of it may still have the pipe
         return Sandbox.explain("exit code " + process.exitValue() + (lastError.isEmpty() ? ", nothing on stderr"
                 : ", stderr " + Texts.error(lastError)));
     }
