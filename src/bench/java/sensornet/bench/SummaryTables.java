@@ -35,8 +35,10 @@ final class SummaryTables {
     private static String group(Results r) {
         MarkdownTable table = new MarkdownTable("a group of three", "Sensornet", "bare sockets", "JGroups");
         List<String> flooded = List.of(OURS, Contender.FLOOR.name, Contender.JGROUPS_TCP_PACKED.name);
-        table.row("readings a second, third load test", flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "warm median"))));
-        table.row("... first load test after a start", flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "fresh median"))));
+        table.row("readings a second, third load test",
+                flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "warm median"))));
+        table.row("... first load test after a start",
+                flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "fresh median"))));
         table.row("microseconds of processor time for a reading at each process",
                 flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "cpu"))));
         table.row("no new rows after `kill -9` of the leader", r.cell("failover", OURS, "median"), "",

@@ -46,7 +46,7 @@ final class SourceIds {
                 throw new IllegalArgumentException("another sensor has that id: type the one that this sensor had");
             }
             if (!answer.matches(Pattern.quote(options.peerId()) + "(-\\d+)?")) {
-                throw new IllegalArgumentException("type an id such as " + options.peerId() + "-2, not a name; any other goes into --sensor");
+                throw new IllegalArgumentException("type an id such as " + options.peerId() + "-2; any other goes into --sensor");
             }
             return SensorIds.check("sensor id", answer);
         });
