@@ -35,8 +35,9 @@ public final class VoltageWatch {
                 .filter(chip -> attribute(chip.toPath().resolve("name")).equals("rpi_volt"))
                 .map(chip -> chip.toPath().resolve("in0_lcrit_alarm")).findAny();
         // The file is for kernels without that driver. Later ones log a stack trace when it is read.
+        Path board = sysfs.resolve("devices/platform/soc"); // asked first, since Windows refuses a path with a colon
         String hex = flag.isPresent() ? ToolOutput.of("vcgencmd", "get_throttled").text().replace("throttled=0x", "")
-                : attribute(sysfs.resolve("devices/platform/soc/soc:firmware/get_throttled"));
+                : board.toFile().isDirectory() ? attribute(board.resolve("soc:firmware/get_throttled")) : "";
         wasLow = hex.matches("\\p{XDigit}{1,8}") && (Long.parseLong(hex, 16) & UNDERVOLTAGE) != 0;
     }
 
