@@ -11,7 +11,7 @@
 set -euo pipefail
 
 steps=(setup options sandbox restart java_update hang power_cut no_network mains backup upgrade)
-last_release=7e3d44fa
+last_release=bf5c5d77
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 work=$(realpath -m "${GUEST_DIR:-$root/target/guest}")
 unit=sensornet-peer@guest
