@@ -21,10 +21,10 @@ import sensornet.findings.MemberFindings;
 import sensornet.findings.ProbeFindings;
 import sensornet.findings.SensorFindings;
 import sensornet.findings.VoltageWatch;
+import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 import sensornet.internal.health.HostReports;
-import sensornet.internal.health.Lapses;
 import sensornet.logbook.Logbook;
 import sensornet.model.Member;
 import sensornet.query.SensorTable;
@@ -118,7 +118,7 @@ final class PeerHealth implements AutoCloseable {
         boolean hasRules = !rules.isEmpty();
 
         List<Finding> found = new ArrayList<>(MemberFindings.ofView(now, logbook.roster(), hasRules, toMeet.get()));
-        found.addAll(new Lapses(logbook).findings());
+        found.addAll(new DegradedHosts(logbook).findings());
         found.addAll(ChannelFindings.of(alarms.channels(), hasRules));
         members.stream().filter(MemberFindings::reports).forEach(member -> found.addAll(reports.of(member.id())));
         // A report may be older than the view, and than a retirement.

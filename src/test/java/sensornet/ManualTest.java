@@ -117,7 +117,7 @@ class ManualTest {
     void theKindsOfFindings() throws IOException {
         String made = "(?:(?:Finding\\.|[ (])(?:trouble|advice)|new Finding)\\(\\s*";
         Set<String> inCode = inSources("Finding", made + "\"([a-z_]*[a-z])\",");
-        inCode.addAll(inSources("record Lapses", "[?:] \"([a-z]+_[a-z]+)\""));
+        inCode.addAll(inSources("record DegradedHosts", "[?:] \"([a-z]+_[a-z]+)\""));
         for (String constant : inSources("Finding", made + "(?:\\w+\\.)?([A-Z_]+),")) {
             inCode.addAll(inSources("Finding", "String " + constant + " = \"([a-z_]+)\""));
         }

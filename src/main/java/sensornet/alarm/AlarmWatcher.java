@@ -13,8 +13,8 @@ import sensornet.base.Internal;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.choice.GroupSettings;
+import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.health.Finding;
-import sensornet.internal.health.Lapses;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
@@ -66,7 +66,7 @@ public final class AlarmWatcher {
         this.presence = new Presence(book, host -> logbook.get(AlarmBook.CHANNELS, host).isPresent());
         this.watched = new WatchList(lookback, book);
         this.outage = new OutageCheck(watched, presence, book);
-        this.deputy = new Deputy(new Lapses(logbook));
+        this.deputy = new Deputy(new DegradedHosts(logbook));
         this.recording = new RecordingCheck(presence, lookback, watched);
     }
 

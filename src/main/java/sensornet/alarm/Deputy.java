@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import sensornet.internal.health.Lapses;
+import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.health.Overdue;
 import sensornet.internal.health.Part;
 import sensornet.logbook.Edit;
@@ -17,13 +17,13 @@ import sensornet.logbook.Roster;
  * members that disagree then cannot raise and end an alarm in turn without a pause.
  */
 final class Deputy {
-    private final Lapses lapses;
+    private final DegradedHosts lapses;
     private final Overdue present = new Overdue();
     /** Only for series with spans to recheck. Weak, since a series that is no longer watched keeps them. */
     private final Map<WatchedSeries, Overdue> late = new WeakHashMap<>();
     private Roster roster;
 
-    Deputy(Lapses lapses) {
+    Deputy(DegradedHosts lapses) {
         this.lapses = lapses;
     }
 
@@ -88,6 +88,6 @@ final class Deputy {
     /** Adds who wrote them in whose place. */
     List<Edit> signed(List<Edit> edits) {
         return edits.isEmpty() ? edits
-                : Stream.concat(edits.stream(), Stream.of(Lapses.relieved(watcher(), roster.self(), "an alarm"))).toList();
+                : Stream.concat(edits.stream(), Stream.of(DegradedHosts.relieved(watcher(), roster.self(), "an alarm"))).toList();
     }
 }

@@ -10,7 +10,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import sensornet.internal.health.Lapses;
+import sensornet.internal.health.DegradedHosts;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
@@ -35,7 +35,7 @@ class AlarmTakeoverTest extends FreezerScenario {
     void aWatcherWithoutReadingsStepsBackOnlyForAReleaseThatStandsIn() {
         Logbook logbook = new MemoryLogbooks(() -> 0).host("a");
         logbook.append("", Edit.put("host.stalled", "a", Map.of("parts", "FEED")));
-        Deputy deputy = new Deputy(new Lapses(logbook));
+        Deputy deputy = new Deputy(new DegradedHosts(logbook));
         List<String> all = List.of("a", "b");
         assertFalse(deputy.takesPart(new Roster("a", all, all, true, true, List.of(), all)));
         assertTrue(deputy.takesPart(new Roster("a", all, all, true, true, List.of(), List.of("a"))));
@@ -127,7 +127,7 @@ class AlarmTakeoverTest extends FreezerScenario {
 
     @Test
     void nobodyStandsInForAWatcherWhoseReleaseReachesOtherFindings() {
-        Deputy deputy = new Deputy(new Lapses(g.member("b").logbook));
+        Deputy deputy = new Deputy(new DegradedHosts(g.member("b").logbook));
         List<String> all = List.of("a", "b", "c");
         assertFalse(deputy.takesPart(new Roster("b", all, all, true, true, List.of("a"))));
         assertTrue(deputy.takesPart(new Roster("b", all, all, true, true, List.of("c"))));

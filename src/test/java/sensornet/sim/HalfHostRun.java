@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import sensornet.alarm.AlarmDesk;
 import sensornet.alarm.Notice;
 import sensornet.alarm.RuleException;
+import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.health.Finding;
-import sensornet.internal.health.Lapses;
 import sensornet.internal.health.Part;
 import sensornet.internal.health.SelfCheck;
 import sensornet.logbook.Edit;
@@ -165,7 +165,7 @@ final class HalfHostRun {
         List<String> keys = heard.stream().map(one -> one.notice().key()).toList();
         check("each message comes once, or twice beside a logbook that is cut off",
                 isCutOff ? keys.stream().allMatch(key -> Collections.frequency(keys, key) <= 2) : keys.size() == 5);
-        List<Finding> findings = new Lapses(hosts.of(victim.equals("B") ? "C" : "B").member.logbook).findings();
+        List<Finding> findings = new DegradedHosts(hosts.of(victim.equals("B") ? "C" : "B").member.logbook).findings();
         if (defect == Defect.NONE) {
             check("nobody is blamed: " + findings, findings.isEmpty());
         } else if (!List.of(Defect.REQUESTS_HANG, Defect.REQUESTS_FAIL, Defect.ALL_THREADS, Defect.LOGBOOK_READS, Defect.SERVES_NOTHING)

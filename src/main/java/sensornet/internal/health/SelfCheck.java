@@ -79,22 +79,22 @@ public final class SelfCheck {
     }
 
     private void report(String self, List<String> partners) {
-        Optional<Edit> known = logbook.get(Lapses.STALLED, self).map(LogbookEvent::edit);
+        Optional<Edit> known = logbook.get(DegradedHosts.STALLED, self).map(LogbookEvent::edit);
         if (!stalled.isEmpty() || !partners.isEmpty()) {
-            Edit edit = Lapses.stalled(self, stalled, partners);
+            Edit edit = DegradedHosts.stalled(self, stalled, partners);
             if (!known.equals(Optional.of(edit))) {
                 LOG.warn("Host {}", logbook.append("", edit).field(Edit.SUMMARY));
             }
         } else if (known.isPresent()) {
-            logbook.append("", Edit.remove(Lapses.STALLED, self, Map.of(Edit.SUMMARY, self + " works again")));
+            logbook.append("", Edit.remove(DegradedHosts.STALLED, self, Map.of(Edit.SUMMARY, self + " works again")));
             LOG.info("Host {} works again", self);
             isMended = true;
         }
     }
 
     private void forget(Roster roster) {
-        List<LogbookEvent> lapses = new ArrayList<>(new Lapses(logbook).all());
-        lapses.removeIf(lapse -> lapse.kind().equals(Lapses.STALLED) && roster.keepers().contains(lapse.key()));
+        List<LogbookEvent> lapses = new ArrayList<>(new DegradedHosts(logbook).all());
+        lapses.removeIf(lapse -> lapse.kind().equals(DegradedHosts.STALLED) && roster.keepers().contains(lapse.key()));
         List<EventId> old = lasting(lapseLooks, lapses.stream().map(LogbookEvent::id).toList(), KEPT_LOOKS);
         for (LogbookEvent lapse : lapses) {
             // The fault may have been with the one that stood in: it did not hear that the work was done.

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import sensornet.alarm.Notice;
-import sensornet.internal.health.Lapses;
+import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.logbook.Edit;
@@ -50,7 +50,7 @@ public final class Delivery {
     private final KindReader<SendRecord> records = new KindReader<>(SendRecord.KIND, SendRecord::of);
     private final Sweeper sweeper = new Sweeper();
     private final Reach reach = new Reach();
-    private final Lapses lapses;
+    private final DegradedHosts degraded;
     /** What a full logbook did not take, by key. It counts here, or the same message would go out again and again. */
     private final Map<String, Seen<SendRecord>> unrecorded = new LinkedHashMap<>();
     private BooleanSupplier maySend = () -> true;
@@ -95,7 +95,7 @@ public final class Delivery {
         this.logbook = logbook;
         this.hushed = hushed;
         this.recording = recording;
-        lapses = new Lapses(logbook);
+        degraded = new DegradedHosts(logbook);
         own.forEach(spec -> lanes.put(spec.id(), new Lane(spec,
                 traits.getOrDefault(spec.id(), new ChannelTraits(spec.kind().word(), spec.id(), false, 0)))));
         errands = new ErrandPlanner(logbook, lanes.values().stream().filter(lane -> traits.containsKey(lane.spec.id())).toList(), hushed,
@@ -140,7 +140,7 @@ public final class Delivery {
                 sends.addAll(errands.step(state, offer, wake));
             }
         }
-        if (lapses.sweeps(state.roster) || state.roster.caughtUp() && !unrecorded.isEmpty()) {
+        if (degraded.sweeps(state.roster) || state.roster.caughtUp() && !unrecorded.isEmpty()) {
             append(sweeper.sweep(state, hushed, wake), wake);
         } else if (state.roster.caughtUp()) {
             sweeper.pause();
@@ -253,11 +253,11 @@ public final class Delivery {
 
     private void standBy(Lane lane, ChannelState channel, Seen<ChannelOffer> self, Wake wake) {
         List<Due> due = due(lane, channel, wake);
-        if (lane.takesOver(due, channel, self, lapses, wake) && unrecorded.isEmpty()) {
+        if (lane.takesOver(due, channel, self, degraded, wake) && unrecorded.isEmpty()) {
             hand(lane, channel, self, wake);
             // Hosts may differ on what can wait, and on the pauses of a channel that fails. That is no fault of the other.
             if (channel.isUrgent(due) && !channel.rota.isFailing()) {
-                append(List.of(Lapses.relieved(channel.rota.sender().host(), self.host(), "a message to " + lane.spec.id())), wake);
+                append(List.of(DegradedHosts.relieved(channel.rota.sender().host(), self.host(), "a message to " + lane.spec.id())), wake);
             }
         }
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import sensornet.internal.health.Lapses;
+import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
@@ -37,7 +37,7 @@ final class ErrandPlanner {
     private static final long STAGGER_MS = 15_000;
 
     private final Logbook logbook;
-    private final Lapses lapses;
+    private final DegradedHosts degraded;
     private final DarkDuty dark;
     private final List<Duty> duties;
     private final Map<String, Lane> lanes = new HashMap<>();
@@ -76,7 +76,7 @@ final class ErrandPlanner {
 
     ErrandPlanner(Logbook logbook, List<Lane> own, Predicate<String> hushed, Predicate<Wake> recording) {
         this.logbook = logbook;
-        lapses = new Lapses(logbook);
+        degraded = new DegradedHosts(logbook);
         dark = new DarkDuty(recording);
         duties = List.of(new ListenDuty(), dark, new MemoDuty(), new EmergencyDuty(hushed));
         for (Lane lane : own) {
@@ -137,7 +137,7 @@ final class ErrandPlanner {
         quotas.values().forEach(quota -> quota.next(wake).ifPresent(sends::add));
         proofs.values().forEach(proof -> proof.next(state, wake).ifPresent(sends::add));
         jobs.values().forEach(job -> next(job, state, wake).ifPresent(sends::add));
-        if (lapses.sweeps(state.roster)) {
+        if (degraded.sweeps(state.roster)) {
             Stream<Edit> idle = turns.stream().filter(turn -> !rotas.containsKey(turn.key()) && wake.hasCome(turn.at() + FORGET_MS))
                     .map(turn -> Edit.remove(TURN, turn.key()));
             append(Stream.concat(idle, duties.stream().flatMap(duty -> duty.sweep(state, wake))).limit(MAX_EDITS).toList());
@@ -185,7 +185,7 @@ final class ErrandPlanner {
     }
 
     private void standBy(Job job, Rota rota, Seen<ChannelOffer> self, DeliveryState state, Wake wake) {
-        Takeover.Owed owed = job.duty.owed(job.lane, state, wake).orElseGet(() -> Takeover.suspected(rota, self, lapses));
+        Takeover.Owed owed = job.duty.owed(job.lane, state, wake).orElseGet(() -> Takeover.suspected(rota, self, degraded));
         if (wake.hasCome(job.takeover.at(rota, self, owed, wake.now))) {
             append(List.of(rota.handedTo(self, wake.now).edit(TURN, job.key)));
         }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
-import sensornet.internal.health.Lapses;
+import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.health.Overdue;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.notify.delivery.ChannelState.Due;
@@ -85,13 +85,13 @@ final class Lane {
     }
 
     /** Whether to take the turn from another host, which has left these messages unsent or is not trusted with the ping. */
-    boolean takesOver(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, Lapses lapses, Wake wake) {
+    boolean takesOver(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, DegradedHosts degraded, Wake wake) {
         // What both hosts were refused is owed only when both may try again.
         boolean owes = (due.stream().anyMatch(message -> channel.refusal(message.notice(), self) == null)
                 || !eligible(eligible(due, channel, self, wake), channel, channel.rota.sender(), wake).isEmpty())
                 && isRested(channel, false, wake);
         long at = takeover.at(channel.rota, self, owes ? new Takeover.Owed(channel.lastSent(), Overdue.PATIENCE_MS)
-                : spec.kind() == ChannelSpec.Kind.PING ? Takeover.suspected(channel.rota, self, lapses) : null, wake.now);
+                : spec.kind() == ChannelSpec.Kind.PING ? Takeover.suspected(channel.rota, self, degraded) : null, wake.now);
         if (owes && at != askedBefore && wake.hasCome(at - Overdue.PATIENCE_MS / 2)) {
             askedBefore = at;
             requests++; // makes this host ask for the quota, which the other may only be sparing

@@ -1,7 +1,7 @@
 package sensornet.notify.delivery;
 
 import java.util.List;
-import sensornet.internal.health.Lapses;
+import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.health.Overdue;
 
 /** This host while another has the {@link Turn} at one job. It says when to take the turn without being given it. */
@@ -41,8 +41,8 @@ final class Takeover {
      * Pings and listening leave no trace in the logbook. They count as owed while their host is known to half work, and this one does
      * better. Else null.
      */
-    static Owed suspected(Rota rota, Seen<ChannelOffer> self, Lapses lapses) {
-        boolean isBetter = lapses.standing(self.host(), 0).compareTo(lapses.standing(rota.sender().host(), rota.turnClock())) < 0;
+    static Owed suspected(Rota rota, Seen<ChannelOffer> self, DegradedHosts degraded) {
+        boolean isBetter = degraded.standing(self.host(), 0).compareTo(degraded.standing(rota.sender().host(), rota.turnClock())) < 0;
         return isBetter ? new Owed("", Overdue.PATIENCE_MS / 4) : null; // it has taken its time to become known
     }
 }

@@ -25,14 +25,14 @@ class SelfCheckTest {
         for (int i = 0; i < looks; i++) {
             check.look();
         }
-        return new Lapses(logbook).findings().stream().map(Finding::kind).toList();
+        return new DegradedHosts(logbook).findings().stream().map(Finding::kind).toList();
     }
 
     @Test
     void aPartIsStalledAtTheThirdLookAndItsRecoveryEndsAllFindings() {
         works = false;
         assertEquals(List.of(), kindsAfter(2));
-        logbook.append("", Lapses.relieved("a", "b", "an alarm"));
+        logbook.append("", DegradedHosts.relieved("a", "b", "an alarm"));
         assertEquals(List.of("host_stalled", "host_relieved"), kindsAfter(1));
         assertFalse(check.canJudge());
         works = true;
@@ -43,7 +43,7 @@ class SelfCheckTest {
     @Test
     void aLapseWithoutAKnownCauseIsShownForADay() {
         kindsAfter(1);
-        logbook.append("", Lapses.relieved("a", "b", "an alarm"));
+        logbook.append("", DegradedHosts.relieved("a", "b", "an alarm"));
         assertEquals(List.of("host_relieved"), kindsAfter(8_639));
         assertEquals(List.of(), kindsAfter(1));
     }
@@ -69,7 +69,7 @@ class SelfCheckTest {
         }
         assertEquals(judges, stalled.canJudge());
         for (String host : List.of("a", "b")) {
-            assertEquals(host.equals(sweeper), new Lapses(logbook).sweeps(logbooks.host(host).roster()), host);
+            assertEquals(host.equals(sweeper), new DegradedHosts(logbook).sweeps(logbooks.host(host).roster()), host);
         }
     }
 }

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.alarm.Notice;
 import sensornet.internal.capacity.LogbookShare;
+import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.health.Finding;
-import sensornet.internal.health.Lapses;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
@@ -46,7 +46,7 @@ class TakeoverTest {
     }
 
     private List<String> findings() {
-        return new Lapses(group.any().logbook).findings().stream().map(Finding::text).toList();
+        return new DegradedHosts(group.any().logbook).findings().stream().map(Finding::text).toList();
     }
 
     @Test

@@ -11,8 +11,11 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
-/** What the logbook says of degraded hosts. Each has at most one value of each kind, under its id. Any thread. */
-public record Lapses(Logbook logbook) {
+/**
+ * What the logbook says of hosts that run, but do not do all their work. A host is <em>stalled</em> if it has noticed that itself, and
+ * <em>relieved</em> if another had to act in its place. Each host has at most one value of each kind, under its id. Any thread.
+ */
+public record DegradedHosts(Logbook logbook) {
     /** A host's own word, from its {@link SelfCheck}. */
     static final String STALLED = "host.stalled";
     /** The word of the member that had to act in its place. */
