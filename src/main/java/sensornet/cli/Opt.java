@@ -5,6 +5,7 @@ import sensornet.PeerConfig;
 import sensornet.base.Internal;
 import sensornet.base.text.Passwords;
 import sensornet.notify.NotifySettings;
+import sensornet.notify.channel.NotificationService;
 
 /** Every option: its name, its default and its help text. */
 @Internal
@@ -41,9 +42,7 @@ public enum Opt {
     SENSOR_INTERVAL("--sensor-interval", "D", "15s", "For sources that are polled; 0 = as fast as the group accepts readings."),
     MAX_SENSORS("--max-sensors", "N", Integer.toString(PeerConfig.MAX_SENSORS), "Once the record has N sensors, this peer refuses and"
             + " counts its readings of further sensor ids. Sensors that the record has always continue."),
-    NOTIFY("--notify", "[NAME=]URL", null, "Where alarms are sent: ntfy[s]://[HOST/]TOPIC, tgram://BOT_TOKEN/CHAT_ID,"
-            + " pover://USER_KEY@APP_TOKEN, mailto[s]://USER:PASSWORD@DOMAIN?to=ADDRESS, slack://, discord://, workflows://,"
-            + " http[s]://... (a JSON webhook), run:COMMAND (gets that JSON) or text:COMMAND (gets what people read, as for an SMS)."
+    NOTIFY("--notify", "[NAME=]URL", null, "Where alarms are sent: " + NotificationService.listOfUsages() + "."
             + " For ntfy, ?reply=yes adds buttons, and dark=45m tells of a power cut."
             + " With ?after=30m, only if nobody has acknowledged by then. Give it to two hosts or more: one of them sends. Repeatable."),
     PING("--ping", "URL", null, "Called while the group records, so that a service such as healthchecks.io notices when all hosts are"

@@ -16,6 +16,7 @@ import picocli.CommandLine.ParseResult;
 import sensornet.base.Internal;
 import sensornet.cli.ArgumentFile.Word;
 import sensornet.notify.NotifySettings;
+import sensornet.notify.channel.NotificationService;
 
 /**
  * The options as text, from three layers: the command line replaces argument files, and these replace the environment. The
@@ -203,7 +204,7 @@ public final class RawOptions {
 
     /** A URL of --notify that has lost its option, by a typing error, still holds its token. */
     private static String withoutSecrets(String text) {
-        return text.replaceFirst("(?s)(://|\\b(?:run|text):).*", "$1****");
+        return text.replaceFirst("(?s)(://|\\b" + NotificationService.anyCommandPrefix() + ").*", "$1****");
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sensornet.base.Internal;
 import sensornet.base.text.Passwords;
+import sensornet.notify.channel.NotificationService;
 
 /**
  * Keeps passwords out of usage errors. A space or a comma can cut a password into pieces, and a piece that a message quotes looks
@@ -18,8 +19,7 @@ public final class Secrets {
     /** The first group of each is secret. */
     private static final List<Pattern> PLACES = Stream.of(
             "://[^:/@\\s]{0,200}+(?:@[^:/@\\s]{1,200}+)?:(?!\\d{1,5}/)(.{1,200}?)(?<! )@", // the password in a URL
-            "\\b(?:ntfys?|tgram|pover|slack|discord|workflows)://([^\\s?]+)", // these URLs are secret as a whole
-            "^--(?:notify|ping)[ =](?!\\S*(?:run|text):)\\S+ (.+)") // what a space has cut off
+            "^--(?:notify|ping)[ =](?!\\S*" + NotificationService.anyCommandPrefix() + ")\\S+ (.+)") // what a space has cut off
             .map(Pattern::compile).toList();
 
     private Secrets() {
@@ -29,8 +29,12 @@ public final class Secrets {
     public static String hide(String message, List<String> args, Map<String, String> environment) {
         Stream<String> variables = environment.entrySet().stream().filter(e -> e.getKey().startsWith("PEER_")).map(Map.Entry::getValue);
         return Passwords.remove(Stream.concat(Stream.of(String.join(" ", words(args)).split(" (?=--)")), variables)
-                .flatMap(text -> Stream.concat(Passwords.in(text),
-                        PLACES.stream().flatMap(place -> place.matcher(text).results()).map(found -> found.group(1)))), message);
+                .flatMap(Secrets::in), message);
+    }
+
+    private static Stream<String> in(String text) {
+        Stream<String> placed = PLACES.stream().flatMap(place -> place.matcher(text).results()).map(found -> found.group(1));
+        return Stream.concat(Stream.concat(Passwords.in(text), NotificationService.secretsIn(text)), placed);
     }
 
     private static List<String> words(List<String> args) {

@@ -10,7 +10,7 @@ import sensornet.internal.health.Finding;
  * One channel of the group, for the page and {@code status}. Holds no secret.
  *
  * @param name as given; {@code anna#2} for the second destination of a name, and such as {@code ntfy-1a2b3c} without one
- * @param kind ntfy, telegram, pushover, mail, slack, discord, workflows, webhook, run, text or ping
+ * @param kind the service, such as ntfy, mail, slack, webhook, run or ping
  * @param afterMs above 0 for an escalation
  * @param hosts the members of the present view that have it
  * @param waiting how many messages it has not got yet

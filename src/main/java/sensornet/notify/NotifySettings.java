@@ -10,6 +10,7 @@ import java.util.function.Function;
 import sensornet.alarm.Notice;
 import sensornet.notify.channel.ChannelOption;
 import sensornet.notify.channel.MailLogin;
+import sensornet.notify.channel.NotificationService;
 import sensornet.notify.channel.Sender;
 import sensornet.notify.channel.WebhookSender;
 import sensornet.notify.delivery.ChannelSpec;
@@ -81,7 +82,8 @@ public record NotifySettings(List<Destination> destinations) {
 
     /** The values in one line of the environment. A comma separates them only before the next URL, since URLs hold commas too. */
     public static List<String> split(String line) {
-        return List.of(line.strip().split(",\\s*(?=(?:[^=:/,]{1,32}=)?(?:[A-Za-z]{1,16}://|run:|text:))"));
+        return List.of(line.strip()
+                .split(",\\s*(?=(?:[^=:/,]{1,32}=)?(?:[A-Za-z]{1,16}://|" + NotificationService.anyCommandPrefix() + "))"));
     }
 
     /** A value of {@code --notify} or {@code --ping}, valid or not, without its secrets. */

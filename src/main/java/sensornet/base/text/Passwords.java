@@ -32,7 +32,7 @@ public final class Passwords {
             .map(Pattern::compile).toList();
     /** The first group of each is secret. Over HTTP, a user without a password is a token. */
     private static final List<Pattern> IN_URL = List.of(Pattern.compile("://[^:/\\s]{0,200}+:(?!\\d{1,5}/)(\\S{1,200})@"),
-            Pattern.compile("\\b(?:http|ws)s?://([^:/@\\s]{1,2000}+):?@"));
+            Pattern.compile("(?i)\\b(?:http|ws)s?://([^:/@\\s]{1,2000}+):?@"));
     private static final Pattern WORD = Pattern.compile("(?s)(?:'[^']*+'?|\"(?:[^\"\\\\]|\\\\.?)*+\"?|\\\\.?|[^\\s'\"\\\\|;])++");
 
     /** The first word behind plain variables. It is no variable itself, whose value the shell might have to compute. */

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.cli.Opt;
 import sensornet.cli.RawOptions;
+import sensornet.notify.channel.NotificationService;
 import sensornet.tls.GroupKey;
 
 /** Which group a host belongs to: the one that it has, a new one, or that of a join line. */
@@ -131,7 +132,8 @@ final class SetupGroup {
 
     /** A command belongs to its host, and pasting a line must never run one. */
     private static List<String> urls(List<String> channels) {
-        return channels.stream().filter(channel -> !channel.matches("(?is)([^=:/]*=)?(run|text):.*")).toList();
+        String command = "(?is)([^=:/]*=)?" + NotificationService.anyCommandPrefix() + ".*";
+        return channels.stream().filter(channel -> !channel.matches(command)).toList();
     }
 
     /** The fingerprints of the keys that setup has put aside. */

@@ -21,10 +21,8 @@ import sensornet.base.Internal;
  */
 public record ChannelOption(String name, String after, List<Sender> senders) {
     public static final int MAX_LENGTH = 4_000;
-    private static final String JSON = "#json";
     private static final String HIDDEN = "****";
-    private static final Pattern FORM = Pattern.compile(
-            "(?:([^=:/]*)=)?(((?i:(?:ntfys?|tgram|pover|mailtos?|slack|discord|workflows?|https?)://|run:|text:)).*)", Pattern.DOTALL);
+    private static final Pattern FORM = Pattern.compile("(?s)(?:([^=:/]*)=)?(((?i:" + NotificationService.anyPrefix() + ")).*)");
     private static final Pattern NAME = Pattern.compile("\\p{L}[\\p{L}\\p{N}._-]{0,31}");
     private static final Pattern AFTER = Pattern.compile("(?i)([?&])after=([^&]*)(&?)");
     private static final Pattern AFTER_COMMAND = Pattern.compile("(\\?)after=([^&\\s'\"]*)()$");
@@ -44,12 +42,12 @@ public record ChannelOption(String name, String after, List<Sender> senders) {
     public static ChannelOption parse(String text, Map<List<?>, MailLogin> logins) {
         require(text.length() <= MAX_LENGTH, "is longer than " + MAX_LENGTH + " characters");
         Matcher form = FORM.matcher(text.strip());
-        require(form.matches(), "must be [NAME=]URL, where the URL begins with ntfy://, ntfys://, tgram://, pover://, mailto://,"
-                + " mailtos://, slack://, discord://, workflows://, http://, https://, run: or text:");
+        require(form.matches(), "must be [NAME=]URL, where the URL begins with " + NotificationService.listOfPrefixes());
         String name = form.group(1);
         require(name == null || NAME.matcher(name).matches(), "the name must be 1-32 letters, digits, . _ or -, and begin with a letter");
         String url = form.group(2);
-        boolean command = !form.group(3).endsWith("/");
+        NotificationService service = NotificationService.of(form.group(3));
+        boolean command = service.isCommand();
         require(command || url.chars().noneMatch(Character::isISOControl), "holds a control character: type it again");
         Pattern pattern = command ? AFTER_COMMAND : AFTER;
         Matcher after = pattern.matcher(url);
@@ -61,28 +59,7 @@ public record ChannelOption(String name, String after, List<Sender> senders) {
             url = url.substring(0, after.start()) + (after.group(3).isEmpty() ? "" : after.group(1)) + url.substring(after.end());
             require(!pattern.matcher(url).find(), "after= is given twice: give it once");
         }
-        return new ChannelOption(name == null ? "" : name, delay, !command ? senders(url, logins)
-                : List.of(new CommandSender(url.substring(form.group(3).length()), form.group(3).equalsIgnoreCase("text:"))));
-    }
-
-    private static List<Sender> senders(String text, Map<List<?>, MailLogin> logins) {
-        if (text.regionMatches(true, 0, "http", 0, 4)) {
-            // A fragment is never sent, so it can say that a flow of one's own wants the JSON.
-            return List.of(text.endsWith(JSON) ? WebhookSender.webhook(text.substring(0, text.length() - JSON.length()))
-                    : ChatSender.ofWebUrl(text).orElseGet(() -> WebhookSender.webhook(text)));
-        }
-        ChannelUrl url = new ChannelUrl(text);
-        List<Sender> senders = switch (url.scheme) {
-            case "tgram" -> TelegramSender.of(url);
-            case "pover" -> PushoverSender.of(url);
-            case "ntfy", "ntfys" -> NtfySender.of(url);
-            case "slack" -> SlackSender.of(url);
-            case "discord" -> DiscordSender.of(url);
-            case "workflow", "workflows" -> TeamsSender.of(url);
-            default -> MailSender.of(url, logins);
-        };
-        url.refuseUnknownParameters();
-        return senders;
+        return new ChannelOption(name == null ? "" : name, delay, service.senders(url, logins));
     }
 
     /** How long an escalation waits; 0 for other channels. */

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.alarm.Notice;
@@ -60,6 +61,14 @@ final class ChannelUrl {
                 throw new IllegalArgumentException("a parameter is given twice: give it once, and separate several targets with commas");
             }
         }
+    }
+
+    /** Lets a service read the URL, and then refuses each parameter that the service has not asked for. */
+    static List<Sender> read(String url, Function<ChannelUrl, List<Sender>> service) {
+        ChannelUrl parts = new ChannelUrl(url);
+        List<Sender> senders = service.apply(parts);
+        parts.refuseUnknownParameters();
+        return senders;
     }
 
     /** A host with an optional port; the port is -1 if there is none. */
@@ -131,8 +140,8 @@ final class ChannelUrl {
         return given.isEmpty() ? hosted : web(given).toString();
     }
 
-    /** Call it last. A misspelt {@code after} must not wake the wrong person at once. */
-    void refuseUnknownParameters() {
+    /** A misspelt {@code after} must not wake the wrong person at once. */
+    private void refuseUnknownParameters() {
         require(query.getOrDefault("verify", "yes").matches("(?i)yes|true|1"),
                 "certificates are always checked: leave verify= out, and add the server's CA to Java's trust store");
         known.add("after");

@@ -2,7 +2,6 @@ package sensornet.notify.channel;
 
 import java.net.URI;
 import java.util.List;
-import java.util.Optional;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
@@ -15,17 +14,6 @@ abstract class ChatSender extends BulletinSender {
     ChatSender(String service, String url) {
         this.service = service;
         uri = ChannelUrl.web(url);
-    }
-
-    /** Empty unless it is a URL that one of the services hands out. */
-    static Optional<Sender> ofWebUrl(String url) {
-        if (url.matches("(?i)https?://hooks\\.slack(-gov)?\\.com(:\\d+)?/services/.+")) {
-            return Optional.of(new SlackSender(url, "", "", ""));
-        } else if (url.matches("(?i)https?://(\\w+\\.)?discord(app)?\\.com(:\\d+)?/api(/v\\d+)?/webhooks/[^/]+/[^/?]+/?(\\?.*)?")) {
-            return Optional.of(new DiscordSender(url, ""));
-        }
-        boolean isTeams = url.matches("(?i)https?://[^@?]+/workflows/[\\w-]+/triggers/manual/paths/invoke/?\\?.*");
-        return isTeams ? Optional.of(new TeamsSender(url)) : Optional.empty();
     }
 
     @Override

@@ -9,6 +9,7 @@ import sensornet.notify.delivery.SendResult;
 
 /** A webhook of Discord. */
 final class DiscordSender extends ChatSender {
+    static final String WEB_URL = "(?i)https?://(\\w+\\.)?discord(app)?\\.com(:\\d+)?/api(/v\\d+)?/webhooks/[^/]+/[^/?]+/?(\\?.*)?";
     private static final int MAX_CONTENT = 2_000;
     private static final int NO_PREVIEWS = 1 << 2;
     private static final int NO_SOUND = 1 << 12;

@@ -11,6 +11,7 @@ import sensornet.notify.delivery.SendResult;
 
 /** An incoming webhook of Slack, or one channel of a bot. */
 final class SlackSender extends ChatSender {
+    static final String WEB_URL = "(?i)https?://hooks\\.slack(-gov)?\\.com(:\\d+)?/services/.+";
     private static final int MAX_BYTES = 3_600;
     private static final String FORM = "must be slack://TOKEN_A/TOKEN_B/TOKEN_C[/#CHANNEL], or slack://BOT_TOKEN/#CHANNEL";
     /** The errors that are about the URL or the token, and not about the message. */

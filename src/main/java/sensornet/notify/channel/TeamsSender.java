@@ -10,6 +10,7 @@ import sensornet.notify.delivery.SendResult;
 
 /** A workflow of Microsoft Teams. It answers 202 to any body, and shows only an Adaptive Card. */
 final class TeamsSender extends ChatSender {
+    static final String WEB_URL = "(?i)https?://[^@?]+/workflows/[\\w-]+/triggers/manual/paths/invoke/?\\?.*";
     /** With the JSON around each line, a card stays below the 28 KB of Teams. */
     private static final int MAX_BYTES = 4_000;
 
