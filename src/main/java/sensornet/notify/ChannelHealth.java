@@ -50,12 +50,18 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
                     "give its --" + option() + " to more hosts"));
         }
         if (!problem.isEmpty()) {
-            return Optional.of(Finding.trouble("channel_failing", name,
-                    what + (broken ? " is broken: " : waiting > 0 ? " fails and is tried again: " : " failed at its last try: ") + problem,
+            return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem,
                     "check the service and its --" + option() + ", and then try it with peer alarm test"));
         }
         return hosts.size() > 1 ? Optional.empty() : Optional.of(Finding.advice("channel_on_one_host", name,
                 "only " + hosts.get(0) + " has " + what, "give its --" + option() + " to a second host"));
+    }
+
+    private String howItFails() {
+        if (broken) {
+            return "is broken";
+        }
+        return waiting > 0 ? "fails and is tried again" : "failed at its last try";
     }
 
     private String option() {

@@ -39,7 +39,8 @@ import sensornet.notify.delivery.SendResult;
 
 /**
  * Runs {@link Delivery} on the thread {@code notify}, and each request on a thread {@code notify-<channel>} of its own, so that a
- * channel that hangs delays no other. Any thread may call it. Every peer runs one, also without channels: it may have to sweep.
+ * channel that hangs delays no other. Any thread may call it. Every peer runs one, also without channels: it may be the one that
+ * removes old messages from the logbook.
  */
 public final class Notifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
@@ -268,15 +269,22 @@ public final class Notifier implements AutoCloseable {
     private void log(Send send, SendResult result) {
         String id = send.channel().id();
         if (!result.isSent()) {
-            String key = send.errand() instanceof Errand.Prove ? "proof " + id : id; // a proof must not hide the line of an alarm
-            limited.warn(key, (send.errand() instanceof Errand.Listen ? "Could not listen for the buttons of "
-                    : send.errand() instanceof Errand.Prove ? "Could not reach " : "Could not send to ") + id + ": " + result.problem());
+            String key = send.errand() instanceof Errand.Prove ? "proof " + id : id; // a failed check must not hide the line of an alarm
+            limited.warn(key, whatFailed(send.errand()) + id + ": " + result.problem());
         } else if (send.errand() instanceof Errand.Tell tell) {
             LOG.info("Sent to {}: {}", id, tell.memo().title());
         } else if (!send.notices().isEmpty()) {
             int n = send.notices().size();
             LOG.info("Sent to {}: {}", id, n == 1 ? send.notices().get(0).text() : n + " messages in one");
         }
+    }
+
+    /** @param errand null for a message about alarms */
+    private static String whatFailed(Errand errand) {
+        if (errand instanceof Errand.Listen) {
+            return "Could not listen for the buttons of ";
+        }
+        return errand instanceof Errand.Prove ? "Could not reach " : "Could not send to ";
     }
 
     /** Begins nothing new, and records what ends within two seconds. Call it while the logbook still works. */

@@ -19,7 +19,10 @@ import sensornet.logbook.Logbook;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.DoneMark;
 
-/** Acts on taps. They come from outside and come again, so each counts once, and all that is not expected is counted and ignored. */
+/**
+ * Acts when somebody taps a button of a message. Anybody who knows the topic can make a tap up, and the service replays old ones. So each
+ * tap counts once, and all that is not expected is counted and ignored.
+ */
 final class TapHandler {
     private static final Logger LOG = LoggerFactory.getLogger(TapHandler.class);
     /** Answers use the quota of alarms: they are this far apart, and after a dozen there is one more each half hour. */
@@ -31,7 +34,7 @@ final class TapHandler {
     private final Logbook logbook;
     private final WatchedSite site;
     private final Supplier<SummaryHooks> summaries;
-    /** By channel: when its answers so far are paid off. */
+    /** By channel: the time at which it may have a whole burst again. Each answer moves it ahead by {@link #ANSWER_COST_MS}. */
     private final Map<String, Long> paidAt = new HashMap<>();
 
     /** @param summaries may give null */
@@ -93,7 +96,10 @@ final class TapHandler {
 
     private boolean answer(ChannelSpec channel, ButtonTap tap, String title, Supplier<String> text) {
         String subject = title + " " + channel.id();
-        if (!tap.isFresh() || tap.timeMs() < lastTap(subject) + ANSWER_GAP_MS || !pay(channel.id(), tap.timeMs())) {
+        if (!tap.isFresh() || tap.timeMs() < lastTap(subject) + ANSWER_GAP_MS) {
+            return false;
+        }
+        if (!tryToPay(channel.id(), tap.timeMs())) {
             return false;
         }
         Memo memo = Memo.brief(Notice.digest(subject + tap.timeMs()), subject, title, text.get(), channel.id());
@@ -101,7 +107,8 @@ final class TapHandler {
         return true;
     }
 
-    private synchronized boolean pay(String channel, long now) {
+    /** Counts one more answer against the limit of the channel; false if that is used up. */
+    private synchronized boolean tryToPay(String channel, long now) {
         long paid = Math.max(now, paidAt.getOrDefault(channel, now)) + ANSWER_COST_MS;
         if (paid > now + ANSWER_BURST * ANSWER_COST_MS) {
             return false;

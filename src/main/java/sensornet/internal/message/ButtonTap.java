@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A person's answer to a message. Whoever knows the topic can make one up.
+ * Somebody has tapped a button of a message on their phone. Whoever knows the topic can make one up.
  *
  * @param ids of alarms, each perhaps followed by a {@link #word}; or the key of a summary
  * @param device empty if the service does not name it

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A request to a service that carries no alarm. Errands run beside the alarms of their channel, and never hold one up. */
+/**
+ * A request to a notification service that is not about an alarm, such as sending a summary or checking the connection. Such requests run
+ * beside the alarms of their channel, and never hold one up.
+ */
 public sealed interface Errand {
 
     /** Sends a memo. */
@@ -17,8 +20,8 @@ public sealed interface Errand {
     }
 
     /**
-     * Tries this host's way to the service, as far as that goes without a message. If it works but has found something that the owner
-     * may mend at the server, {@code retryAfterMs} of the result says when to look again.
+     * The connection check: it tries whether this host can reach the service and log in, as far as that goes without a message. If it
+     * works but has found something that the owner may mend at the server, {@code retryAfterMs} of the result says when to look again.
      */
     record Prove() implements Errand {
     }
@@ -39,11 +42,11 @@ public sealed interface Errand {
     record Unschedule(ServiceAnswer.Scheduled message) implements Errand {
     }
 
-    /** Asks whether somebody has acknowledged it. The answer is the emergency again while it still repeats. */
+    /** Asks Pushover whether somebody has acknowledged the message. The answer is the emergency again while it still repeats. */
     record AskReceipt(ServiceAnswer.Emergency emergency) implements Errand {
     }
 
-    /** Ends its repeats. */
+    /** Tells Pushover to stop repeating the message. */
     record StopRepeats(ServiceAnswer.Emergency emergency) implements Errand {
     }
 
@@ -55,7 +58,7 @@ public sealed interface Errand {
         /** The address of the page, or empty. */
         String link();
 
-        /** Of the sensor, or without one of the host. Both may be empty. */
+        /** The name and place of the sensor; if the sensor is empty, the name of the host, which may be empty too. */
         SensorLabel label(String sensor, String host);
 
         /** The open alarms that are neither acknowledged nor snoozed, by id. */

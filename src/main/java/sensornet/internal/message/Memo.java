@@ -7,7 +7,8 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * A quiet message that is no alarm. It has a kind of its own in the logbook, so that members of release 0.3.0 leave it alone.
+ * A message to people that is no alarm and makes no sound, such as a daily summary or "Acknowledged by Anna". It has a kind of its own in
+ * the logbook, so that members of release 0.3.0 leave it alone.
  *
  * @param key from {@code Notice.digest}, and the same on every host; each channel gets a key once
  * @param subject a newer memo with the same subject replaces this one
@@ -32,7 +33,7 @@ public record Memo(String key, String subject, String title, String text, String
         return new Memo(key, subject, title, text, to, false, "");
     }
 
-    /** Appending this hands the memo over. */
+    /** Once this is appended to the logbook, the group sends the memo. */
     public Edit edit() {
         int half = text.length() / 2;
         int cut = half > 0 && Character.isLowSurrogate(text.charAt(half)) ? half - 1 : half;

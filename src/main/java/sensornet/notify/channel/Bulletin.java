@@ -89,7 +89,10 @@ final class Bulletin {
         heading = lines.size() == 1 ? List.of(news().title) : counts();
     }
 
-    /** A summary can acknowledge the alarms of the sensors that its sentences are about. In its list, a colon follows a name. */
+    /**
+     * The button of a summary acknowledges the alarms of the sensors that its sentences name. Its list of all sensors does not count:
+     * there a colon follows each name, and not a blank.
+     */
     Bulletin(Memo memo, Supplier<Map<String, SensorLabel>> ringing) {
         this.ringing = ringing;
         Map<String, SensorLabel> open = new LinkedHashMap<>(memo.isSummary() ? ringing.get() : Map.of());
@@ -120,11 +123,19 @@ final class Bulletin {
         }
         if (!open.isEmpty()) { // several only after a merge, and then they are the same trouble
             List<Notice> newest = last(open);
-            State state = newest.get(0).state();
-            lines.add(new Line(state == State.TEST ? News.TEST : state == State.RAISED ? News.RAISED : News.REMINDER, last(newest).text(),
+            lines.add(new Line(newsOfOpen(newest.get(0).state()), last(newest).text(),
                     open.stream().flatMap(alarm -> tapped(alarm.get(0).alarm(), last(newest))).toList(), label));
         }
         return lines;
+    }
+
+    /** @param first the state of the first notice that the message has of an open alarm */
+    private static News newsOfOpen(State first) {
+        return switch (first) {
+            case TEST -> News.TEST;
+            case RAISED -> News.RAISED;
+            case REMINDER, CLEARED -> News.REMINDER;
+        };
     }
 
     /** The words by which a button acknowledges the alarm as that message shows it. */
@@ -141,19 +152,25 @@ final class Bulletin {
         Map<String, Integer> counts = new LinkedHashMap<>();
         lines.forEach(line -> counts.merge(line.news.counted, 1, Integer::sum));
         List<String> parts = new ArrayList<>();
-        counts.forEach((word, n) -> {
-            String plural = n == 1 ? "" : "s";
-            parts.add(n + " " + (word.endsWith("alarm") ? word + plural : parts.isEmpty() ? "alarm" + plural + " " + word : word));
-        });
+        counts.forEach((word, n) -> parts.add(counted(n, word, parts.isEmpty())));
         return lines.stream().allMatch(line -> line.news == News.REMINDER) ? List.of(parts.get(0) + " continue") : parts;
     }
 
-    /** The same for a copy. */
+    /** Such as "2 past alarms" or "1 cleared". At the start of a title that would be "1 alarm cleared". */
+    private static String counted(int n, String word, boolean isFirst) {
+        String plural = n == 1 ? "" : "s";
+        if (word.endsWith("alarm")) {
+            return n + " " + word + plural;
+        }
+        return isFirst ? n + " alarm" + plural + " " + word : n + " " + word;
+    }
+
+    /** Identifies the message. It is the same if another host sends the message again, so that a service can drop the copy. */
     String key() {
         return key;
     }
 
-    /** That of the first line. */
+    /** What the first line says, which is the most pressing. */
     News news() {
         return lines.get(0).news;
     }
@@ -177,8 +194,11 @@ final class Bulletin {
     String title() {
         List<Line> first = lines.stream().filter(line -> line.news.counted.equals(news().counted)).toList();
         String names = listed(first, SensorLabel::name);
-        return names.isEmpty() ? String.join(", ", heading) : heading.get(0) + ": " + names + places(first)
-                + (heading.size() == 1 ? "" : "; " + String.join(", ", heading.subList(1, heading.size())));
+        if (names.isEmpty()) {
+            return String.join(", ", heading);
+        }
+        String others = heading.size() == 1 ? "" : "; " + String.join(", ", heading.subList(1, heading.size()));
+        return heading.get(0) + ": " + names + places(first) + others;
     }
 
     /** For a mail. The first line names the sensor, and that of a summary is its title. */

@@ -86,7 +86,8 @@ final class ChannelUrl {
         /** With the usual port of its scheme, if it names none. */
         static Server of(URI uri) {
             Server server = of(uri.getRawAuthority());
-            return server.port > 0 ? server : new Server(server.host, uri.getScheme().equalsIgnoreCase("https") ? 443 : 80);
+            int usualPort = uri.getScheme().equalsIgnoreCase("https") ? 443 : 80;
+            return server.port > 0 ? server : new Server(server.host, usualPort);
         }
 
         /** An IPv6 address without its brackets. */
@@ -116,7 +117,7 @@ final class ChannelUrl {
         return UserText.list(text);
     }
 
-    /** The value of the first of these that is given, or empty. */
+    /** The value of the first of these that is given, or empty. Reading a parameter makes it known, so that it is not refused. */
     String parameter(String... names) {
         known.addAll(List.of(names));
         return Arrays.stream(names).map(name -> query.getOrDefault(name, "")).filter(value -> !value.isEmpty()).findFirst().orElse("");
@@ -129,7 +130,8 @@ final class ChannelUrl {
         return value;
     }
 
-    boolean isOn(String name) {
+    /** Reads a parameter that is yes or no; no if it is not given. */
+    boolean readFlag(String name) {
         return Set.of("yes", "true", "1").contains(choice(name, "yes", "no", "true", "false", "1", "0"));
     }
 
@@ -145,20 +147,33 @@ final class ChannelUrl {
         require(query.getOrDefault("verify", "yes").matches("(?i)yes|true|1"),
                 "certificates are always checked: leave verify= out, and add the server's CA to Java's trust store");
         known.add("after");
-        List<String> unknown = query.keySet().stream().filter(key -> !known.contains(key) && !IGNORED.contains(key) && !key.equals("verify")
-                && !(ONLY_OFF.contains(key) && query.get(key).matches("(?i)no|none|false|0"))).toList();
+        List<String> unknown = query.keySet().stream().filter(key -> !isAllowed(key)).toList();
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException("a parameter is unknown" + (isNoSecret(unknown) ? ", " + unknown.get(0) + "=" : "") + ": "
                     + scheme + ":// has " + String.join(", ", known) + "; " + ESCAPES);
         }
     }
 
-    /** Behind a bare {@code ?} or {@code &}, the rest of a password looks like a parameter. */
+    private boolean isAllowed(String key) {
+        if (known.contains(key) || IGNORED.contains(key) || key.equals("verify")) {
+            return true;
+        }
+        return ONLY_OFF.contains(key) && query.get(key).matches("(?i)no|none|false|0");
+    }
+
+    /**
+     * Whether an error may name the first of the unknown parameters. Behind a bare {@code ?} or {@code &}, the rest of a password looks
+     * like a parameter, as {@code two} does in {@code user:one?two=three@host} and in {@code ?pass=one&two=three}.
+     */
     private boolean isNoSecret(List<String> unknown) {
         String first = unknown.get(0);
-        return ONLY_OFF.contains(first) || first.equals("email") || first.matches("[a-z_-]{1,20}") && !query.get(first).isEmpty()
-                && unknown.stream().noneMatch(key -> (key + query.get(key)).contains("@"))
-                && query.keySet().stream().takeWhile(key -> !key.equals(first)).noneMatch(key -> key.startsWith("pass"));
+        if (ONLY_OFF.contains(first) || first.equals("email")) {
+            return true; // parameters of Apprise
+        }
+        boolean looksLikeParameter = first.matches("[a-z_-]{1,20}") && !query.get(first).isEmpty();
+        boolean mayBeInLogin = unknown.stream().anyMatch(key -> (key + query.get(key)).contains("@"));
+        boolean followsPassword = query.keySet().stream().takeWhile(key -> !key.equals(first)).anyMatch(key -> key.startsWith("pass"));
+        return looksLikeParameter && !mayBeInLogin && !followsPassword;
     }
 
     /** Hosts with the same destination get the same, and six digits are too few to tell what the destination is. */

@@ -6,7 +6,10 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 
-/** A team's chat. To the group it is a webhook that people read, so that it keeps the name and the turns that its plain URL had. */
+/**
+ * A team's chat, such as Slack. The logbook calls it a webhook, as peers of release 0.3.0 do for its {@code https://} URL: so old and new
+ * peers give the channel the same name, and take turns at it.
+ */
 abstract class ChatSender extends BulletinSender {
     final URI uri;
     private final String service;

@@ -44,21 +44,29 @@ final class DiscordSender extends ChatSender {
         if (!name.isEmpty()) {
             json.member("username", name);
         }
-        // Without wait, Discord also accepts a message that it then drops.
-        String query = uri.getRawQuery();
-        URI confirmed = query != null && query.contains("wait=") ? uri : URI.create(uri + (query == null ? "?" : "&") + "wait=true");
-        return new WebCall(confirmed, "application/json", json.endObject().toString()).send(reply -> {
+        return new WebCall(confirmingUri(), "application/json", json.endObject().toString()).send(reply -> {
             SendResult result = judge(reply, reply.json().get("message"));
             return !result.isSent() && reply.json().get("retry_after") instanceof Double seconds
                     ? SendResult.failed(result.problem(), (long) Math.ceil(seconds * 1_000)) : result;
         });
     }
 
+    /** Without {@code wait}, Discord also accepts a message that it then drops. */
+    private URI confirmingUri() {
+        String query = uri.getRawQuery();
+        if (query == null) {
+            return URI.create(uri + "?wait=true");
+        }
+        return query.contains("wait=") ? uri : URI.create(uri + "&wait=true");
+    }
+
     /** A GET only describes the webhook. Discord's own refusals have a code, unlike those of a relay that takes only messages. */
     @Override
     SendResult prove() {
-        return new WebCall(uri, "", null).send(reply -> reply.declinesQuestion()
-                || reply.status() < 500 && !reply.json().containsKey("code") ? SendResult.SENT : judge(reply, reply.json().get("message")));
+        return new WebCall(uri, "", null).send(reply -> {
+            boolean isFromRelay = reply.status() < 500 && !reply.json().containsKey("code");
+            return reply.declinesQuestion() || isFromRelay ? SendResult.SENT : judge(reply, reply.json().get("message"));
+        });
     }
 
     /** Discord has no switch for markdown. */

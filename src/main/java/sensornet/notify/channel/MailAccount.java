@@ -3,6 +3,7 @@ package sensornet.notify.channel;
 import static sensornet.notify.channel.ChannelUrl.require;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,6 +12,8 @@ final class MailAccount {
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9!#$%&'*+=^_`{|}~.-]{1,64}@[A-Za-z0-9._-]{1,253}");
     /** {@code Anna <a@b>}, or {@code Anna:a@b}. */
     private static final Pattern NAMED = Pattern.compile("([^<:]*)[<:]([^<>]*)>?");
+    private static final String DEFAULT_NAME = "Sensornet";
+    private static final int SMTP_PORT = 25;
     private static final int SSL_PORT = 465;
     private static final int SUBMISSION_PORT = 587;
     private static final List<Provider> PROVIDERS = List.of(
@@ -41,7 +44,13 @@ final class MailAccount {
 
     /** Named as Apprise's {@code mode=} names them. */
     enum Security {
-        INSECURE, STARTTLS, SSL
+        INSECURE(SMTP_PORT), STARTTLS(SUBMISSION_PORT), SSL(SSL_PORT);
+
+        private final int usualPort;
+
+        Security(int usualPort) {
+            this.usualPort = usualPort;
+        }
     }
 
     private record Provider(String domains, String host, int port, boolean loginIsAddress) {
@@ -50,41 +59,75 @@ final class MailAccount {
     MailAccount(ChannelUrl url) {
         ChannelUrl.Server domain = ChannelUrl.Server.of(url.authority);
         String smtp = url.parameter("smtp");
-        Provider provider = PROVIDERS.stream().filter(p -> smtp.isEmpty() && domain.host().matches(p.domains())).findFirst().orElse(null);
+        Provider provider = smtp.isEmpty() ? providerOf(domain.host()) : null;
         ChannelUrl.Server server = smtp.isEmpty() ? domain : ChannelUrl.Server.of(smtp);
         host = provider != null ? provider.host() : server.host();
         int given = server.port() > 0 ? server.port() : domain.port();
-        String mode = url.choice("mode", "insecure", "starttls", "ssl");
-        int usual = given > 0 || provider == null ? given : provider.port();
-        security = switch (mode) {
-            case "insecure" -> Security.INSECURE;
-            case "starttls" -> Security.STARTTLS;
-            case "ssl" -> Security.SSL;
-            default -> usual == SSL_PORT ? Security.SSL
-                    : provider != null || url.scheme.equals("mailtos") ? Security.STARTTLS : Security.INSECURE;
-        };
-        port = given > 0 ? given : security == Security.SSL ? SSL_PORT : security == Security.STARTTLS ? SUBMISSION_PORT : 25;
+        security = security(url, given, provider);
+        port = given > 0 ? given : security.usualPort;
 
         String user = url.parameter("user").isEmpty() ? url.user : url.parameter("user");
         String secret = url.parameter("pass", "password");
         password = secret.isEmpty() ? url.password : secret;
         require(password.isEmpty() || !user.isEmpty(), "has a password but no user: write mailtos://USER:PASSWORD@DOMAIN");
-        String mailDomain = domain.host().startsWith("[") ? "localhost" : domain.host();
-        String own = user.contains("@") ? user : (user.isEmpty() ? "sensornet" : user) + "@" + mailDomain;
-        // Apprise prints the server of a known provider as smtp=.
-        login = PROVIDERS.stream().anyMatch(p -> p.loginIsAddress() && p.host().equals(host) && domain.host().matches(p.domains()))
-                ? own : user;
+        String own = ownAddress(user, domain.host());
+        login = wantsAddressAsLogin(host, domain.host()) ? own : user;
         require(!url.parameter("reply").equalsIgnoreCase("yes"), "only ntfy has buttons: for mail, reply= is the address for answers");
         replyTo = ChannelUrl.list(url.parameter("reply")).stream().map(MailAccount::address).toList();
 
         String sender = url.parameter("from");
-        Matcher named = NAMED.matcher(sender);
         String name = url.parameter("name");
         boolean isAddress = sender.contains("@");
         from = address(isAddress ? sender : own);
-        fromName = !name.isEmpty() ? name : isAddress && named.matches() ? named.group(1).replace('+', ' ').strip()
-                : isAddress || sender.isEmpty() ? "Sensornet" : sender;
+        fromName = name.isEmpty() ? nameIn(sender) : name;
         anonymous = user.isEmpty() && !isAddress;
+    }
+
+    /** Null if the domain is not that of a well-known provider. */
+    private static Provider providerOf(String domain) {
+        return PROVIDERS.stream().filter(provider -> domain.matches(provider.domains())).findFirst().orElse(null);
+    }
+
+    /**
+     * What {@code mode=} says; else what the port, the provider or the scheme suggests.
+     *
+     * @param givenPort -1 if the URL names none
+     * @param provider may be null
+     */
+    private static Security security(ChannelUrl url, int givenPort, Provider provider) {
+        String mode = url.choice("mode", "insecure", "starttls", "ssl");
+        if (!mode.isEmpty()) {
+            return Security.valueOf(mode.toUpperCase(Locale.ROOT));
+        }
+        int port = givenPort > 0 || provider == null ? givenPort : provider.port();
+        if (port == SSL_PORT) {
+            return Security.SSL;
+        }
+        return provider != null || url.scheme.equals("mailtos") ? Security.STARTTLS : Security.INSECURE;
+    }
+
+    /** The address of the user at that domain. Without a user it is made up. */
+    private static String ownAddress(String user, String domain) {
+        if (user.contains("@")) {
+            return user;
+        }
+        boolean isIpv6 = domain.startsWith("[");
+        return (user.isEmpty() ? "sensornet" : user) + "@" + (isIpv6 ? "localhost" : domain);
+    }
+
+    /** It goes by the server, since Apprise prints that of a well-known provider as {@code smtp=}. */
+    private static boolean wantsAddressAsLogin(String server, String domain) {
+        Provider provider = providerOf(domain);
+        return provider != null && provider.loginIsAddress() && provider.host().equals(server);
+    }
+
+    /** The name in a value of {@code from=}, which may be a name, an address, or both. */
+    private static String nameIn(String sender) {
+        if (!sender.contains("@")) {
+            return sender.isEmpty() ? DEFAULT_NAME : sender;
+        }
+        Matcher named = NAMED.matcher(sender);
+        return named.matches() ? named.group(1).replace('+', ' ').strip() : DEFAULT_NAME;
     }
 
     /** The bare address. */

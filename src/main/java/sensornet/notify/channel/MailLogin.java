@@ -10,7 +10,7 @@ import sensornet.notify.delivery.SendResult;
 /** What the receivers of one mail account share. A server bans a host after a few failed logins, so one login stands for all. */
 @Internal
 public final class MailLogin {
-    /** For so long a proof holds. It is less than the pause before a refused mail is tried again. */
+    /** For so long the result of a check holds. It is less than the pause before a refused mail is tried again. */
     private static final long FRESH_NANOS = 8_000_000_000L;
 
     /** Complete once the options are read. */
@@ -18,7 +18,7 @@ public final class MailLogin {
     private final Map<String, SendResult> proofs = new HashMap<>();
     private long provedAt;
 
-    /** Proves all receivers in one session, unless that has just been done. */
+    /** Checks all receivers in one session, unless that has just been done. */
     synchronized SendResult prove(MailAccount account, String receiver) {
         if (proofs.isEmpty() || System.nanoTime() - provedAt > FRESH_NANOS) {
             proofs.clear();

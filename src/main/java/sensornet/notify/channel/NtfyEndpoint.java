@@ -28,7 +28,9 @@ final class NtfyEndpoint {
         uri = ChannelUrl.web(base + "/" + topic);
         String auth = url.choice("auth", "basic", "token");
         String token = url.parameter("token");
-        if (token.isEmpty() && (auth.equals("token") || auth.isEmpty() && url.password.isEmpty() && url.user.startsWith("tk_"))) {
+        boolean looksLikeToken = url.password.isEmpty() && url.user.startsWith("tk_");
+        boolean loginIsToken = auth.isEmpty() ? looksLikeToken : auth.equals("token");
+        if (token.isEmpty() && loginIsToken) {
             token = url.password.isEmpty() ? url.user : url.password;
         }
         require(token.matches("[!-~]*"), "the token must be ASCII without blanks");

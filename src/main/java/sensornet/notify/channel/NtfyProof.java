@@ -47,8 +47,8 @@ final class NtfyProof {
     }
 
     /**
-     * The server cannot delay a message that it may not keep. It says so after it has checked the login and the right to write, and
-     * before it counts the message or tells a phone.
+     * Makes a message that the server is sure to refuse, since it cannot delay one that it may not keep. It says so after it has checked
+     * the login and the right to write, and before it counts the message or tells a phone.
      */
     private static WebCall rehearsal(WebCall call) {
         return call.header("X-Delay", "1h").header("X-Cache", "no").header("X-Priority", "min");

@@ -50,13 +50,18 @@ final class NtfyQuota {
 
     private synchronized SendResult learn(WebCall.Reply reply) {
         Map<?, ?> json = reply.json();
-        if (json.get("limits") instanceof Map<?, ?> limits && limits.get("messages") instanceof Double most && most > 0
-                && json.get("stats") instanceof Map<?, ?> stats && stats.get("messages_remaining") instanceof Double remaining) {
+        if (member(json, "limits", "messages") instanceof Double most && most > 0
+                && member(json, "stats", "messages_remaining") instanceof Double remaining) {
             limit = most;
             used = most - remaining;
             day = serverMs() / DAY_MS;
         }
         return SendResult.SENT;
+    }
+
+    /** A member of an inner object; null if there is none. */
+    private static Object member(Map<?, ?> json, String object, String name) {
+        return json.get(object) instanceof Map<?, ?> inner ? inner.get(name) : null;
     }
 
     synchronized long serverMs() {

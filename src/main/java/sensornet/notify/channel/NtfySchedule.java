@@ -13,7 +13,10 @@ import sensornet.internal.message.ServiceAnswer;
 import sensornet.notify.delivery.SendResult;
 import sensornet.notify.delivery.SendResult.Verdict;
 
-/** The message of {@code dark=} on the server. A message with the same sequence id replaces it. One thread at a time. */
+/**
+ * The message of {@code dark=}, which waits on the ntfy server and goes out unless the group puts it off in time. To put it off, a host
+ * sends another with the same sequence id, which replaces it. One thread at a time.
+ */
 final class NtfySchedule {
     private static final long LEAST_MS = 30_000;
     /** What ntfy allows by default. */
@@ -54,9 +57,7 @@ final class NtfySchedule {
         if (!probe.isSent()) {
             return probe;
         }
-        // Android rings only once for an id. Each follows from the last, so that hosts which start apart replace each other's message.
-        ServiceAnswer.Scheduled last = renew.last();
-        String id = last != null && !hasGoneOut(last) ? last.id() : "dark-" + Notice.digest(last == null ? group : last.id());
+        String id = nextId(renew.last(), group);
         long usual = renew.darkMs() / 3;
         long extra = Math.max(0, Math.min(quota.affordableMs() - usual, STRETCHED_MS - renew.darkMs()));
         long delayMs = Math.min(MOST_MS, renew.darkMs() + extra) / 1_000 * 1_000;
@@ -64,8 +65,23 @@ final class NtfySchedule {
                 + ". Its power or its internet may be down, or it cannot record, judge or send. No alarm can reach you."
                 + (lastValues.isEmpty() ? "" : "\n" + String.join("\n", MessageText.fit(lastValues, VALUES_BYTES)));
         SendResult result = schedule(topic.uri, id, delayMs, text);
-        return !result.isSent() ? result
-                : new SendResult(new ServiceAnswer.Scheduled(id, quota.serverMs() + delayMs, extra > 0 ? usual + extra : 0));
+        if (!result.isSent()) {
+            return result;
+        }
+        return new SendResult(new ServiceAnswer.Scheduled(id, quota.serverMs() + delayMs, extra > 0 ? usual + extra : 0));
+    }
+
+    /**
+     * Android rings only once for an id, so a message that has gone out is followed by one with a new id. Each id is derived from the last,
+     * so that hosts which start apart replace each other's message.
+     *
+     * @param last null for the first
+     */
+    private String nextId(ServiceAnswer.Scheduled last, String group) {
+        if (last == null) {
+            return "dark-" + Notice.digest(group);
+        }
+        return hasGoneOut(last) ? "dark-" + Notice.digest(last.id()) : last.id();
     }
 
     /** Deleting a message that has gone out would take it off the phones. */

@@ -46,7 +46,7 @@ final class NtfySender extends BulletinSender {
         schedule = new NtfySchedule(topic, quota, priority);
         tags = url.parameter("tags", "xtags");
         click = url.parameter("click");
-        traits = new ChannelTraits(Kind.NTFY.word(), ChannelUrl.fingerprint(topic.uri.toString()), url.isOn("reply"),
+        traits = new ChannelTraits(Kind.NTFY.word(), ChannelUrl.fingerprint(topic.uri.toString()), url.readFlag("reply"),
                 NtfySchedule.parse(url.parameter("dark")));
         proof = new NtfyProof(topic, traits);
         require((tags + click).matches("[ -~]{0,400}"), "tags= and click= must be ASCII, and 400 characters together at most");
@@ -129,8 +129,7 @@ final class NtfySender extends BulletinSender {
         }
         return topic.call(topic.uri, shown.text())
                 .header("X-Title", isPlain ? title : "=?UTF-8?B?" + Base64.getEncoder().encodeToString(title.getBytes(UTF_8)) + "?=")
-                .header("X-Priority", bulletin.isUrgent() || priority.matches("min|low|1|2") ? priority
-                        : bulletin.isQuiet() ? "low" : "default")
+                .header("X-Priority", priorityOf(bulletin))
                 .header("X-Tags", tags.isEmpty() ? icon(bulletin) : tags)
                 .header("X-Click", click.isEmpty() ? link : click)
                 .header("X-Actions", buttons(bulletin, shown, isAnyRinging))
@@ -138,9 +137,26 @@ final class NtfySender extends BulletinSender {
                 .header("X-Sequence-ID", bulletin.key());
     }
 
-    /** As the server writes it into JSON. */
+    /** Only an alarm gets the priority of the URL. Other messages get less, but never more than the URL gives. */
+    private String priorityOf(Bulletin bulletin) {
+        if (bulletin.isUrgent() || priority.matches("min|low|1|2")) {
+            return priority;
+        }
+        return bulletin.isQuiet() ? "low" : "default";
+    }
+
+    /** The size of the text as the server writes it into JSON. */
     private static int jsonBytes(String text) {
-        return text.getBytes(UTF_8).length + text.chars().map(c -> "<>&".indexOf(c) >= 0 ? 5 : "\"\\\n".indexOf(c) >= 0 ? 1 : 0).sum();
+        return text.getBytes(UTF_8).length + text.chars().map(NtfySender::escapeBytes).sum();
+    }
+
+    /** What the server's escape adds to a character: a backslash and a code of five characters, or only the backslash. */
+    private static int escapeBytes(int character) {
+        return switch (character) {
+            case '<', '>', '&' -> 5;
+            case '"', '\\', '\n' -> 1;
+            default -> 0;
+        };
     }
 
     private static String icon(Bulletin bulletin) {

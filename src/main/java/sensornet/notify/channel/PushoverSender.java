@@ -23,8 +23,11 @@ import sensornet.notify.delivery.SendResult.Verdict;
 /** One user or delivery group of Pushover. */
 final class PushoverSender extends BulletinSender {
     private static final String KEY = "[A-Za-z0-9_-]{1,64}";
-    private static final List<String> PRIORITIES = List.of("low", "moderate", "normal", "high", "emergency");
     private static final String FORM = "application/x-www-form-urlencoded";
+    private static final int LOW = -2;
+    private static final int MODERATE = -1;
+    private static final int NORMAL = 0;
+    private static final int HIGH = 1;
     private static final int EMERGENCY = 2;
     private static final Double YES = 1.0;
     private static final int MAX_DEVICE = 25;
@@ -49,8 +52,7 @@ final class PushoverSender extends BulletinSender {
         token = url.authority;
         this.user = user;
         this.devices = devices;
-        String level = url.choice("priority", "low", "moderate", "normal", "high", "emergency", "-2", "-1", "0", "1", "2");
-        priority = level.isEmpty() ? 1 : PRIORITIES.contains(level) ? PRIORITIES.indexOf(level) - 2 : Integer.parseInt(level);
+        priority = priority(url.choice("priority", "low", "moderate", "normal", "high", "emergency", "-2", "-1", "0", "1", "2"));
         sound = url.parameter("sound");
         ownLink = url.parameter("url");
         linkTitle = url.parameter("url_title");
@@ -76,8 +78,22 @@ final class PushoverSender extends BulletinSender {
         return senders;
     }
 
+    private static int priority(String level) {
+        return switch (level) {
+            case "low" -> LOW;
+            case "moderate" -> MODERATE;
+            case "normal" -> NORMAL;
+            case "high", "" -> HIGH;
+            case "emergency" -> EMERGENCY;
+            default -> Integer.parseInt(level);
+        };
+    }
+
     private static int seconds(String text, int byDefault, String name, int least) {
-        int seconds = text.isEmpty() ? byDefault : text.matches("\\d{1,5}") ? Integer.parseInt(text) : -1;
+        if (text.isEmpty()) {
+            return byDefault;
+        }
+        int seconds = text.matches("\\d{1,5}") ? Integer.parseInt(text) : -1;
         require(seconds >= least && seconds <= 10_800, name + "= must be a number of seconds from " + least + " to 10800");
         return seconds;
     }
@@ -102,8 +118,16 @@ final class PushoverSender extends BulletinSender {
         return request(new Bulletin(notices), link);
     }
 
+    /** Only an alarm gets the priority of the URL. Other messages get less, but never more than the URL gives. */
+    private int priorityOf(Bulletin bulletin) {
+        if (bulletin.isUrgent()) {
+            return priority;
+        }
+        return Math.min(priority, bulletin.isQuiet() ? MODERATE : NORMAL);
+    }
+
     private WebCall request(Bulletin bulletin, String link) {
-        int level = bulletin.isUrgent() ? priority : Math.min(bulletin.isQuiet() ? -1 : 0, priority);
+        int level = priorityOf(bulletin);
         Map<String, String> form = new LinkedHashMap<>();
         form.put("token", token);
         form.put("user", user);
@@ -182,9 +206,15 @@ final class PushoverSender extends BulletinSender {
         if (reply.status() == 200 && YES.equals(status)) {
             return accepted.apply(json);
         }
-        String problem = reply.problem(json.get("errors") instanceof List<?> errors && !errors.isEmpty()
-                ? Problems.quote(errors.get(0), token, user) : reply.status() == 200 ? "but without status 1" : "");
+        String problem = reply.problem(detail(json, reply.status()));
         boolean invalid = reply.status() / 100 == 4 || reply.status() == 200 && status != null;
         return invalid ? SendResult.forbidden(problem) : SendResult.failed(problem, reply.retryAfterMs());
+    }
+
+    private String detail(Map<?, ?> json, int httpStatus) {
+        if (json.get("errors") instanceof List<?> errors && !errors.isEmpty()) {
+            return Problems.quote(errors.get(0), token, user);
+        }
+        return httpStatus == 200 ? "but without status 1" : "";
     }
 }

@@ -49,7 +49,7 @@ public interface Sender {
         return "";
     }
 
-    /** No API. What is wrong beside the way to the service, by its URL and its last proof. It does not block. */
+    /** No API. What is wrong beside the way to the service, by its URL and its last connection check. It does not block. */
     default List<Finding> findings(String channel) {
         return List.of();
     }

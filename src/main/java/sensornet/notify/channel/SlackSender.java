@@ -40,7 +40,8 @@ final class SlackSender extends ChatSender {
         String domain = url.choice("mode", "hook", "gov-hook", "bot").equals("gov-hook") ? "slack-gov.com" : "slack.com";
         String address = isBot ? url.api("https://" + domain) + "/api/chat.postMessage"
                 : url.api("https://hooks." + domain) + "/services/" + String.join("/", parts.subList(0, tokens));
-        List<String> targets = parts.size() > tokens ? parts.subList(tokens, parts.size()) : List.of(isBot ? "#general" : "");
+        String defaultTarget = isBot ? "#general" : "";
+        List<String> targets = parts.size() > tokens ? parts.subList(tokens, parts.size()) : List.of(defaultTarget);
         require(targets.stream().allMatch(target -> target.matches("([#@+]?[\\p{L}\\p{N}._-]{1,80}(:[0-9.]{1,30})?)?")), FORM);
         return targets.stream().<Sender>map(target -> new SlackSender(address, isBot ? parts.get(0) : "", target, url.user)).toList();
     }
@@ -58,8 +59,7 @@ final class SlackSender extends ChatSender {
                 .member("text", text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"))
                 .member("mrkdwn", false).member("link_names", false).member("unfurl_links", false);
         if (!target.isEmpty()) {
-            String channel = target.replaceFirst(":.*", "");
-            json.member("channel", channel.startsWith("+") ? channel.substring(1) : channel.matches("[#@].*") ? channel : "#" + channel);
+            json.member("channel", channel());
         }
         if (target.contains(":")) {
             json.member("thread_ts", target.substring(target.indexOf(':') + 1));
@@ -71,13 +71,25 @@ final class SlackSender extends ChatSender {
                 .header("Authorization", botToken.isEmpty() ? "" : "Bearer " + botToken).send(this::judge);
     }
 
+    /** The target as Slack wants it. Apprise marks an id with a plus, and takes a bare name for that of a channel. */
+    private String channel() {
+        String channel = target.replaceFirst(":.*", "");
+        if (channel.startsWith("+")) {
+            return channel.substring(1);
+        }
+        return channel.matches("[#@].*") ? channel : "#" + channel;
+    }
+
     /** A GET has no message, so a webhook that works refuses it too, but with another word. */
     @Override
     SendResult prove() {
         return new WebCall(botToken.isEmpty() ? uri : uri.resolve("auth.test"), "", null)
                 .header("Authorization", botToken.isEmpty() ? "" : "Bearer " + botToken)
-                .send(reply -> REVOKED.matcher(reply.body()).find() || reply.status() >= 500 && !reply.declinesQuestion() ? judge(reply)
-                        : SendResult.SENT);
+                .send(reply -> {
+                    boolean isRevoked = REVOKED.matcher(reply.body()).find();
+                    boolean isDown = reply.status() >= 500 && !reply.declinesQuestion();
+                    return isRevoked || isDown ? judge(reply) : SendResult.SENT;
+                });
     }
 
     /** A webhook names its error in one word. A bot gets 200 also for an error. */

@@ -163,8 +163,7 @@ final class SmtpCall {
     /** In SMTP 4xx is a passing fault, and 5xx a lasting one. */
     private SendResult judge(MessagingException failure, int lastCode, String to) {
         Exception cause = failure.getNextException() instanceof SMTPAddressFailedException address ? address : failure;
-        int code = cause instanceof SMTPAddressFailedException address ? address.getReturnCode()
-                : cause instanceof SMTPSendFailedException send ? send.getReturnCode() : lastCode;
+        int code = replyCode(cause, lastCode);
         if (failure instanceof AuthenticationFailedException && code > 0) {
             String problem = "SMTP " + code + LOGIN_REFUSED + reason(failure);
             return code / 100 == 4 ? SendResult.failed(problem) : SendResult.refused(problem);
@@ -178,6 +177,13 @@ final class SmtpCall {
             return SendResult.refused("the server offers no STARTTLS: check the port and mode=");
         }
         return SendResult.failed(Problems.of(failure));
+    }
+
+    private static int replyCode(Exception cause, int lastCode) {
+        if (cause instanceof SMTPAddressFailedException address) {
+            return address.getReturnCode();
+        }
+        return cause instanceof SMTPSendFailedException send ? send.getReturnCode() : lastCode;
     }
 
     /** The server's own words, such as that it wants an app password. It may repeat the login, also as it was sent, in Base64. */

@@ -26,13 +26,15 @@ final class TeamsSender extends ChatSender {
                 "must be workflows://HOST[:PORT]/WORKFLOW/SIGNATURE, or the https:// URL that Teams hands out");
         String route = url.parameter("route");
         require(route.matches("[\\w-]{0,40}"), "route= must be what follows /cu/ in the URL that Teams hands out");
-        boolean isPowerAutomate = url.isOn("pa") || url.isOn("powerautomate") || !route.isEmpty();
+        boolean isPowerAutomate = url.readFlag("pa") || url.readFlag("powerautomate") || !route.isEmpty();
         String version = url.parameter("ver", "api-version");
         require(version.matches("[\\w.-]{0,40}"), "ver= must be like 2016-06-01");
+        if (version.isEmpty()) {
+            version = isPowerAutomate ? "2022-03-01-preview" : "2016-06-01";
+        }
         return List.of(new TeamsSender(url.api("https://" + ChannelUrl.Server.of(url.authority))
                 + (isPowerAutomate ? "/powerautomate/automations/direct" : "") + (route.isEmpty() ? "" : "/cu/" + route)
-                + "/workflows/" + parts.get(0) + "/triggers/manual/paths/invoke?api-version="
-                + (!version.isEmpty() ? version : isPowerAutomate ? "2022-03-01-preview" : "2016-06-01")
+                + "/workflows/" + parts.get(0) + "/triggers/manual/paths/invoke?api-version=" + version
                 + "&sp=%2Ftriggers%2Fmanual%2Frun&sv=1.0&sig=" + parts.get(1)));
     }
 

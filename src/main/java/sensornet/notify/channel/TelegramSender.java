@@ -39,7 +39,7 @@ final class TelegramSender extends BulletinSender {
         String topic = url.parameter("topic", "thread");
         require(topic.matches("\\d{0,9}"), "topic= must be a number");
         thread = to.group(3) != null ? to.group(3) : topic;
-        silent = url.isOn("silent");
+        silent = url.readFlag("silent");
     }
 
     static List<Sender> of(ChannelUrl url) {
@@ -89,11 +89,18 @@ final class TelegramSender extends BulletinSender {
     SendResult prove() {
         String topic = thread.isEmpty() ? "" : "&message_thread_id=" + thread;
         return new WebCall(uri.resolve("sendChatAction?chat_id=" + chat + "&action=typing" + topic), "", null)
-                .send(reply -> reply.declinesQuestion() || reply.status() == 400 && isBroadcast() ? SendResult.SENT : judge(reply));
+                .send(this::judgeCheck);
+    }
+
+    private SendResult judgeCheck(WebCall.Reply reply) {
+        if (reply.status() == 400) {
+            return askWhetherBroadcast() ? SendResult.SENT : judge(reply);
+        }
+        return reply.declinesQuestion() ? SendResult.SENT : judge(reply);
     }
 
     /** What Telegram calls a channel takes messages, but no action. */
-    private boolean isBroadcast() {
+    private boolean askWhetherBroadcast() {
         return new WebCall(uri.resolve("getChat?chat_id=" + chat), "", null).send(reply -> reply.json().get("result")
                 instanceof Map<?, ?> about && "channel".equals(about.get("type")) ? SendResult.SENT : SendResult.failed("none")).isSent();
     }
@@ -110,7 +117,9 @@ final class TelegramSender extends BulletinSender {
         if (json.get("parameters") instanceof Map<?, ?> parameters && parameters.get("migrate_to_chat_id") instanceof Double id) {
             return SendResult.refused(reply.problem(said + ": write the new chat id " + id.longValue() + " into the URL"));
         }
-        return reply.status() / 100 == 2 ? SendResult.failed(reply.problem(said.isEmpty() ? "but not from Telegram" : said))
-                : reply.result(said);
+        if (reply.status() / 100 == 2) {
+            return SendResult.failed(reply.problem(said.isEmpty() ? "but not from Telegram" : said));
+        }
+        return reply.result(said);
     }
 }

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import sensornet.json.JsonReader;
 import sensornet.notify.delivery.SendResult;
@@ -17,6 +18,8 @@ final class WebCall {
     private static final int LIMIT_MS = 10_000;
     /** Telegram repeats the whole message in its answer, with six bytes for each letter outside ASCII. */
     private static final int MAX_ANSWER = 64 * 1024;
+    /** Request Timeout, Too Early and Too Many Requests. Any other 4xx will come again. */
+    private static final Set<Integer> TRY_LATER = Set.of(408, 425, 429);
 
     final URI uri;
     final Map<String, String> headers = new LinkedHashMap<>();
@@ -55,11 +58,14 @@ final class WebCall {
                 return SendResult.SENT;
             }
             String problem = problem(status / 100 == 3 ? "a redirect; give the final URL" : detail);
-            boolean passing = status >= 500 || status == 408 || status == 425 || status == 429 || retryAfterMs > 0;
+            boolean passing = status >= 500 || TRY_LATER.contains(status) || retryAfterMs > 0;
             return passing ? SendResult.failed(problem, retryAfterMs) : SendResult.refused(problem);
         }
 
-        /** Whether the way works without an answer: a relay may take only POST, or the server is busy. A wrong address gets 404. */
+        /**
+         * Whether the server was reached, and only declines the question of a connection check: a relay may take only POST, or the server
+         * is busy. That does not fail the check. A wrong address gets 404, which does.
+         */
         boolean declinesQuestion() {
             return status == 405 || status == 429 || status == 501;
         }

@@ -52,11 +52,19 @@ final class WebConnection implements Closeable {
             try {
                 return open(uri, way, deadline);
             } catch (IOException e) {
-                problems.add((!Proxy.NO_PROXY.equals(way.proxy) ? "through the proxy, " : problems.isEmpty() ? "" : "directly, ")
-                        + (System.nanoTime() - deadline >= 0 ? Problems.TIMEOUT : Problems.of(e)));
+                String problem = System.nanoTime() - deadline >= 0 ? Problems.TIMEOUT : Problems.of(e);
+                problems.add(nameOf(way, problems.isEmpty()) + problem);
             }
         }
         throw new Problems.ToldException(String.join("; ", problems));
+    }
+
+    /** How an error begins. The direct way needs a name only after a proxy has failed. */
+    private static String nameOf(ProxyRoutes.Way way, boolean isFirst) {
+        if (!Proxy.NO_PROXY.equals(way.proxy)) {
+            return "through the proxy, ";
+        }
+        return isFirst ? "" : "directly, ";
     }
 
     private static WebConnection open(URI uri, ProxyRoutes.Way way, long deadline) throws IOException {

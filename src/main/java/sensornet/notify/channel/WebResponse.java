@@ -34,8 +34,13 @@ final class WebResponse extends InputStream {
         status = code;
         boolean empty = status == 204 || status == 304;
         hasMoreChunks = !empty && header("transfer-encoding").equalsIgnoreCase("chunked");
+        left = empty || hasMoreChunks ? 0 : contentLength();
+    }
+
+    /** Without the header, the body lasts until the connection ends. */
+    private long contentLength() {
         String length = header("content-length");
-        left = empty || hasMoreChunks ? 0 : length.matches("\\d{1,18}") ? Long.parseLong(length) : Long.MAX_VALUE;
+        return length.matches("\\d{1,18}") ? Long.parseLong(length) : Long.MAX_VALUE;
     }
 
     private int head() throws IOException {
