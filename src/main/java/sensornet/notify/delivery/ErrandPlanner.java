@@ -134,9 +134,9 @@ final class ErrandPlanner {
     List<Send> step(DeliveryState state, long ownOffer, Wake wake) {
         offer = ownOffer;
         List<Send> sends = new ArrayList<>();
-        quotas.values().forEach(quota -> quota.next(wake).ifPresent(sends::add));
         proofs.values().forEach(proof -> proof.next(state, wake).ifPresent(sends::add));
         jobs.values().forEach(job -> next(job, state, wake).ifPresent(sends::add));
+        quotas.values().forEach(quota -> quota.next(wake).ifPresent(sends::add)); // last, since a job may have asked for it
         if (degraded.sweeps(state.roster)) {
             Stream<Edit> idle = turns.stream().filter(turn -> !rotas.containsKey(turn.key()) && wake.hasCome(turn.at() + FORGET_MS))
                     .map(turn -> Edit.remove(TURN, turn.key()));
@@ -185,8 +185,12 @@ final class ErrandPlanner {
     }
 
     private void standBy(Job job, Rota rota, Seen<ChannelOffer> self, DeliveryState state, Wake wake) {
-        Takeover.Owed owed = job.duty.owed(job.lane, state, wake).orElseGet(() -> Takeover.suspected(rota, self, degraded));
-        if (wake.hasCome(job.takeover.at(rota, self, owed, wake.now))) {
+        Optional<Takeover.Owed> owed = job.duty.owed(job.lane, state, wake);
+        long at = job.takeover.at(rota, self, owed.orElseGet(() -> Takeover.suspected(rota, self, degraded)), wake.now);
+        if (owed.isPresent()) {
+            job.takeover.askForQuotaBefore(at, job.lane, wake);
+        }
+        if (wake.hasCome(at)) {
             append(List.of(rota.handedTo(self, wake.now).edit(TURN, job.key)));
         }
     }

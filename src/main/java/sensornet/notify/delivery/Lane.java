@@ -34,8 +34,6 @@ final class Lane {
     final ChannelTraits traits;
     final Pacing pacing = new Pacing();
     final Takeover takeover = new Takeover();
-    /** The takeover before which the quota was last asked for. */
-    private long askedBefore;
     /** How many requests of this channel have used its quota. */
     long requests;
     private long begunAt;
@@ -92,9 +90,8 @@ final class Lane {
                 && isRested(channel, false, wake);
         long at = takeover.at(channel.rota, self, owes ? new Takeover.Owed(channel.lastSent(), Overdue.PATIENCE_MS)
                 : spec.kind() == ChannelSpec.Kind.PING ? Takeover.suspected(channel.rota, self, degraded) : null, wake.now);
-        if (owes && at != askedBefore && wake.hasCome(at - Overdue.PATIENCE_MS / 2)) {
-            askedBefore = at;
-            requests++; // makes this host ask for the quota, which the other may only be sparing
+        if (owes) {
+            takeover.askForQuotaBefore(at, this, wake);
         }
         return wake.hasCome(at);
     }

@@ -23,6 +23,7 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 
 /** Sends each memo once to each of its channels. Tells all who heard of an alarm who has acknowledged it, and daily that it lasts. */
 final class MemoDuty implements Duty {
+    private static final String ACKNOWLEDGED = "Acknowledged";
     private static final long MINUTE_MS = 60_000;
     private static final long BRIEF_MS = 5 * MINUTE_MS;
     private static final long ACKNOWLEDGED_MS = 60 * MINUTE_MS;
@@ -45,7 +46,7 @@ final class MemoDuty implements Duty {
             String comment = event.field("comment").isEmpty() ? "" : " (" + event.field("comment") + ")";
             String by = "acknowledged by " + event.author() + comment;
             String text = event.field(Edit.SUMMARY).replaceFirst("^Acknowledged: ", "").replaceFirst(Pattern.quote(comment) + "$", "");
-            return Optional.of(new Word("Acknowledged", event.key(), event.key(), by, "Alarm " + by + ": " + text, ACKNOWLEDGED_MS));
+            return Optional.of(new Word(ACKNOWLEDGED, event.key(), event.key(), by, "Alarm " + by + ": " + text, ACKNOWLEDGED_MS));
         }
 
         static Optional<Word> ofLasting(LogbookEvent event) {
@@ -123,10 +124,15 @@ final class MemoDuty implements Duty {
         return fresh.stream().filter(word -> known.contains(word.value().alarm())).toList();
     }
 
+    /** The last quarter of the quota is for alarms. "Still open" is one message a day, but each tap would cost one on each topic. */
+    private static List<Seen<Word>> affordable(Lane lane, List<Seen<Word>> words) {
+        return words.stream().filter(word -> lane.pacing.quotaLeft >= RESERVE || !word.value().title().equals(ACKNOWLEDGED)).toList();
+    }
+
     @Override
     public Optional<Errand> next(Lane lane, DeliveryState state, Wake wake) {
         ChannelState channel = state.channels.get(lane.spec.id());
-        List<Seen<Word>> untold = untold(channel, state, wake.now);
+        List<Seen<Word>> untold = affordable(lane, untold(channel, state, wake.now));
         if (!untold.isEmpty()) {
             return wake.hasCome(untold.get(0).at() + GATHER_MS) ? Optional.of(announce(channel, untold)) : Optional.empty();
         }
@@ -143,7 +149,7 @@ final class MemoDuty implements Duty {
         ChannelState channel = state.channels.get(lane.spec.id());
         List<Memo> summaries = unsent(channel, state, wake.now).stream().filter(Memo::isSummary).toList();
         List<String> keys = Stream.concat(summaries.stream().map(Memo::key),
-                untold(channel, state, wake.now).stream().map(word -> word.value().mark())).toList();
+                affordable(lane, untold(channel, state, wake.now)).stream().map(word -> word.value().mark())).toList();
         boolean hasReport = lane.spec.kind() == Kind.MAIL && summaries.stream().anyMatch(memo -> !memo.attachment().isEmpty());
         return keys.isEmpty() ? Optional.empty() : Optional.of(new Takeover.Owed(keys, hasReport ? REPORT_MS : Overdue.PATIENCE_MS));
     }

@@ -7,6 +7,8 @@ import sensornet.internal.health.Overdue;
 /** This host while another has the {@link Turn} at one job. It says when to take the turn without being given it. */
 final class Takeover {
     private final Overdue overdue = new Overdue();
+    /** The takeover before which the quota was last asked for. */
+    private long askedBefore;
 
     /**
      * Work that is due, and whose end the logbook would show.
@@ -31,6 +33,14 @@ final class Takeover {
         int place = 1 + rota.after(rota.sender().host()).indexOf(self);
         return overdue.at(List.of(List.of(rota.sender().host(), rota.turnClock(), owed.progress())),
                 Overdue.waitMs(place) * owed.patienceMs() / Overdue.PATIENCE_MS, now);
+    }
+
+    /** The other host may only be sparing the quota. So this one asks for it once, shortly before it would take the turn at that time. */
+    void askForQuotaBefore(long at, Lane lane, Wake wake) {
+        if (at != askedBefore && wake.hasCome(at - Overdue.PATIENCE_MS / 2)) {
+            askedBefore = at;
+            lane.requests++;
+        }
     }
 
     void rest() {

@@ -7,8 +7,11 @@ import static sensornet.notify.Notices.cleared;
 import static sensornet.notify.Notices.raised;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.alarm.Notice;
@@ -19,6 +22,7 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.ServiceAnswer;
+import sensornet.logbook.Edit;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
 /** Host a has every turn. Taken from the nodes, it stays in the view and does nothing. */
@@ -93,6 +97,22 @@ class TakeoverTest {
         group.run(30 * MINUTE);
         assertEquals(List.of("f raised"), group.received("phone"));
         assertEquals(List.of(), group.any().logbook.all(Turn.KIND));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.25, a Acknowledged;a Still open", "0.24, a Still open"})
+    void theLastQuarterOfTheQuotaIsNotSpentOnAcknowledgementsByAnyHost(double left, String told) {
+        start(0);
+        quota = left;
+        group.hand(raised("f"));
+        group.run(MINUTE);
+        group.hushed.add("f");
+        group.any().logbook.append("anna", Edit.put("alarm.ack", "f", Map.of(Edit.SUMMARY, "Acknowledged: f is at 6")));
+        group.run(30 * MINUTE);
+        group.any().logbook.append("", Edit.put("alarm.lasting", "f", Map.of("text", "f is at 6")));
+        group.run(30 * MINUTE);
+        assertEquals(List.of(told.split(";")), group.errands(Errand.Tell.class).stream()
+                .map(sent -> sent.host() + " " + ((Errand.Tell) sent.send().errand()).memo().title()).toList());
     }
 
     @Test
