@@ -30,13 +30,15 @@ import sensornet.json.JsonReader;
 class FileKindsTest {
     private static final Path RESOURCES = Path.of("src/test/resources/imports");
     private static final List<String> MAIN = List.of("temperature_c", "humidity_pct", "pressure_hpa");
+    private static final Map<Character, Class<? extends Exception>> REFUSALS = Map.of('?', OpenQuestions.class, '!', UnreadableFile.class,
+            '%', IllegalArgumentException.class);
 
     @TempDir
     Path directory;
 
     /** Each as its first line, its text, and what is expected. */
     static List<List<String>> kinds() throws IOException {
-        return Stream.concat(kinds("kinds.txt").stream(), kinds("doubts.txt").stream()).toList();
+        return Stream.of(kinds("kinds.txt"), kinds("doubts.txt"), kinds("rules.txt")).flatMap(List::stream).toList();
     }
 
     private static List<List<String>> kinds(String file) throws IOException {
@@ -61,9 +63,38 @@ class FileKindsTest {
                 List.of(), "a|2025-08-14T09:00:00Z|4||");
     }
 
+    @Test
+    void twelveOClockFollowsItsColumnOfAmAndPm() throws Exception {
+        checkText("Date,Time,Half,Temp\n2025-08-14,12:30,AM,4\n2025-08-14,12:30,PM,9\n",
+                "a|2025-08-14T00:30:00Z|4||\na|2025-08-14T12:30:00Z|9||");
+    }
+
+    @Test
+    void aNumberedChannelBelongsToItsFile() throws Exception {
+        checkText("Time,Channel,Temp\n2025-08-14 09:00,1,4\n2025-08-14 09:00,2,-18\n2025-08-14 09:10,1,5\n",
+                "a-1|2025-08-14T09:00:00Z|4||\na-1|2025-08-14T09:10:00Z|5||\na-2|2025-08-14T09:00:00Z|-18||");
+    }
+
+    @Test
+    void eightyFiveTenthsOfADegreeAreAReadingAndNoCode() throws Exception {
+        checkText("Time,Temp (0.1 \u00b0C)\n2025-08-14 09:00,23\n2025-08-14 09:10,85\n",
+                "a|2025-08-14T09:00:00Z|2.3||\na|2025-08-14T09:10:00Z|8.5||");
+    }
+
+    /** Makes its own directory, since the planted defects call a test without JUnit. */
+    private static void checkText(String text, String expected) throws Exception {
+        Path file = Files.createTempDirectory("kinds").resolve("a.csv");
+        try {
+            check(Files.writeString(file, text), List.of("--time-zone=UTC"), expected);
+        } finally {
+            Files.deleteIfExists(file);
+            Files.delete(file.getParent());
+        }
+    }
+
     private static void check(Path file, List<String> options, String expected) throws Exception {
-        if (expected.startsWith("?") || expected.startsWith("!")) {
-            Class<? extends Exception> type = expected.startsWith("?") ? OpenQuestions.class : UnreadableFile.class;
+        Class<? extends Exception> type = REFUSALS.get(expected.charAt(0));
+        if (type != null) {
             String message = assertThrows(type, () -> Imported.of(file, options)).getMessage();
             assertTrue(message.contains(expected.substring(2)), message);
             return;
