@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import sensornet.payload.QuantityNames;
 
-/** The columns of a table that are spoken for: by a rule of the user, or by an earlier step of the plan. */
+/** Keeps track of which columns of a table already have a purpose, from a rule of the user or from an earlier step of the plan. */
 final class ColumnRoles {
     private final TableSurvey table;
     private final List<ColumnRule> rules;
@@ -23,6 +23,7 @@ final class ColumnRoles {
         isOwnFile = titles.size() >= QuantityNames.COLUMNS.size()
                 && titles.subList(0, QuantityNames.COLUMNS.size()).equals(QuantityNames.COLUMNS);
         for (ColumnSurvey column : table.columns()) {
+            givenRule(column.title().text(), column.index()).ifPresent(used::add);
             Optional<ColumnRule> rule = rule(column);
             if (rule.isPresent() && rule.get().name().equals(ColumnRule.SKIP)) {
                 give(column, isOwnFile && column.index() == 0 ? "numbers the rows" : "left out by --map");
@@ -38,12 +39,16 @@ final class ColumnRoles {
     }
 
     Optional<ColumnRule> rule(ColumnSurvey column) {
-        return rule(column.title().text(), column.index()).or(() -> isOwnFile ? own(column) : Optional.empty());
+        return givenRule(column.title().text(), column.index()).or(() -> isOwnFile ? own(column) : Optional.empty());
     }
 
-    /** @param column -1 for a label in the rows */
-    Optional<ColumnRule> rule(String title, int column) {
-        Optional<ColumnRule> rule = ColumnRule.of(rules, title, column, table.head().titles());
+    private Optional<ColumnRule> givenRule(String title, int column) {
+        return ColumnRule.of(rules, title, column, table.head().titles());
+    }
+
+    /** Returns the rule for a label in the rows, such as "temperature", and counts it as used. */
+    Optional<ColumnRule> useRuleFor(String label) {
+        Optional<ColumnRule> rule = givenRule(label, -1);
         rule.ifPresent(used::add);
         return rule;
     }
@@ -54,9 +59,9 @@ final class ColumnRoles {
         return column.index() < first.size() ? Optional.of(new ColumnRule(title, "", first.get(column.index()))) : Optional.empty();
     }
 
-    /** The rule for the columns of values that no other rule names. */
-    Optional<ColumnRule> others() {
-        return rule(ColumnRule.OTHERS, -1);
+    /** Returns the rule for the columns of values that no other rule names, and counts it as used. */
+    Optional<ColumnRule> useRuleForOthers() {
+        return useRuleFor(ColumnRule.OTHERS);
     }
 
     /** The columns that a rule gives that name. */

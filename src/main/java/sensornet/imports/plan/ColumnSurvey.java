@@ -20,7 +20,7 @@ import sensornet.payload.QuantityNames;
 import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.Texts;
 
-/** The shape of one column over all rows, in bounded memory. */
+/** What the first pass learns about one column, in bounded memory: how many numbers, dates and words it has, and how it changes. */
 final class ColumnSurvey {
     /** Different values that are counted in a column with the title of an id, and in any other. */
     static final int MOST_IDS = 20_000;
@@ -30,7 +30,7 @@ final class ColumnSurvey {
     private static final NumberText TRUE = NumberText.parse("1");
     private static final NumberText FALSE = NumberText.parse("0");
 
-    /** Two rows in a row that differ in this column. */
+    /** Two successive rows that differ in this column. */
     record Step(TextRecord before, TextRecord after) {
     }
 
@@ -83,7 +83,13 @@ final class ColumnSurvey {
             return state.getAsInt() == 1 ? TRUE : FALSE;
         }
         NumberText number = NumberText.parse(cell);
-        return number != null ? number : cell.equalsIgnoreCase("true") ? TRUE : cell.equalsIgnoreCase("false") ? FALSE : null;
+        if (number != null) {
+            return number;
+        }
+        if (cell.equalsIgnoreCase("true")) {
+            return TRUE;
+        }
+        return cell.equalsIgnoreCase("false") ? FALSE : null;
     }
 
     /** What tells the quantities of one column apart. */
@@ -91,7 +97,7 @@ final class ColumnSurvey {
         return label.isEmpty() ? unit : label + '\n' + unit;
     }
 
-    void add(TextRecord row, LongColumns naming) throws UnreadableFile {
+    void add(TextRecord row, LabelColumns naming) throws UnreadableFile {
         String cell = row.cell(index);
         if (cell.isEmpty()) {
             return;
@@ -114,12 +120,19 @@ final class ColumnSurvey {
         } else if (stamp == null) {
             addText(cell);
         } else if (stamp.hasDate()) {
-            beforeDates = dates++ == 0 ? filled - 1 : beforeDates;
-            hasTimeOfDay |= stamp.nanoOfDay() > 0;
-            evidence.add(stamp, cell);
+            addDate(stamp, cell);
         } else {
             clocks++;
         }
+    }
+
+    private void addDate(Stamp stamp, String cell) {
+        if (dates == 0) {
+            beforeDates = filled - 1;
+        }
+        dates++;
+        hasTimeOfDay |= stamp.nanoOfDay() > 0;
+        evidence.add(stamp, cell);
     }
 
     private void addText(String cell) {
@@ -197,16 +210,32 @@ final class ColumnSurvey {
     }
 
     boolean isDates() {
-        return dates > 0 && dates >= numbers + clocks && 4 * dates >= texts
-                || dates > 0 && beforeDates + dates == filled && NumericTime.epoch(first) == null && NumericTime.serial(first) == null
-                && title.namesTime();
+        if (dates == 0) {
+            return false;
+        }
+        boolean isMostlyDates = dates >= numbers + clocks && 4 * dates >= texts;
+        return isMostlyDates || wasClockSetLate();
     }
 
-    /** As its title does, unless the cells refute that: "Data" is a date in Italian, and "Measured" may say when or what. */
+    /** Whether a column of times has only dates from its first date on, and something like an uptime above it. */
+    private boolean wasClockSetLate() {
+        return beforeDates + dates == filled && !beginsWithNumericTime() && title.namesTime();
+    }
+
+    /** Whether the first cell can be a Unix time, or a spreadsheet's number of a day. */
+    boolean beginsWithNumericTime() {
+        return NumericTime.epoch(first) != null || NumericTime.serial(first) != null;
+    }
+
+    /** Whether the title names a time, and the cells do not refute it: "Data" is a date in Italian, and "Measured" may say when or what. */
     boolean namesTime() {
         boolean mayBeValues = title.is(TIME_OR_VALUE) || Measure.of(title.text(), "").quantity() != null;
-        return title.namesTime() && !(mayBeValues && isNumbers() && !isDates() && NumericTime.epoch(first) == null
-                && NumericTime.compact(first) == null);
+        return title.namesTime() && !(mayBeValues && hasPlainNumbers());
+    }
+
+    /** Whether it holds numbers that are no times, as 1750068000 and 20250616 would be. */
+    private boolean hasPlainNumbers() {
+        return isNumbers() && !isDates() && NumericTime.epoch(first) == null && NumericTime.compact(first) == null;
     }
 
     boolean isClocks() {

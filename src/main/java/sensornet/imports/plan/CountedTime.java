@@ -24,29 +24,43 @@ final class CountedTime implements RowTime {
     /** Keeps every time within the range of a long. */
     private static final double MOST_SECONDS = 1e9;
     private static final int LAST_YEAR = 2200;
+    /** A time of day that steps back further has passed midnight. A shorter step may be the end of summer time. */
+    private static final long LONGEST_STEP_BACK = 2 * 3600 * Stamp.SECOND;
 
     private final ZonedDateTime start;
     private final Optional<Duration> every;
     /** Null if there is none. */
     private final ColumnSurvey column;
+    /** The rows so far with {@code --every}, and otherwise the days. */
     private long count;
     private long previous = -1;
 
     CountedTime(ColumnRoles roles, ImportOptions options, Findings findings) {
         every = options.every();
         List<ColumnSurvey> mapped = roles.mapped(ColumnRule.TIME);
-        column = (mapped.isEmpty() ? roles.free() : mapped).stream().filter(each -> each.isClocks() || each.isNumbers()
-                && (each.title().namesTime() || each.title().has(Vocabulary.ELAPSED) || mapped.contains(each)) && scale(each) > 0)
-                .findFirst().orElse(null);
+        List<ColumnSurvey> candidates = mapped.isEmpty() ? roles.free() : mapped;
+        column = candidates.stream().filter(each -> each.isClocks() || isElapsedTime(each, mapped.contains(each))).findFirst().orElse(null);
         if (column != null) {
             roles.give(column, every.isPresent() ? "another time, not used" : "time");
         }
         if (options.start().isEmpty() || column == null && every.isEmpty()) {
-            findings.ask(new OpenQuestion(column == null ? "the rows have no time" : "column " + column.shown() + " has no date",
-                    column == null ? "give --start TIME and --every DURATION, or --map TITLE:time" : "give the start with --start TIME",
-                    List.of(), column == null ? "" : ImportOptions.START));
+            findings.ask(questionAboutStart());
         }
         start = options.start().map(stamp -> start(stamp, options, findings)).orElse(Instant.EPOCH.atZone(ZoneOffset.UTC));
+    }
+
+    /** Whether it counts time in a unit that its title names, as "Time (s)" does. */
+    private static boolean isElapsedTime(ColumnSurvey column, boolean isMapped) {
+        boolean isAboutTime = isMapped || column.title().namesTime() || column.title().has(Vocabulary.ELAPSED);
+        return isAboutTime && column.isNumbers() && scale(column) > 0;
+    }
+
+    private OpenQuestion questionAboutStart() {
+        if (column == null) {
+            return new OpenQuestion("the rows have no time", "give --start TIME and --every DURATION, or --map TITLE:time", List.of(), "");
+        }
+        return new OpenQuestion("column " + column.shown() + " has no date", "give the start with --start TIME", List.of(),
+                ImportOptions.START);
     }
 
     private static ZonedDateTime start(Stamp stamp, ImportOptions options, Findings findings) {
@@ -76,7 +90,9 @@ final class CountedTime implements RowTime {
         if (clock == null || !clock.hasClock()) {
             return NONE;
         }
-        count += previous - clock.nanoOfDay() > 2 * 3600 * Stamp.SECOND ? 1 : 0; // midnight, and not the end of summer time
+        if (previous - clock.nanoOfDay() > LONGEST_STEP_BACK) {
+            count++;
+        }
         previous = clock.nanoOfDay();
         return nanos(start.toLocalDate().plusDays(count).atStartOfDay().plusNanos(previous).atZone(start.getZone()));
     }
@@ -111,7 +127,9 @@ final class CountedTime implements RowTime {
 
     @Override
     public String describe() {
-        return column == null && every.isEmpty() ? "none found"
-                : "counted from " + start.toOffsetDateTime() + (every.isPresent() ? " by --every" : " by column " + column.shown());
+        if (column == null && every.isEmpty()) {
+            return "none found";
+        }
+        return "counted from " + start.toOffsetDateTime() + (every.isPresent() ? " by --every" : " by column " + column.shown());
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import sensornet.imports.cell.DateOrder;
 import sensornet.imports.cell.Stamp;
 
-/** What the dates of a whole column show about their order. */
+/** Collects what the dates of a column show about their order: 13/02/2025 exists only with the day first, and 03/02/2025 either way. */
 final class DateEvidence {
     /** The dates as read in one order. */
     private static final class Trial {
@@ -21,7 +21,7 @@ final class DateEvidence {
 
     private final Map<DateOrder, Trial> trials = new EnumMap<>(DateOrder.class);
     private Stamp previous;
-    /** Null while every date is the same day first as month first. */
+    /** The first date that means another day if day and month are swapped; null if there is none. */
     private String ambiguous;
     private String example;
     private long dates;
@@ -31,8 +31,7 @@ final class DateEvidence {
     }
 
     void add(Stamp stamp, String cell) {
-        if (stamp.form() == Stamp.Form.CERTAIN || previous != null && previous.first() == stamp.first()
-                && previous.second() == stamp.second() && previous.third() == stamp.third()) {
+        if (stamp.form() == Stamp.Form.CERTAIN || repeatsPreviousDate(stamp)) {
             return;
         }
         previous = stamp;
@@ -52,6 +51,11 @@ final class DateEvidence {
                 trial.latest = date.isAfter(trial.latest) ? date : trial.latest;
             }
         });
+    }
+
+    private boolean repeatsPreviousDate(Stamp stamp) {
+        return previous != null && previous.first() == stamp.first() && previous.second() == stamp.second()
+                && previous.third() == stamp.third();
     }
 
     /** Whether any date depends on the order. */

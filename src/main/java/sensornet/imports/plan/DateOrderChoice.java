@@ -18,9 +18,9 @@ import sensornet.sensor.source.Texts;
  * @param reason for the plan; empty if no date depends on the order
  */
 record DateOrderChoice(DateOrder order, String reason) {
-    private static final Pattern SAID = Pattern.compile("(?<![a-z])(?:(dd?|tt|jj)[-/. ]mm?(?![a-z])|(mm?)[-/. ]dd?(?![a-z])"
-            + "|(?:yy){1,2}[-/. ]mm[-/. ]dd|(day)[-/]month|(month)[-/]day)");
-    /** In the wrong place, a day that goes on looks like a year that does. */
+    private static final Pattern SAID = Pattern.compile("(?<![a-z])(?:(?<dayFirst>(?:dd?|tt|jj)[-/. ]mm?(?![a-z])|day[-/]month)"
+            + "|(?<monthFirst>mm?[-/. ]dd?(?![a-z])|month[-/]day)|(?:yy){1,2}[-/. ]mm[-/. ]dd)");
+    /** If the day is read as the year, the dates leap by years. An order is ruled out if its leaps are so many times those of another. */
     private static final int ROUGHER = 20;
 
     /** @param texts the title, then the remarks */
@@ -55,8 +55,13 @@ record DateOrderChoice(DateOrder order, String reason) {
 
     private static Optional<DateOrder> said(String text) {
         Matcher found = SAID.matcher(text.toLowerCase(Locale.ROOT));
-        return !found.find() ? Optional.empty() : Optional.of(found.group(1) != null || found.group(3) != null ? DateOrder.DAY_FIRST
-                : found.group(2) != null || found.group(4) != null ? DateOrder.MONTH_FIRST : DateOrder.YEAR_FIRST);
+        if (!found.find()) {
+            return Optional.empty();
+        }
+        if (found.group("dayFirst") != null) {
+            return Optional.of(DateOrder.DAY_FIRST);
+        }
+        return Optional.of(found.group("monthFirst") != null ? DateOrder.MONTH_FIRST : DateOrder.YEAR_FIRST);
     }
 
     /** Day and month are never told apart by how smooth the dates are: a monthly series would look like a daily one. */
@@ -65,17 +70,23 @@ record DateOrderChoice(DateOrder order, String reason) {
         if (orders.contains(DateOrder.DAY_FIRST) && (dates.mark() == '.' || !dates.dayAndMonthDiffer())) {
             orders.remove(DateOrder.MONTH_FIRST);
         }
-        if (orders.size() > 1 && orders.remove(DateOrder.YEAR_FIRST)) {
-            DateOrder best = orders.stream().min(Comparator.comparingLong(dates::path)).orElseThrow();
-            LocalDate latest = dates.latest(DateOrder.YEAR_FIRST);
-            if (!latest.isAfter(today) && (dates.path(best) > ROUGHER * dates.path(DateOrder.YEAR_FIRST)
-                    || orders.stream().allMatch(order -> dates.latest(order).isAfter(today.plusYears(1))))) {
-                return List.of(DateOrder.YEAR_FIRST);
-            }
-            if (!latest.isAfter(today) && dates.path(DateOrder.YEAR_FIRST) <= ROUGHER * dates.path(best)
-                    && (dates.mark() == '-' || latest.isAfter(dates.latest(best)))) {
-                orders.add(DateOrder.YEAR_FIRST);
-            }
+        if (orders.size() < 2 || !orders.contains(DateOrder.YEAR_FIRST)) {
+            return orders;
+        }
+        orders.remove(DateOrder.YEAR_FIRST);
+        LocalDate latest = dates.latest(DateOrder.YEAR_FIRST);
+        if (latest.isAfter(today)) {
+            return orders;
+        }
+        DateOrder smoothest = orders.stream().min(Comparator.comparingLong(dates::path)).orElseThrow();
+        boolean othersLeap = dates.path(smoothest) > ROUGHER * dates.path(DateOrder.YEAR_FIRST);
+        boolean othersLieInFuture = orders.stream().allMatch(order -> dates.latest(order).isAfter(today.plusYears(1)));
+        if (othersLeap || othersLieInFuture) {
+            return List.of(DateOrder.YEAR_FIRST);
+        }
+        boolean yearFirstLeaps = dates.path(DateOrder.YEAR_FIRST) > ROUGHER * dates.path(smoothest);
+        if (!yearFirstLeaps && (dates.mark() == '-' || latest.isAfter(dates.latest(smoothest)))) {
+            orders.add(DateOrder.YEAR_FIRST);
         }
         return orders;
     }

@@ -11,14 +11,18 @@ record FactorRule(String title, BigDecimal factor) {
     static FactorRule parse(String text) {
         int colon = text.lastIndexOf(':');
         NumberText number = NumberText.parse(text.substring(colon + 1).strip());
-        if (colon < 1 || number == null || !number.unit().isEmpty() || Math.abs(number.value()) > MOST
-                || Math.abs(number.value()) < 1 / MOST) {
+        if (colon < 1 || number == null || !isFactor(number)) {
             throw new IllegalArgumentException(ImportOptions.FACTOR + ' ' + text + " must be TITLE:NUMBER, such as TEMP:0.1");
         }
         return new FactorRule(text.substring(0, colon).strip(), new BigDecimal(number.digits()));
     }
 
-    /** As {@code --map} names columns. */
+    private static boolean isFactor(NumberText number) {
+        double size = Math.abs(number.value());
+        return number.unit().isEmpty() && size >= 1 / MOST && size <= MOST;
+    }
+
+    /** Whether the rule is for that column. It names columns in the same ways as {@code --map}. */
     boolean names(ValueColumn column, TableSurvey table) {
         ColumnRule same = new ColumnRule(title, "", "");
         return title.equals(ColumnRule.OTHERS) || same.names(column.column().title().text(), column.column().index(), table.head().titles())

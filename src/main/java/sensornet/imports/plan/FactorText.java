@@ -57,23 +57,26 @@ record FactorText(BigDecimal factor, boolean isCertain, boolean mayBeValue) {
         if (unit.find()) {
             String before = text.substring(0, unit.start());
             boolean isValue = BEFORE_VALUE.matcher(before).matches();
-            boolean isUnit = isOfColumn || unit.group(2) != null && unit.group("bracket") == null
-                    || !isValue && BEFORE_UNIT.matcher(before).matches();
+            boolean isIntroduced = unit.group(2) != null; // by a bracket, or by a word such as "in"
+            boolean followsWord = isIntroduced && unit.group("bracket") == null;
+            boolean isUnit = isOfColumn || followsWord || !isValue && BEFORE_UNIT.matcher(before).matches();
             if (isUnit || !isValue && WITH_UNIT.matcher(text).find()) {
-                String fraction = unit.group(2) != null ? unit.group(2) : unit.group(3);
-                return of(fraction.substring(fraction.indexOf('/') + 1).strip(), unit.group(2) != null || fraction.contains("/"), !isUnit);
+                String fraction = unit.group(isIntroduced ? 2 : 3);
+                return of(fraction.substring(fraction.indexOf('/') + 1).strip(), isIntroduced || fraction.contains("/"), !isUnit);
             }
         }
         Matcher other = OTHER.matcher(text);
         return other.find() ? of(other.group(1), false, false) : Optional.empty();
     }
 
-    /** Loggers scale to get whole numbers, so the way back makes them smaller. */
+    /** Loggers scale their values to get whole numbers, so both "10" and "0.1" mean that the numbers are to be multiplied by 0.1. */
     private static Optional<FactorText> of(String digits, boolean isCertain, boolean mayBeValue) {
         BigDecimal number = new BigDecimal(digits.replaceAll("[, ]", "."));
         int size = number.compareTo(BigDecimal.ONE);
-        return size == 0 || number.signum() == 0 ? Optional.empty()
-                : Optional.of(new FactorText(size < 0 ? number : BigDecimal.ONE.divide(number, MathContext.DECIMAL32), isCertain,
-                        mayBeValue));
+        if (size == 0 || number.signum() == 0) {
+            return Optional.empty();
+        }
+        BigDecimal factor = size < 0 ? number : BigDecimal.ONE.divide(number, MathContext.DECIMAL32);
+        return Optional.of(new FactorText(factor, isCertain, mayBeValue));
     }
 }

@@ -50,8 +50,9 @@ final class Factors {
     private static void explain(ValueColumn column, Legend legend, List<Quantity> titled) {
         Measure said = legend.measure();
         Measure own = column.measure();
-        if (own.quantity() == null ? !titled.contains(said.quantity())
-                : said.quantity() == null && legend.text().matches(".*\\d ?mm\\b.*")) {
+        boolean fillsGap = own.quantity() == null && !titled.contains(said.quantity());
+        boolean isRain = own.quantity() != null && said.quantity() == null && legend.text().matches(".*\\d ?mm\\b.*");
+        if (fillsGap || isRain) {
             column.measures(said);
         }
     }
@@ -66,7 +67,7 @@ final class Factors {
         });
     }
 
-    /** Numbers with decimals have been scaled already. */
+    /** Asks about a factor that names no column. If the numbers have decimals, they are probably scaled already, and a note is enough. */
     private static void doubt(String line, FactorText said, List<ValueColumn> columns, Findings findings) {
         String text = "a line may give a factor, " + Texts.error(line);
         Quantity about = Measure.of(line, "").quantity();
@@ -88,7 +89,11 @@ final class Factors {
         if (scale.isEmpty()) {
             return Measure.hasUnit(column.title()) || column.title().contains("%") || !column.values().unit().isEmpty();
         }
-        double celsius = scale.equals("f") ? (column.mean() - 32) / 1.8 : scale.equals("k") ? column.mean() - 273.15 : column.mean();
+        double celsius = switch (scale) {
+            case "f" -> (column.mean() - 32) / 1.8;
+            case "k" -> column.mean() - 273.15;
+            default -> column.mean();
+        };
         return celsius >= COLDEST_USUAL && celsius <= WARMEST_USUAL;
     }
 

@@ -9,7 +9,10 @@ final class LineCount {
     private long count;
 
     void add(TextRecord line) {
-        first = count++ == 0 || line.line() < first.line() ? line : first;
+        if (count == 0 || line.line() < first.line()) {
+            first = line;
+        }
+        count++;
     }
 
     boolean isEmpty() {

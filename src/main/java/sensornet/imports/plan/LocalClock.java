@@ -35,15 +35,15 @@ final class LocalClock {
         this.beginsAfterStep = beginsAfterStep;
     }
 
-    /** For a time that comes once. */
+    /** Moves on to a time that comes once. */
     void pass(long time) {
         missedStep |= change != null && !hasStepped;
         change = null;
         advance(time);
     }
 
-    /** For a time inside the hour of that change. */
-    ZoneOffset offset(long time, ZoneOffsetTransition overlap, String cells) {
+    /** Moves on to a time inside the hour that comes twice, and returns its offset. */
+    ZoneOffset passRepeatedHour(long time, ZoneOffsetTransition overlap, String cells) {
         boolean isTwin = false;
         if (!overlap.equals(change)) {
             change = overlap;
@@ -57,7 +57,7 @@ final class LocalClock {
             boolean isSlow = interval == 0 ? !cells.equals(previousCells) : interval >= -overlap.getDuration().getSeconds();
             isTwin = !isSlow && !cells.equals(previousCells);
             hasStepped |= isSlow;
-        } else if ((time < previous) != descending) {
+        } else if (descending ? time > previous : time < previous) {
             hasStepped = true;
         }
         if (seen.size() < MOST_SEEN) {
@@ -65,12 +65,17 @@ final class LocalClock {
         }
         previousCells = cells;
         advance(time);
-        return (hasStepped || isTwin) != descending ? overlap.getOffsetAfter() : overlap.getOffsetBefore();
+        boolean isSecondPassInFile = hasStepped || isTwin;
+        boolean isWinterTime = descending ? !isSecondPassInFile : isSecondPassInFile;
+        return isWinterTime ? overlap.getOffsetAfter() : overlap.getOffsetBefore();
     }
 
     private void advance(long time) {
         long step = previous == RowTime.NONE ? 0 : time / Stamp.SECOND - previous / Stamp.SECOND;
-        interval = (descending ? -step : step) > 0 ? Math.abs(step) : interval;
+        long forward = descending ? -step : step;
+        if (forward > 0) {
+            interval = forward;
+        }
         previous = time;
         beginsAfterStep = false;
     }

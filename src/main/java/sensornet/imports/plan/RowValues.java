@@ -24,14 +24,14 @@ final class RowValues {
     private record Source(int index, Map<String, Slot> slots, ValueColumn first) {
     }
 
-    private final LongColumns naming;
+    private final LabelColumns naming;
     private final List<String> names;
     private final List<Source> sources = new ArrayList<>();
     private final String[] digits;
     private final StringBuilder text = new StringBuilder();
 
     /** @param columns in the order of the table */
-    RowValues(List<ValueColumn> columns, LongColumns naming) {
+    RowValues(List<ValueColumn> columns, LabelColumns naming) {
         this.naming = naming;
         names = Stream.concat(Arrays.stream(Quantity.values()).map(quantity -> quantity.column),
                 columns.stream().filter(column -> column.main() == null).map(ValueColumn::name).distinct().sorted()).toList();

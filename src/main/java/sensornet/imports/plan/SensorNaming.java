@@ -20,11 +20,46 @@ import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorIds;
 
 /**
- * Which sensor a row is of. An id that never repeats is that of the row. A column with few values that repeat names sensors if its title
- * says so, or if the clock stands still or starts again where it changes.
+ * Finds which sensor each row belongs to. A column with few values that repeat names sensors if its title says so, or if the clock stands
+ * still or starts again where the column changes. An id that never repeats only numbers the rows.
  */
 final class SensorNaming {
     private static final int CHECKSUM = 9;
+
+    /** How surely the title of a column says that it names sensors, from the most to the least. */
+    private enum IdTitle {
+        /** "sensor_id", as in a peer's own files. */
+        OWN,
+        /** Such as "Device name". */
+        SURE,
+        /** Such as "Room", which may also be the title of a measurement. */
+        LIKELY,
+        /** Such as "Channel", which is often only a part of an id. */
+        PARTIAL,
+        NONE;
+
+        static IdTitle of(ColumnSurvey column) {
+            Title leaf = column.title().leaf();
+            if (leaf.words().equals(List.of("sensor", "id"))) {
+                return OWN;
+            }
+            if (leaf.is(Vocabulary.SURE_ID) || column.title().is(Vocabulary.SURE_ID)) {
+                return SURE;
+            }
+            if (leaf.is(Vocabulary.ID)) {
+                return LIKELY;
+            }
+            return leaf.is(Vocabulary.PART_OF_ID) ? PARTIAL : NONE;
+        }
+
+        boolean isSure() {
+            return this == OWN || this == SURE;
+        }
+
+        boolean isAtLeastLikely() {
+            return isSure() || this == LIKELY;
+        }
+    }
 
     private final TableSurvey table;
     private final RowTime time;
@@ -47,7 +82,7 @@ final class SensorNaming {
         }
         columns = chosen.stream().sorted(Comparator.comparingInt(ColumnSurvey::index)).toList();
         columns.forEach(column -> roles.give(column, "names the sensor"));
-        free.stream().filter(column -> rank(column) > 1 && !isMeasured(column))
+        free.stream().filter(column -> IdTitle.of(column).isAtLeastLikely() && !isMeasured(column))
                 .forEach(column -> roles.give(column, "an id, not recorded"));
         if (!columns.isEmpty() && options.sensor().isPresent() && columns.get(0).filled() == table.rows()) {
             findings.note("--sensor is not used: column " + columns.get(0).shown() + " names the sensors; --map "
@@ -55,36 +90,50 @@ final class SensorNaming {
         }
     }
 
-    private static int rank(ColumnSurvey column) {
-        Title leaf = column.title().leaf();
-        return leaf.words().equals(List.of("sensor", "id")) ? 4 : leaf.is(Vocabulary.SURE_ID) || column.title().is(Vocabulary.SURE_ID) ? 3
-                : leaf.is(Vocabulary.ID) ? 2 : leaf.is(Vocabulary.PART_OF_ID) ? 1 : 0;
-    }
-
-    /** A column "Room" may as well hold the temperature of the room. */
+    /** Whether it holds measurements in spite of its title. A column "Room" may as well hold the temperature of the room. */
     private boolean isMeasured(ColumnSurvey column) {
-        return rank(column) < 3 && !column.title().has(Vocabulary.NEVER_MEASURED) && column.isNumbers()
-                && (!column.isWholeNumbers() || column.distinct() > 1 && !breaksTime(column)
-                || table.columns().stream().noneMatch(other -> other != column && other.isNumbers() && !other.namesTime()));
+        if (IdTitle.of(column).isSure() || column.title().has(Vocabulary.NEVER_MEASURED) || !column.isNumbers()) {
+            return false;
+        }
+        if (!column.isWholeNumbers()) {
+            return true;
+        }
+        boolean variesOverTime = column.distinct() > 1 && !breaksTime(column);
+        return variesOverTime || table.columns().stream().noneMatch(other -> other != column && other.isNumbers() && !other.namesTime());
     }
 
     private boolean repeats(ColumnSurvey column, int most) {
         return column.distinct() <= most && 4L * column.distinct() <= 3 * column.filled();
     }
 
+    /** The column with the surest title, and those that tell further sensors apart. */
     private List<ColumnSurvey> byTitle(List<ColumnSurvey> free, boolean hasOption) {
-        List<ColumnSurvey> named = free.stream().filter(column -> rank(column) >= 3 || rank(column) > 0 && !isMeasured(column)
-                && 2 * column.filled() > table.rows()
-                && (repeats(column, ColumnSurvey.MOST_IDS) || rank(column) == 2 && standsStill(column))
-                && (column.distinct() > 1 || rank(column) == 2 && !hasOption))
-                .sorted(Comparator.comparing((ColumnSurvey column) -> -rank(column)).thenComparing(column -> -column.distinct())).toList();
+        List<ColumnSurvey> named = free.stream().filter(column -> namesSensorsByTitle(column, hasOption))
+                .sorted(Comparator.comparing(IdTitle::of).thenComparing(ColumnSurvey::distinct, Comparator.reverseOrder())).toList();
         List<ColumnSurvey> chosen = new ArrayList<>();
         for (ColumnSurvey column : named) {
-            if (chosen.isEmpty() || splits(column, chosen) && (rank(chosen.get(0)) < 3 || breaksTime(column))) {
+            if (chosen.isEmpty() || splits(column, chosen) && (!IdTitle.of(chosen.get(0)).isSure() || breaksTime(column))) {
                 chosen.add(column);
             }
         }
         return chosen;
+    }
+
+    /** @param hasOption whether {@code --sensor} is given, which beats a likely title above one single name */
+    private boolean namesSensorsByTitle(ColumnSurvey column, boolean hasOption) {
+        boolean varies = column.distinct() > 1;
+        boolean isOverruled = hasOption && !varies;
+        boolean repeats = repeats(column, ColumnSurvey.MOST_IDS);
+        return switch (IdTitle.of(column)) {
+            case OWN, SURE -> true;
+            case LIKELY -> hasNamesInMostRows(column) && (repeats || standsStill(column)) && !isOverruled;
+            case PARTIAL -> hasNamesInMostRows(column) && repeats && varies;
+            case NONE -> false;
+        };
+    }
+
+    private boolean hasNamesInMostRows(ColumnSurvey column) {
+        return 2 * column.filled() > table.rows() && !isMeasured(column);
     }
 
     /** Whether it tells rows apart that those columns do not. */
@@ -94,41 +143,82 @@ final class SensorNaming {
                 !seen.computeIfAbsent(name(chosen, row), name -> row.cell(column.index())).equals(row.cell(column.index())));
     }
 
+    /** The column whose cells behave like the names of sensors, whatever its title; none if there is none, or if the user is asked. */
     private List<ColumnSurvey> byShape(List<ColumnSurvey> free, Findings findings) {
-        List<ColumnSurvey> few = free.stream().filter(column -> column.distinct() > 1 && 4 * column.filled() > 3 * table.rows()
-                && repeats(column, ColumnSurvey.FEW) && !Measure.isKnown(column.title().text())).toList();
+        List<ColumnSurvey> few = free.stream().filter(this::hasFewNames).toList();
         List<ColumnSurvey> words = few.stream().filter(ColumnSurvey::isText).toList();
         for (ColumnSurvey column : words) {
-            if (breaksTime(column) && (!isStatus(column) || column.changes() > 2 || !column.title().is(Vocabulary.STATUS))) {
+            if (breaksTime(column) && !isRareStatus(column)) {
                 return List.of(column);
             }
         }
         boolean hasBareValue = free.stream().anyMatch(column -> column.title().is(Vocabulary.ANY_VALUE) && column.isNumbers());
         for (ColumnSurvey column : words) {
-            boolean takesTurns = column.changes() == table.rows() - 1;
-            boolean isLettered = hasBareValue && takesTurns && column.first().length() == 1 && !column.title().is(Vocabulary.STATUS);
-            if (isStatus(column) && !isLettered) {
+            if (isStatus(column) && !(hasBareValue && isLettered(column))) {
                 continue;
             }
-            if (hasBareValue || takesTurns || 3 * column.changes() > table.rows() && column.changes() > column.distinct()
-                    && separatesValues(column, free)) {
+            if (hasBareValue || alternatesLikeSensors(column, free)) {
                 return List.of(column);
             }
-            boolean comesBackInRuns = column.changes() >= column.distinct() && 3 * column.changes() <= table.rows();
-            if (comesBackInRuns && isOneSeries(column)) {
-                continue;
+            if (!isCircumstance(column)) {
+                findings.ask(questionAbout(column));
+                return List.of();
             }
-            String number = String.valueOf(column.index() + 1);
-            findings.ask(OpenQuestion.choice("column " + column.shown() + " may name " + column.distinct() + " sensors",
-                    "give --map " + number + ":sensor, or --map " + number + ":- if all rows are of one",
-                    List.of(new OpenQuestion.Choice("it names sensors", ImportOptions.MAP, number + ":sensor"),
-                            new OpenQuestion.Choice("all rows are of one sensor", ImportOptions.MAP, number + ":-"))));
-            return List.of();
         }
-        boolean isExplained = !table.naming().label(table.sample().get(0)).isEmpty();
-        return few.stream().filter(column -> !isExplained && column.isWholeNumbers() && column.greatest() >= 1 && standsStill(column)
-                && column.changes() >= table.rows() - 1 && !column.title().is(Vocabulary.ANY_VALUE)
-                && !column.title().text().matches(".*[(\\[%].*")).limit(1).toList();
+        return byNumbers(few);
+    }
+
+    /** Whether most rows have one of a few values in it, and its title names no quantity. */
+    private boolean hasFewNames(ColumnSurvey column) {
+        boolean isInMostRows = 4 * column.filled() > 3 * table.rows();
+        return isInMostRows && column.distinct() > 1 && repeats(column, ColumnSurvey.FEW) && !Measure.isKnown(column.title().text());
+    }
+
+    /** A logger may write a change of its status as a second row with the same time. */
+    private static boolean isRareStatus(ColumnSurvey column) {
+        return column.title().is(Vocabulary.STATUS) && column.changes() <= 2;
+    }
+
+    /** Whether it goes like A, B, A, B. Elsewhere a single letter is taken for a status. */
+    private boolean isLettered(ColumnSurvey column) {
+        return takesTurns(column) && column.first().length() == 1 && !column.title().is(Vocabulary.STATUS);
+    }
+
+    private boolean takesTurns(ColumnSurvey column) {
+        return column.changes() == table.rows() - 1;
+    }
+
+    private boolean alternatesLikeSensors(ColumnSurvey column, List<ColumnSurvey> free) {
+        boolean changesOften = 3 * column.changes() > table.rows() && column.changes() > column.distinct();
+        return takesTurns(column) || changesOften && separatesValues(column, free);
+    }
+
+    /** Whether its words come back in long runs while one series goes on, as "sunny" and "cloudy" do. */
+    private boolean isCircumstance(ColumnSurvey column) {
+        boolean comesBackInRuns = column.changes() >= column.distinct() && 3 * column.changes() <= table.rows();
+        return comesBackInRuns && isOneSeries(column);
+    }
+
+    private static OpenQuestion questionAbout(ColumnSurvey column) {
+        String number = String.valueOf(column.index() + 1);
+        return OpenQuestion.choice("column " + column.shown() + " may name " + column.distinct() + " sensors",
+                "give --map " + number + ":sensor, or --map " + number + ":- if all rows are of one",
+                List.of(new OpenQuestion.Choice("it names sensors", ImportOptions.MAP, number + ":sensor"),
+                        new OpenQuestion.Choice("all rows are of one sensor", ImportOptions.MAP, number + ":-")));
+    }
+
+    /** The column that goes like 1, 2, 1, 2 while the time stands still, unless a column of labels explains why times repeat. */
+    private List<ColumnSurvey> byNumbers(List<ColumnSurvey> few) {
+        boolean hasLabels = !table.naming().label(table.sample().get(0)).isEmpty();
+        return hasLabels ? List.of() : few.stream().filter(this::numbersSensors).limit(1).toList();
+    }
+
+    private boolean numbersSensors(ColumnSurvey column) {
+        boolean isTitledAsValue = column.title().is(Vocabulary.ANY_VALUE) || column.title().text().matches(".*[(\\[%].*");
+        if (isTitledAsValue || !column.isWholeNumbers() || column.greatest() < 1) {
+            return false;
+        }
+        return takesTurns(column) && standsStill(column);
     }
 
     /**
@@ -186,10 +276,13 @@ final class SensorNaming {
         return before != RowTime.NONE && after != RowTime.NONE && (time.isDescending() ? after >= before : after <= before);
     }
 
-    /** The same, or its values take turns. */
+    /** Whether the time stands still where it changes, or it has the title of an id and whole numbers that repeat beside a measurement. */
     private boolean breaksTime(ColumnSurvey column) {
-        return standsStill(column) || column.isWholeNumbers() && rank(column) > 0 && repeats(column, ColumnSurvey.MOST_IDS)
-                && table.columns().stream().anyMatch(other -> other != column && Measure.isKnown(other.title().text()));
+        if (standsStill(column)) {
+            return true;
+        }
+        boolean isNumberedId = column.isWholeNumbers() && IdTitle.of(column) != IdTitle.NONE && repeats(column, ColumnSurvey.MOST_IDS);
+        return isNumberedId && table.columns().stream().anyMatch(other -> other != column && Measure.isKnown(other.title().text()));
     }
 
     private static String name(List<ColumnSurvey> columns, TextRecord row) {
@@ -208,8 +301,13 @@ final class SensorNaming {
                     + " sensors: give --map "
                     + (columns.get(0).index() + 1) + ":- if these are ids of rows");
         }
-        // Channel 1 of this logger is not channel 1 of the next.
-        return ids.computeIfAbsent(key, text -> id(text.matches("\\d{1,3}|.") && rank(columns.get(0)) < 3 ? fallback + '-' + text : text));
+        return ids.computeIfAbsent(key, this::idOfCell);
+    }
+
+    /** A short name such as 1 or A follows that of the file, since channel 1 of this logger is not channel 1 of the next. */
+    private String idOfCell(String name) {
+        boolean isChannel = name.matches("\\d{1,3}|.") && !IdTitle.of(columns.get(0)).isSure();
+        return id(isChannel ? fallback + '-' + name : name);
     }
 
     /** @param channel empty for the sensor itself */

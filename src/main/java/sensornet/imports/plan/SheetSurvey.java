@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import sensornet.imports.cell.Title;
 import sensornet.imports.file.Sheet;
 import sensornet.imports.file.TableHead;
 import sensornet.imports.file.TextRecord;
@@ -56,11 +57,14 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
         TableSurvey main = all.values().stream().filter(table -> table.allRows() > 0).max(Comparator
                 .comparing((TableSurvey table) -> table.timeTitle().namesTime() && hasValues(table)).thenComparing(TableSurvey::allRows))
                 .orElse(null);
-        return new SheetSurvey(sheet, timed, all.values().stream().filter(table -> table == main || main != null && hasValues(table)
-                && table.head().hasTitles() && isSameKind(table, main)).toList());
+        List<TableSurvey> tables = all.values().stream().filter(table -> table == main || main != null && continues(table, main)).toList();
+        return new SheetSurvey(sheet, timed, tables);
     }
 
-    /** More words than cells, all split at blanks: some title has two words, and no place tells which. Such a header is not used. */
+    /**
+     * Reads the sheet again without its header, if the cells are split at blanks and the header has more words than a row has cells. Some
+     * title then has two words, and nothing tells which.
+     */
     SheetSurvey withFittingHeader() throws IOException {
         for (TableSurvey table : tables) {
             ColumnSurvey last = table.rows() == 0 || !table.head().hasTitles() ? null : table.columns().get(table.columns().size() - 1);
@@ -71,7 +75,10 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
         return this;
     }
 
-    /** A log that is kept by hand has each date once. That takes many rows without a date; a few may have lost theirs. */
+    /**
+     * A log that is kept by hand has the date only in the first row of each day, so it is copied to the rows below. That is done only if
+     * many rows have no date, since a few may just have lost theirs.
+     */
     private SheetSurvey withAllDates() throws IOException {
         TableSurvey table = tables.get(0);
         int anchor = table.head().anchor();
@@ -87,14 +94,27 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
         return filled.rows() - rows() >= Math.max(2, rows() / 2) ? filled : this;
     }
 
-    private static boolean isSameKind(TableSurvey table, TableSurvey main) {
+    /** Whether it has more readings of the main table's kind, as the second of two joined exports has. */
+    private static boolean continues(TableSurvey table, TableSurvey main) {
+        if (!hasValues(table) || !table.head().hasTitles()) {
+            return false;
+        }
         List<String> words = table.timeTitle().words();
-        return !words.isEmpty() && !main.timeTitle().words().isEmpty() && words.get(0).equals(main.timeTitle().words().get(0));
+        List<String> mainWords = main.timeTitle().words();
+        return !words.isEmpty() && !mainWords.isEmpty() && words.get(0).equals(mainWords.get(0));
     }
 
     private static boolean hasValues(TableSurvey table) {
-        return table.rows() == 0 || table.columns().stream().anyMatch(column -> !column.values().isEmpty() && !column.namesTime()
-                && (!column.title().is(Vocabulary.ROW_NUMBER) || !column.isWholeNumbers() || Measure.isKnown(column.title().text())));
+        return table.rows() == 0 || table.columns().stream().anyMatch(SheetSurvey::holdsValues);
+    }
+
+    private static boolean holdsValues(ColumnSurvey column) {
+        if (column.values().isEmpty() || column.namesTime()) {
+            return false;
+        }
+        Title title = column.title();
+        boolean numbersRows = title.is(Vocabulary.ROW_NUMBER) && column.isWholeNumbers() && !Measure.isKnown(title.text());
+        return !numbersRows;
     }
 
     /** Whether it looks like readings, and not like a list of events or settings. */

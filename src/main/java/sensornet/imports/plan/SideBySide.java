@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import sensornet.imports.cell.NumericTime;
 import sensornet.imports.cell.Title;
 import sensornet.imports.cell.ZoneText;
 import sensornet.imports.file.Sheet;
@@ -61,17 +60,21 @@ final class SideBySide {
     }
 
     private static boolean isTime(ColumnSurvey column) {
-        return column.title().namesTime() && !column.title().has(Vocabulary.OTHER_TIME)
-                && (column.isDates() || NumericTime.epoch(column.first()) != null || NumericTime.serial(column.first()) != null);
+        boolean holdsTimes = column.isDates() || column.beginsWithNumericTime();
+        return holdsTimes && column.title().namesTime() && !column.title().has(Vocabulary.OTHER_TIME);
     }
 
-    /** As "Time" and "Time.1", or "Fridge time" and "Cold room time". Not "Time" and "Boot time", nor one time in two zones. */
+    /**
+     * Whether two columns of times may belong to two series, as "Time" and "Time.1" or "Fridge time" and "Cold room time" do. "Time" and
+     * "Boot time" do not, and neither does one time in two zones.
+     */
     private boolean isTitledAlike(ColumnSurvey one, ColumnSurvey other) {
-        return (letters(one).equals(letters(other)) || namesItsValues(one) && namesItsValues(other)) && one.isDates() == other.isDates()
-                && ZoneText.find(one.title().text()).equals(ZoneText.find(other.title().text()));
+        boolean isNamedAlike = letters(one).equals(letters(other)) || namesItsValues(one) && namesItsValues(other);
+        boolean hasSameZone = ZoneText.find(one.title().text()).equals(ZoneText.find(other.title().text()));
+        return isNamedAlike && hasSameZone && one.isDates() == other.isDates();
     }
 
-    /** As in "Fridge time, Fridge value". */
+    /** Whether its title shares a word with the next one, as in "Fridge time, Fridge value". */
     private boolean namesItsValues(ColumnSurvey time) {
         List<String> next = Title.of(table.head().title(end(time))).words();
         return letters(time).stream().anyMatch(next::contains);

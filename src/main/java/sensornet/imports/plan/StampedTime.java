@@ -71,23 +71,30 @@ final class StampedTime implements RowTime {
         boolean needsZone = isForced || stamps.stream().anyMatch(stamp -> stamp.zone().isEmpty());
         String titles = columns.columns().stream().map(column -> column.title().text()).collect(Collectors.joining(" "));
         TableZone.Chosen chosen = new TableZone(options, someTimes(table), needsZone ? findings : new Findings())
-                .choose(titles, table.head().remarks(),
-                        table.besideHead());
+                .choose(titles, table.head().remarks(), table.besideHead());
         zone = chosen.zone();
-        zoneText = !needsZone ? "each has its zone" : zone == null ? "in a zone that is still open"
-                : "in " + TableZone.name(zone) + ", " + chosen.reason();
+        zoneText = needsZone ? chosen.describe() : "each has its zone";
         long[] times = table.sample().stream().mapToLong(this::rough).filter(time -> time != NONE).toArray();
-        int trend = 0;
-        for (int i = 1; i < times.length; i++) {
-            boolean mayBeStep = zone != null && zone.getRules().getTransition(local(times[i])) != null
-                    && zone.getRules().getTransition(local(times[i - 1])) != null;
-            trend += mayBeStep ? 0 : Long.compare(times[i], times[i - 1]);
-        }
-        descending = trend < 0;
+        descending = runsBackwards(times);
         beginsAfterStep = zone != null && leavesWithoutStep(times);
     }
 
-    /** Evenly between the first row and the last. */
+    /** Whether most steps go back in time. Those inside the hour that comes twice do not count, since the clock itself steps back there. */
+    private boolean runsBackwards(long[] times) {
+        int trend = 0;
+        for (int i = 1; i < times.length; i++) {
+            if (!isAtClockChange(times[i]) || !isAtClockChange(times[i - 1])) {
+                trend += Long.compare(times[i], times[i - 1]);
+            }
+        }
+        return trend < 0;
+    }
+
+    private boolean isAtClockChange(long time) {
+        return zone != null && zone.getRules().getTransition(local(time)) != null;
+    }
+
+    /** Some times that are spread evenly between the first row and the last. */
     private List<LocalDateTime> someTimes(TableSurvey table) {
         LongSummaryStatistics span = Stream.concat(table.sample().stream(), Stream.of(table.lastRow())).mapToLong(this::rough)
                 .filter(time -> time != NONE).summaryStatistics();
@@ -98,7 +105,7 @@ final class StampedTime implements RowTime {
     /** Whether the table begins inside the hour that comes twice, and runs out of it. */
     private boolean leavesWithoutStep(long[] times) {
         for (int i = 0; i < times.length; i++) {
-            if (zone.getRules().getTransition(local(times[i])) == null) {
+            if (!isAtClockChange(times[i])) {
                 return i > 0;
             }
             if (i > 0 && (descending ? times[i] >= times[i - 1] : times[i] <= times[i - 1])) {
@@ -117,7 +124,7 @@ final class StampedTime implements RowTime {
         return onClock(columns.reader().apply(row));
     }
 
-    /** As if the clock showed UTC. */
+    /** Nanoseconds since 1970, as if the clock showed UTC. */
     private long onClock(Stamp stamp) {
         LocalDate date = stamp == null ? null : stamp.date(order.order());
         return date == null ? NONE : date.toEpochDay() * DAY + Math.max(0, stamp.nanoOfDay());
@@ -171,7 +178,7 @@ final class StampedTime implements RowTime {
             return time == null ? steady.offset() : own.getRules().getOffset(time);
         }
         if (change.isOverlap()) {
-            return clock.offset(onClock, change, content.get());
+            return clock.passRepeatedHour(onClock, change, content.get());
         }
         if (!own.equals(given.orElse(null))) {
             return change.getOffsetBefore();

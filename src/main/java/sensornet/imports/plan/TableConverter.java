@@ -27,7 +27,8 @@ final class TableConverter {
     /** A time between these two ahead of the present comes from a wrong zone. */
     private static final long NEAREST_ZONE = 25 * 60 * Stamp.SECOND;
     private static final long FARTHEST_ZONE = 26 * 3600 * Stamp.SECOND;
-    private static final long UNSET = 31 * 86_400 * Stamp.SECOND;
+    private static final long JANUARY = 31 * 86_400 * Stamp.SECOND;
+    private static final long YEAR_1970 = 0;
     private static final long YEAR_2000 = 946_684_800 * Stamp.SECOND;
     private static final long YEAR_2010 = 1_262_304_000 * Stamp.SECOND;
 
@@ -93,15 +94,21 @@ final class TableConverter {
                 .forEach((own, group) -> values.put(own, new RowValues(group, table.naming())));
     }
 
-    /** One known word does not outweigh "enabled" and the like. */
+    /**
+     * Whether the line that was taken for the header may be a setting of the logger, such as "Alarm, temperature, enabled". It needs more
+     * known titles than words like "enabled".
+     */
     private boolean isHeaderInDoubt() {
+        if (table.head().line() == 0 || table.timeTitle().is(Vocabulary.WHEN)) {
+            return false;
+        }
         long choices = table.columns().stream().filter(column -> column.title().is(Vocabulary.CHOICE)).count();
         long known = columns.stream().filter(column -> Measure.isKnown(column.title())
                 || ColumnMeaning.of(column.name()).unit() != UnitOfMeasure.NONE).count();
         boolean mayBeSetting = choices > 0 && table.timeTitle().words().size() > 1;
-        return table.head().line() > 0 && !table.timeTitle().is(Vocabulary.WHEN)
-                && (known <= choices || known == 1 && readsAsSetting()) && table.columns().stream()
-                .noneMatch(column -> column.title().namesTime() && !mayBeSetting || column.title().is(Vocabulary.ANY_VALUE));
+        boolean hasSureTitle = table.columns().stream().map(ColumnSurvey::title)
+                .anyMatch(title -> title.namesTime() && !mayBeSetting || title.is(Vocabulary.ANY_VALUE));
+        return !hasSureTitle && (known <= choices || known == 1 && readsAsSetting());
     }
 
     /**
@@ -113,9 +120,10 @@ final class TableConverter {
         if (!titles.stream().allMatch(title -> title.matches("[\\p{L}\\p{M} '-]+"))) {
             return false;
         }
-        return titles.stream().takeWhile(title -> !Measure.isKnown(title)).count() > 2 && titles.stream().anyMatch(Measure::isKnown)
-                || Character.isUpperCase(titles.get(0).charAt(0))
-                && titles.stream().anyMatch(title -> title.matches("\\p{Ll}+") && !Measure.isKnown(title));
+        long beforeKnown = titles.stream().takeWhile(title -> !Measure.isKnown(title)).count();
+        boolean namesQuantityLate = beforeKnown > 2 && beforeKnown < titles.size();
+        boolean hasSmallWord = titles.stream().anyMatch(title -> title.matches("\\p{Ll}+") && !Measure.isKnown(title));
+        return namesQuantityLate || hasSmallWord && Character.isUpperCase(titles.get(0).charAt(0));
     }
 
     /** Call it before the first row. */
@@ -129,7 +137,7 @@ final class TableConverter {
 
     /** A clock chip without a battery starts in 2000. That shows when the rows leap from there to recent years. */
     private boolean leapsFrom2000() {
-        long[] later = table.sample().stream().mapToLong(time::rough).filter(nanos -> nanos > YEAR_2000 + UNSET).toArray();
+        long[] later = table.sample().stream().mapToLong(time::rough).filter(nanos -> nanos > YEAR_2000 + JANUARY).toArray();
         return later.length > 0 && Arrays.stream(later).allMatch(nanos -> nanos > YEAR_2010);
     }
 
@@ -145,11 +153,13 @@ final class TableConverter {
             throw new OpenQuestions(List.of(OpenQuestion.zone("the time in line " + row.line()
                     + " lies in the future, so the zone is wrong")));
         }
-        Skip why = nanos == RowTime.NONE ? Skip.NO_TIME : roles.isOwnFile() && nanos <= now + FAST ? null : nanos > now + FAST ? Skip.FUTURE
-                : nanos > -FARTHEST_ZONE && nanos < UNSET ? Skip.UNSET_CLOCK
-                : isUnsetIn2000 && nanos > YEAR_2000 - FARTHEST_ZONE && nanos < YEAR_2000 + UNSET ? Skip.RESET_CLOCK : null;
+        Skip why = faultOfTime(nanos);
+        if (why != null) {
+            skip(why, row);
+            return;
+        }
         long before = readings;
-        for (Map.Entry<Owner, RowValues> each : why == null ? values.entrySet() : Map.<Owner, RowValues>of().entrySet()) {
+        for (Map.Entry<Owner, RowValues> each : values.entrySet()) {
             String text = each.getValue().of(row);
             if (text != null) {
                 Owner owner = each.getKey();
@@ -159,8 +169,30 @@ final class TableConverter {
             }
         }
         if (readings == before) {
-            skip(why == null ? Skip.NO_VALUE : why, row);
+            skip(Skip.NO_VALUE, row);
         }
+    }
+
+    /** Null if a reading may have that time. */
+    private Skip faultOfTime(long nanos) {
+        if (nanos == RowTime.NONE) {
+            return Skip.NO_TIME;
+        }
+        if (nanos > now + FAST) {
+            return Skip.FUTURE;
+        }
+        if (roles.isOwnFile()) {
+            return null; // a peer has recorded it before
+        }
+        if (isInJanuary(nanos, YEAR_1970)) {
+            return Skip.UNSET_CLOCK;
+        }
+        return isUnsetIn2000 && isInJanuary(nanos, YEAR_2000) ? Skip.RESET_CLOCK : null;
+    }
+
+    /** January may begin a day early, since the clock may have been read in any zone. */
+    private static boolean isInJanuary(long nanos, long year) {
+        return nanos > year - FARTHEST_ZONE && nanos < year + JANUARY;
     }
 
     private String content(TextRecord row) {

@@ -24,7 +24,7 @@ final class TableSurvey {
     private final List<ColumnSurvey> columns = new ArrayList<>();
     private final boolean endsWithQuantity;
     /** Null until the sample is complete. */
-    private LongColumns naming;
+    private LabelColumns naming;
     private TextRecord firstTooWide;
     private TextRecord last;
     private long tooWide;
@@ -69,7 +69,7 @@ final class TableSurvey {
             while (columns.size() < width) {
                 columns.add(new ColumnSurvey(columns.size(), head.title(columns.size()), sample));
             }
-            naming = new LongColumns(head.titles(), sample);
+            naming = new LabelColumns(head.titles(), sample);
             for (TextRecord row : sample) {
                 survey(row);
             }
@@ -155,7 +155,7 @@ final class TableSurvey {
         return columns;
     }
 
-    LongColumns naming() {
+    LabelColumns naming() {
         return naming;
     }
 }

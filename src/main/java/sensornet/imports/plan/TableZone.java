@@ -19,7 +19,7 @@ final class TableZone {
     private static final Pattern STANDARD_TIME = Pattern.compile("(?i)(?<![a-z])(?:LST|local standard time)(?![a-z])");
     private static final Pattern NO_SUMMER_TIME = Pattern.compile("(?i)local standard time|(?:winter|standard) time all year"
             + "|(?:not|never) (?:adjusted|corrected) for (?:daylight|summer|dst)");
-    /** Where the station stands yields to a line that has the times in UTC, as weather services keep them. */
+    /** Such a line says where the station stands. It does not count if another line says that the times are in UTC. */
     private static final Pattern OF_PLACE = Pattern.compile("(?i)(?:station|site|local)[ _]time[ _]?zone");
     private static final String ABOVE = "a line above the table";
 
@@ -29,6 +29,11 @@ final class TableZone {
      */
     record Chosen(ZoneId zone, String reason) {
         static final Chosen OPEN = new Chosen(null, "");
+
+        /** For the plan. */
+        String describe() {
+            return zone == null ? "in a zone that is still open" : "in " + name(zone) + ", " + reason;
+        }
     }
 
     private final ImportOptions options;
@@ -152,6 +157,9 @@ final class TableZone {
     }
 
     static String name(ZoneId zone) {
-        return zone.equals(ZoneOffset.UTC) ? "UTC" : zone instanceof ZoneOffset ? "UTC" + zone : zone.getId();
+        if (zone.equals(ZoneOffset.UTC)) {
+            return "UTC";
+        }
+        return zone instanceof ZoneOffset ? "UTC" + zone : zone.getId();
     }
 }

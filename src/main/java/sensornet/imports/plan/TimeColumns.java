@@ -1,8 +1,6 @@
 package sensornet.imports.plan;
 
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.Year;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +11,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sensornet.imports.cell.DateOrder;
-import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.NumericTime;
 import sensornet.imports.cell.Stamp;
 import sensornet.imports.cell.TimeText;
@@ -28,18 +25,17 @@ import sensornet.imports.file.TextRecord;
  * @param reader gives null if the row has no such time
  */
 record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reader) {
-    private static final Pattern YEAR = part("year|yy|yyyy|yr|jahr|ano|annee|anno|jaar");
-    private static final Pattern MONTH = part("month|mo|mm|mon|monat|mes|mois|mese|maand");
-    private static final Pattern DAY = part("day|dd|dy|tag|dia|jour|giorno|dag");
-    private static final Pattern DAY_OF_YEAR = part("doy|dayofyear|julian(?:day)?|jday|yday|day");
-    private static final Pattern HOUR = part("hours?|hh|hr|hhmm|hourminute|stunde|uur");
-    private static final Pattern MINUTE = part("minutes?|min|mn|mi|mm|minuto");
-    private static final Pattern SECOND = part("seconds?|sec|ss|sekunde");
-    private static final Pattern MILLIS = part("ms|msec|milliseconds?");
     private static final Pattern HALF_DAY = Pattern.compile("(?i)[AP]M");
+    private static final Pattern ZONE = Pattern.compile("(?:time)?zone|tz|tzcd|utcoffset");
+    private static final long TWELVE_HOURS = 43_200 * Stamp.SECOND;
 
-    private static Pattern part(String words) {
-        return Pattern.compile("(?:utc|local|lst)?(?:" + words + ")(?:utc|local|lst)?");
+    /** What speaks for one way to read the time, from the least to the most. Each outweighs all that stand before it together. */
+    private enum Merit {
+        SAYS_ZONE, TITLED_AS_TIME, NOT_TITLED_AS_OTHER_TIME, HAS_TIME_OF_DAY, MOVES, IN_MOST_ROWS, MAPPED, MAPPED_AND_READABLE;
+
+        int weightIf(boolean holds) {
+            return holds ? 1 << ordinal() : 0;
+        }
     }
 
     /** Chooses the time of the rows, and gives a role to every column that holds a time. Empty if there is none. */
@@ -55,7 +51,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
                 ways.add(withClock(new TimeColumns(List.of(column), row -> cells.apply(row.cell(column.index()))), usable, mapped, table));
             }
         }
-        fromParts(usable).ifPresent(date -> ways.add(withClock(date, usable, mapped, table)));
+        TimeParts.date(usable).ifPresent(date -> ways.add(withClock(date, usable, mapped, table)));
         Optional<TimeColumns> best = ways.stream().max(Comparator.comparingInt(way -> way.rank(mapped, table)))
                 .map(way -> mapped.isEmpty() ? way.orExact(ways, usable, table) : way);
         best.ifPresent(way -> way.columns.forEach(column -> roles.give(column, "time")));
@@ -78,17 +74,25 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
                 || table.sample().stream().map(reader).anyMatch(stamp -> stamp != null && !stamp.zone().isEmpty());
     }
 
-    /** Zones differ by quarters of an hour, and the local time may lack its seconds. */
+    /** Whether this exact time and a local one can be the same moment. Zones differ by quarters of an hour. */
     private boolean tellsSame(Stamp local, TextRecord row) {
+        if (local == null) {
+            return true;
+        }
         Stamp exact = reader.apply(row);
-        if (local == null || exact == null || !local.hasClock() || !exact.hasClock()) {
-            return local == null;
+        if (exact == null || !local.hasClock() || !exact.hasClock()) {
+            return false;
         }
         long apart = Math.floorMod(exact.nanoOfDay() - local.nanoOfDay(), 900 * Stamp.SECOND);
-        return apart < (columns.get(0).title().has(Vocabulary.OTHER_TIME) ? 1 : 60) * Stamp.SECOND && Stream.of(DateOrder.values())
-                .anyMatch(order -> local.date(order) != null && exact.date(order) != null
-                        && Math.abs(local.date(order).toEpochDay() - exact.date(order).toEpochDay()) <= 1)
-                && columns.stream().anyMatch(column -> column.changes() > 0 || column.filled() == 1);
+        // The local time may lack its seconds. A time such as "Uploaded" may really be later, so it has to agree to the second.
+        long tolerance = (columns.get(0).title().has(Vocabulary.OTHER_TIME) ? 1 : 60) * Stamp.SECOND;
+        boolean runs = columns.stream().anyMatch(column -> column.changes() > 0 || column.filled() == 1);
+        return apart < tolerance && runs && Stream.of(DateOrder.values()).anyMatch(order -> areWithinOneDay(local, exact, order));
+    }
+
+    private static boolean areWithinOneDay(Stamp one, Stamp other, DateOrder order) {
+        return one.date(order) != null && other.date(order) != null
+                && Math.abs(one.date(order).toEpochDay() - other.date(order).toEpochDay()) <= 1;
     }
 
     /** How the cells of a column are dates; null if they are none. */
@@ -96,137 +100,111 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         if (column.isDates()) {
             return new TimeCells()::parse;
         }
-        Title title = column.title();
-        if (!column.isNumbers() || title.has(Vocabulary.ELAPSED) && !isMapped) {
-            return null;
-        }
+        boolean isElapsed = column.title().has(Vocabulary.ELAPSED) && !isMapped;
+        return column.isNumbers() && !isElapsed ? numericCells(column, isMapped, table, now) : null;
+    }
+
+    /** How numbers are dates: as 202501011200, as Unix time, or as a spreadsheet's number of a day. Null if they are none. */
+    private static Function<String, Stamp> numericCells(ColumnSurvey column, boolean isMapped, TableSurvey table, Instant now) {
         List<String> sample = table.sample().stream().map(row -> row.cell(column.index())).filter(cell -> !cell.isEmpty()).toList();
-        boolean isNamed = isMapped || title.namesTime() || title.words().equals(List.of("ts"));
-        // 2025010112 is an hour, or a second of the year 2034.
-        if (isNamed && mostly(sample, NumericTime::compact)
-                && (column.first().length() != 10 || column.greatest() > now.getEpochSecond())) {
+        boolean isNamed = isMapped || column.title().namesTime() || isTitled(column, "ts");
+        if (!isNamed) {
+            return mayBeUnixTime(column) && mostly(sample, NumericTime::epoch) ? NumericTime::epoch : null;
+        }
+        // 2025010112 is an hour, or a second of the year 2034. It is taken for Unix time only if that lies in the past.
+        boolean fitsUnixTime = column.first().length() == 10 && column.greatest() <= now.getEpochSecond();
+        if (!fitsUnixTime && mostly(sample, NumericTime::compact)) {
             return NumericTime::compact;
         }
-        boolean ticks = column.index() == 0 && 2 * column.changes() >= column.filled() - 1 && !column.counts()
-                || title.words().equals(List.of("dt")) || title.words().equals(List.of("t"));
-        if ((isNamed || ticks) && mostly(sample, NumericTime::epoch)) {
+        if (mostly(sample, NumericTime::epoch)) {
             return NumericTime::epoch;
         }
-        boolean isDays = isMapped || title.text().matches("(?i).*dat[eu].*") || !column.isWholeNumbers() && title.words().size() == 1;
-        return isNamed && isDays && mostly(sample, NumericTime::serial) ? NumericTime::serial : null;
+        return (isMapped || mayCountDays(column)) && mostly(sample, NumericTime::serial) ? NumericTime::serial : null;
+    }
+
+    /** For a column whose title names no time: whether it stands first and moves like a clock, or has a usual abbreviation. */
+    private static boolean mayBeUnixTime(ColumnSurvey column) {
+        boolean movesLikeClock = 2 * column.changes() >= column.filled() - 1 && !column.counts();
+        return column.index() == 0 && movesLikeClock || isTitled(column, "dt") || isTitled(column, "t");
+    }
+
+    private static boolean mayCountDays(ColumnSurvey column) {
+        Title title = column.title();
+        return title.text().matches("(?i).*dat[eu].*") || !column.isWholeNumbers() && title.words().size() == 1;
+    }
+
+    private static boolean isTitled(ColumnSurvey column, String word) {
+        return column.title().words().equals(List.of(word));
     }
 
     private static boolean mostly(List<String> sample, Function<String, Stamp> reader) {
         return 2 * sample.stream().map(reader).filter(Objects::nonNull).count() > sample.size();
     }
 
-    private static ColumnSurvey part(List<ColumnSurvey> columns, Pattern name, int after) {
-        return columns.stream().filter(column -> column.index() > after
-                && (column.isNumbers() || name == MONTH && TimeText.month(column.first()) > 0)
-                && Title.of(column.title().text().replaceFirst("(?<=.)[(\\[].*", "")).is(name)).findFirst().orElse(null);
-    }
-
-    private static Optional<TimeColumns> fromParts(List<ColumnSurvey> columns) {
-        ColumnSurvey year = part(columns, YEAR, -1);
-        ColumnSurvey month = part(columns, MONTH, -1);
-        ColumnSurvey day = part(columns, month == null ? DAY_OF_YEAR : DAY, -1);
-        if (year == null || day == null) {
-            return Optional.empty();
-        }
-        if (month == null && day.title().is(DAY) && day.greatest() <= 31 && day.index() != year.index() + 1) {
-            return Optional.empty(); // the month may stand between them, under a title that is not known
-        }
-        return Optional.of(new TimeColumns(month == null ? List.of(year, day) : List.of(year, month, day), row -> {
-            int years = whole(row, year);
-            int days = whole(row, day);
-            if (years < 0 || month == null && (days < 1 || days > Year.of(Stamp.fullYear(years)).length())) {
-                return null;
-            }
-            if (month != null) {
-                int months = month.isNumbers() ? whole(row, month) : TimeText.month(row.cell(month.index()));
-                return Stamp.of(Stamp.fullYear(years), months, days, Stamp.NO_CLOCK, "");
-            }
-            LocalDate date = LocalDate.ofYearDay(Stamp.fullYear(years), days);
-            return Stamp.of(date.getYear(), date.getMonthValue(), date.getDayOfMonth(), Stamp.NO_CLOCK, "");
-        }));
-    }
-
-    /** 0 without such a column; -1 if the cell is no small whole number. */
-    private static int whole(TextRecord row, ColumnSurvey column) {
-        if (column == null) {
-            return 0;
-        }
-        NumberText number = NumberText.parse(row.cell(column.index()));
-        double value = number == null ? -1 : number.value();
-        return value >= 0 && value < 1e6 && value % 1 == 0 ? (int) value : -1;
-    }
-
-    /** Adds the columns that have the time of day, if the date lacks it, and those that refine it. */
+    /** Adds the columns that have the time of day, if the date lacks it, and the one that refines it. */
     private static TimeColumns withClock(TimeColumns date, List<ColumnSurvey> columns, List<ColumnSurvey> mapped, TableSurvey table) {
-        ColumnSurvey first = date.columns.get(0);
-        TimeColumns way = date;
-        if (!first.hasTimeOfDay() && table.sample().stream().map(date.reader).allMatch(stamp -> stamp == null || stamp.nanoOfDay() <= 0)) {
-            List<ColumnSurvey> others = columns.stream().filter(each -> !date.columns.contains(each))
-                    .filter(each -> !each.title().has(Vocabulary.OTHER_TIME) || each.title().words().equals(List.of("min"))
-                            || each.index() == first.index() + 1 && first.title().has(Vocabulary.OTHER_TIME))
-                    .sorted(Comparator.comparing(each -> each.index() < first.index())).toList();
-            way = clock(date.columns.get(date.columns.size() - 1), others, mapped).map(clock -> date.and(clock.columns, (row, stamp) -> {
-                Stamp time = clock.reader.apply(row);
-                return time == null || !time.hasClock() ? null : stamp.at(time.nanoOfDay(), time.zone());
-            })).orElse(date);
-        }
-        int last = way.columns.get(way.columns.size() - 1).index();
-        ColumnSurvey next = columns.stream().filter(each -> each.index() == last + 1).findFirst().orElse(null);
-        if (next != null && HALF_DAY.matcher(next.first()).matches()) {
-            return way.and(List.of(next), (row, stamp) -> stamp.at(stamp.nanoOfDay() % (43_200 * Stamp.SECOND)
-                    + (row.cell(next.index()).equalsIgnoreCase("PM") ? 43_200 * Stamp.SECOND : 0), ""));
-        }
-        if (next != null && next.title().is(MILLIS) && next.greatest() < 1000) {
-            return way.and(List.of(next), (row, stamp) -> stamp.at(stamp.nanoOfDay() + Math.max(0, whole(row, next)) * 1_000_000L, ""));
-        }
-        boolean isZone = next != null && next.title().is(Pattern.compile("(?:time)?zone|tz|tzcd|utcoffset")) && !next.isWholeNumbers();
-        // Beside a time that has its zone, the column tells where the station is.
-        return isZone && !way.hasZone(table)
-                ? way.and(List.of(next), (row, stamp) -> stamp.at(stamp.nanoOfDay(), row.cell(next.index()))) : way;
+        TimeColumns way = date.hasTimeOfDay(table) ? date : date.findClock(columns, mapped).map(date::at).orElse(date);
+        int last = way.lastColumn().index();
+        return columns.stream().filter(each -> each.index() == last + 1).findFirst().map(next -> way.refinedBy(next, table)).orElse(way);
     }
 
-    private static Optional<TimeColumns> clock(ColumnSurvey date, List<ColumnSurvey> columns, List<ColumnSurvey> mapped) {
-        for (ColumnSurvey column : columns) {
+    private ColumnSurvey lastColumn() {
+        return columns.get(columns.size() - 1);
+    }
+
+    private boolean hasTimeOfDay(TableSurvey table) {
+        return columns.get(0).hasTimeOfDay() || table.sample().stream().map(reader).anyMatch(time -> time != null && time.nanoOfDay() > 0);
+    }
+
+    /** The time of day that belongs to this date. Columns behind the date are tried before those in front of it. */
+    private Optional<TimeColumns> findClock(List<ColumnSurvey> usable, List<ColumnSurvey> mapped) {
+        List<ColumnSurvey> others = usable.stream().filter(this::mayHaveClock)
+                .sorted(Comparator.comparing(each -> each.index() < columns.get(0).index())).toList();
+        for (ColumnSurvey column : others) {
             if (column.isClocks()) {
                 return Optional.of(new TimeColumns(List.of(column), row -> TimeText.parse(row.cell(column.index()))));
             }
-            if (column.index() == date.index() + 1 && column.namesTime() && column.first().matches("\\d\\d?(?:[.-]\\d\\d){1,2}")) {
+            boolean followsDate = column.index() == lastColumn().index() + 1;
+            if (followsDate && column.namesTime() && column.first().matches("\\d\\d?(?:[.-]\\d\\d){1,2}")) {
                 return Optional.of(new TimeColumns(List.of(column),
                         row -> TimeText.parse(row.cell(column.index()).replaceAll("[.-]", ":"))));
             }
         }
-        ColumnSurvey hour = Optional.ofNullable(part(columns, HOUR, -1)).orElseGet(() -> columns.stream()
-                .filter(each -> each.isWholeNumbers() && each.greatest() <= 240_000 && (mapped.contains(each)
-                        || each.index() == date.index() + 1 && (each.namesTime() || isZone(each.title()))))
-                .findFirst().orElse(null));
-        if (hour == null) {
-            return Optional.empty();
-        }
-        ColumnSurvey minute = Optional.ofNullable(part(columns, MINUTE, hour.index()))
-                .filter(each -> each.isWholeNumbers() && each.greatest() < 60).orElse(null);
-        ColumnSurvey second = minute == null ? null : part(columns, SECOND, minute.index());
-        int length = Math.max(hour.first().length(), String.valueOf((long) hour.greatest()).length());
-        long scale = !hour.isWholeNumbers() && hour.greatest() <= 24 || length <= 2 && hour.greatest() <= 24 ? 10_000 : length <= 4 ? 100
-                : 1;
-        return Optional.of(new TimeColumns(Stream.of(hour, minute, second).filter(Objects::nonNull).toList(), row -> {
-            NumberText hours = NumberText.parse(row.cell(hour.index()));
-            if (hours == null || hours.value() < 0 || whole(row, minute) < 0 || whole(row, minute) > 59 || whole(row, second) < 0) {
-                return null;
-            }
-            long nanos = scale == 10_000 && minute == null && hours.value() <= 24 ? Math.round(hours.value() * 3600) * Stamp.SECOND
-                    : NumericTime.clock(whole(row, hour) * scale + whole(row, minute) * 100L + whole(row, second));
-            return Stamp.of(0, 0, 0, nanos, "");
-        }));
+        return TimeParts.clock(lastColumn(), others, mapped);
     }
 
-    /** As in the files of NREL, whose column of hours is called MST. */
-    private static boolean isZone(Title title) {
-        return title.words().size() == 1 && !ZoneText.find(title.text()).isEmpty();
+    /** "Sunrise" is not the time of a row, but "Start time" is that of the "Start date" before it, and "min" may be the minute. */
+    private boolean mayHaveClock(ColumnSurvey column) {
+        if (columns.contains(column)) {
+            return false;
+        }
+        ColumnSurvey date = columns.get(0);
+        boolean followsItsOwnDate = column.index() == date.index() + 1 && date.title().has(Vocabulary.OTHER_TIME);
+        return !column.title().has(Vocabulary.OTHER_TIME) || isTitled(column, "min") || followsItsOwnDate;
+    }
+
+    /** This date at that time of day. */
+    private TimeColumns at(TimeColumns clock) {
+        return and(clock.columns, (row, stamp) -> {
+            Stamp time = clock.reader.apply(row);
+            return time == null || !time.hasClock() ? null : stamp.at(time.nanoOfDay(), time.zone());
+        });
+    }
+
+    /** Adds the next column if it has AM and PM, the milliseconds, or the zone. */
+    private TimeColumns refinedBy(ColumnSurvey next, TableSurvey table) {
+        if (HALF_DAY.matcher(next.first()).matches()) {
+            return and(List.of(next), (row, stamp) -> stamp.at(stamp.nanoOfDay() % TWELVE_HOURS
+                    + (row.cell(next.index()).equalsIgnoreCase("PM") ? TWELVE_HOURS : 0), ""));
+        }
+        if (TimeParts.isMillis(next)) {
+            return and(List.of(next), (row, stamp) -> stamp.at(stamp.nanoOfDay() + TimeParts.millis(row, next) * 1_000_000L, ""));
+        }
+        // Beside a time that has its zone, the column tells where the station is.
+        if (next.title().is(ZONE) && !next.isWholeNumbers() && !hasZone(table)) {
+            return and(List.of(next), (row, stamp) -> stamp.at(stamp.nanoOfDay(), row.cell(next.index())));
+        }
+        return this;
     }
 
     private TimeColumns and(List<ColumnSurvey> more, BiFunction<TextRecord, Stamp, Stamp> refine) {
@@ -238,16 +216,20 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         });
     }
 
-    /** A clock moves, has a time of day, and stands in every row. Among equals, one that says its zone is best. */
+    /** The way with the highest rank is taken. One that cannot be read has no merit but that the user asked for it. */
     private int rank(List<ColumnSurvey> mapped, TableSurvey table) {
+        boolean isMapped = columns.stream().anyMatch(mapped::contains);
         Stamp first = table.sample().stream().map(reader).filter(Objects::nonNull).findFirst().orElse(null);
         if (first == null || first.date(DateOrder.DAY_FIRST) == null && first.date(DateOrder.MONTH_FIRST) == null) {
-            return columns.stream().anyMatch(mapped::contains) ? 64 : 0;
+            return Merit.MAPPED.weightIf(isMapped);
         }
         Title title = columns.get(0).title();
-        boolean isZoned = !first.zone().isEmpty() || title.text().matches("(?i).*(?:utc|gmt).*");
-        return (columns.stream().anyMatch(mapped::contains) ? 128 : 0) + (2 * columns.get(0).filled() > table.rows() ? 32 : 0)
-                + (columns.stream().anyMatch(column -> column.changes() > 0) ? 16 : 0) + (first.hasClock() ? 8 : 0)
-                + (title.has(Vocabulary.OTHER_TIME) ? 0 : 4) + (title.namesTime() ? 2 : 0) + (isZoned ? 1 : 0);
+        return Merit.MAPPED_AND_READABLE.weightIf(isMapped)
+                + Merit.IN_MOST_ROWS.weightIf(2 * columns.get(0).filled() > table.rows())
+                + Merit.MOVES.weightIf(columns.stream().anyMatch(column -> column.changes() > 0))
+                + Merit.HAS_TIME_OF_DAY.weightIf(first.hasClock())
+                + Merit.NOT_TITLED_AS_OTHER_TIME.weightIf(!title.has(Vocabulary.OTHER_TIME))
+                + Merit.TITLED_AS_TIME.weightIf(title.namesTime())
+                + Merit.SAYS_ZONE.weightIf(!first.zone().isEmpty() || title.text().matches("(?i).*(?:utc|gmt).*"));
     }
 }

@@ -21,23 +21,40 @@ final class ValueChecks {
     static void check(List<ValueColumn> columns, Findings findings) {
         boolean hasHumidity = columns.stream().anyMatch(column -> column.measure().quantity() == Quantity.HUMIDITY);
         for (ValueColumn column : columns) {
-            Measure measure = column.measure();
-            Quantity quantity = column.main() != null ? column.main() : column.rule().isEmpty() && measure.isMeasured()
-                    && columns.stream().noneMatch(other -> other.main() == measure.quantity()) ? measure.quantity() : null;
-            double mean = column.mean();
-            if (column.isScaled() || !Double.isFinite(mean)) {
+            if (column.isScaled() || !Double.isFinite(column.mean())) {
                 continue;
             }
+            Quantity quantity = checkedAs(column, columns);
             if (column.main() == Quantity.TEMPERATURE) {
-                temperature(column, hasHumidity && measure.qualifiers().isEmpty(), findings);
-            } else if (quantity == Quantity.HUMIDITY && column.values().least() > 105
-                    && (column.main() != null || column.title().contains("%"))) {
+                temperature(column, hasHumidity && column.measure().qualifiers().isEmpty(), findings);
+            } else if (quantity == Quantity.HUMIDITY && isTooHighForPercent(column)) {
                 ask(column, 100, findings);
-            } else if (quantity == Quantity.PRESSURE && measure.unit().equals("hpa") && measure.saysOnly(Vocabulary.AT_STATION)
-                    && (isAir(mean / 10) || isAir(mean / 100))) {
+            } else if (quantity == Quantity.PRESSURE && looksLikeScaledAirPressure(column)) {
                 ask(column, 1_100, findings);
             }
         }
+    }
+
+    /** The main quantity that the column is, or that no column is although this one has its title; null if there is none. */
+    private static Quantity checkedAs(ValueColumn column, List<ValueColumn> columns) {
+        if (column.main() != null) {
+            return column.main();
+        }
+        Measure measure = column.measure();
+        boolean isVacant = columns.stream().noneMatch(other -> other.main() == measure.quantity());
+        return isVacant && column.rule().isEmpty() && measure.isMeasured() ? measure.quantity() : null;
+    }
+
+    private static boolean isTooHighForPercent(ValueColumn humidity) {
+        boolean isInPercent = humidity.main() != null || humidity.title().contains("%");
+        return isInPercent && humidity.values().least() > 105;
+    }
+
+    /** Whether it says hectopascals, and has the air's pressure in tenths or hundredths of them. */
+    private static boolean looksLikeScaledAirPressure(ValueColumn pressure) {
+        Measure measure = pressure.measure();
+        boolean claimsAir = measure.unit().equals("hpa") && measure.saysOnly(Vocabulary.AT_STATION);
+        return claimsAir && (isAir(pressure.mean() / 10) || isAir(pressure.mean() / 100));
     }
 
     private static boolean isAir(double hectopascals) {
@@ -48,11 +65,15 @@ final class ValueChecks {
     private static void temperature(ValueColumn column, boolean isOfAir, Findings findings) {
         double least = column.inMainUnit(column.values().least());
         double most = column.inMainUnit(column.values().most());
-        boolean isMild = isOfAir || Title.of(column.title()).has(MILD) && column.measure().saysOnly(MILD);
         boolean isOdd = least > HOTTEST_MILD || most < COLDEST_AIR;
-        if (isOdd && (isMild && (least > 0 || isOfAir) || !column.isPossible(least > 0 ? least : most))) {
+        if (!isOdd) {
+            return;
+        }
+        boolean isHot = least > 0;
+        boolean hasMildName = Title.of(column.title()).has(MILD) && column.measure().saysOnly(MILD);
+        if (isOfAir || isHot && hasMildName || !column.isPossible(isHot ? least : most)) {
             ask(column, 60, findings);
-        } else if (isOdd) {
+        } else {
             findings.note(values(column) + "; if they are tenths, give " + ImportOptions.FACTOR + ' ' + column.handle() + ":0.1");
         }
     }

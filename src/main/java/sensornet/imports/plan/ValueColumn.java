@@ -153,7 +153,11 @@ final class ValueColumn {
 
     void becomeFurther(String quantity) {
         name = quantity;
-        scale = measure.quantity() != Quantity.TEMPERATURE ? "" : measure.unit().isEmpty() ? "c" : measure.unit();
+        if (measure.quantity() == Quantity.TEMPERATURE) {
+            scale = measure.unit().isEmpty() ? "c" : measure.unit();
+        } else {
+            scale = "";
+        }
     }
 
     /** Null for a further quantity. */
@@ -182,25 +186,34 @@ final class ValueColumn {
 
     /** The digits to record; null if the cell is left out. */
     String take(NumberText cell, String text) {
-        NumberText number = thousands && cell.isOpen() ? cell.asThousands() : cell;
-        double value = number.value();
-        boolean isCode = !codes.isEmpty() && codes.contains(value) || isChecked && number != cell && NoValueCodes.is(number.digits(), name);
-        NumberText result = isCode ? null : converter == null && !isScaled() ? number : converted(number.digits());
-        String digits = result == null ? null : result.digits();
-        value = result == null ? value : result.value();
-        if (digits == null || isChecked && !isPossible(value)) {
+        NumberText result = toRecord(cell);
+        if (result == null || isChecked && !isPossible(result.value())) {
             skip(text);
             return null;
         }
+        double value = result.value();
         if (value < least) {
             least = value;
-            lowest = digits;
+            lowest = result.digits();
         }
         if (value > most) {
             most = value;
-            highest = digits;
+            highest = result.digits();
         }
-        return digits;
+        return result.digits();
+    }
+
+    /** The number in the unit of the record; null if it is a code for "no value", or cannot be converted. */
+    private NumberText toRecord(NumberText cell) {
+        boolean isGrouped = thousands && cell.isOpen();
+        NumberText number = isGrouped ? cell.asThousands() : cell;
+        if (!codes.isEmpty() && codes.contains(number.value())) {
+            return null;
+        }
+        if (isChecked && isGrouped && NoValueCodes.is(number.digits(), name)) {
+            return null; // the survey took -9,999 for -9.999, and so did not find this code
+        }
+        return isConverted() || isScaled() ? converted(number.digits()) : number;
     }
 
     /** Remembers the results, since a sensor has few different values and decimal arithmetic is slow. */
@@ -214,7 +227,10 @@ final class ValueColumn {
 
     /** Null for an exponent that no measurement has. */
     private String scaled(String digits) {
-        return !isScaled() ? digits : digits.matches(".*[eE].{4,}") ? null : new BigDecimal(digits).multiply(factor).toPlainString();
+        if (!isScaled()) {
+            return digits;
+        }
+        return digits.matches(".*[eE].{4,}") ? null : new BigDecimal(digits).multiply(factor).toPlainString();
     }
 
     /** Counts a cell that is not recorded. */

@@ -15,24 +15,7 @@ final class ValueColumns {
     }
 
     static List<ValueColumn> plan(TableSurvey table, ColumnRoles roles, ImportOptions options, Findings findings) {
-        List<ValueColumn> columns = new ArrayList<>();
-        RemarkedUnits remarked = new RemarkedUnits(table.head().remarks());
-        String prefix = ExportedTable.prefix(table, options);
-        for (ColumnSurvey column : table.columns()) {
-            Optional<ColumnRule> rule = roles.rule(column);
-            String unused = roles.has(column) ? "" : whyUnused(column, table, rule.isPresent() || roles.isOwnFile());
-            if (!unused.isEmpty()) {
-                roles.give(column, unused);
-            }
-            for (ValueSurvey values : roles.has(column) ? List.<ValueSurvey>of() : column.values()) {
-                Optional<ColumnRule> own = (values.label().isEmpty() ? rule : roles.rule(values.label(), -1).or(() -> rule))
-                        .or(roles::others);
-                if (own.map(ColumnRule::isValue).orElse(true)) {
-                    String unit = values.unit().isEmpty() ? remarked.of(column.title().text()) : values.unit();
-                    columns.add(new ValueColumn(column, values, unit, own, prefix));
-                }
-            }
-        }
+        List<ValueColumn> columns = find(table, roles, options);
         if (roles.isOwnFile()) {
             columns.stream().filter(column -> column.rule().isEmpty()).forEach(ValueColumns::keep);
         } else {
@@ -49,6 +32,33 @@ final class ValueColumns {
         return columns;
     }
 
+    /** One for each quantity in the columns that have no role yet. A column that holds no values gets the reason as its role. */
+    private static List<ValueColumn> find(TableSurvey table, ColumnRoles roles, ImportOptions options) {
+        List<ValueColumn> columns = new ArrayList<>();
+        RemarkedUnits remarked = new RemarkedUnits(table.head().remarks());
+        String prefix = ExportedTable.prefix(table, options);
+        for (ColumnSurvey column : table.columns()) {
+            if (roles.has(column)) {
+                continue;
+            }
+            Optional<ColumnRule> rule = roles.rule(column);
+            String unused = whyUnused(column, table, rule.isPresent() || roles.isOwnFile());
+            if (!unused.isEmpty()) {
+                roles.give(column, unused);
+                continue;
+            }
+            for (ValueSurvey values : column.values()) {
+                Optional<ColumnRule> ofLabel = values.label().isEmpty() ? Optional.empty() : roles.useRuleFor(values.label());
+                Optional<ColumnRule> own = ofLabel.or(() -> rule).or(roles::useRuleForOthers);
+                if (own.map(ColumnRule::isValue).orElse(true)) {
+                    String unit = values.unit().isEmpty() ? remarked.of(column.title().text()) : values.unit();
+                    columns.add(new ValueColumn(column, values, unit, own, prefix));
+                }
+            }
+        }
+        return columns;
+    }
+
     /** Empty for a column of values. */
     private static String whyUnused(ColumnSurvey column, TableSurvey table, boolean isWanted) {
         if (column.values().isEmpty()) {
@@ -57,29 +67,51 @@ final class ValueColumns {
         if (isWanted) {
             return "";
         }
-        boolean hasUnits = column.values().stream().allMatch(values -> !values.unit().isEmpty());
-        String title = column.title().text();
-        if (!column.isNumbers() && !Measure.isKnown(title) && !column.title().is(Vocabulary.ANY_VALUE)) {
+        if (isMostlyText(column)) {
             return "mostly text, not recorded";
         }
-        // The first title of an EasyLog is the name of the logger, which may well be "Temp 3".
-        boolean leads = column.index() == 0 && table.head().anchor() > 0 && column.counts() && !Measure.hasUnit(title);
-        if (!hasUnits && column.isWholeNumbers()
-                && (leads || column.title().is(Vocabulary.ROW_NUMBER) && !title.matches("[^#]*[%\u00b0].*|")
-                && !Measure.isKnown(title))) {
+        if (numbersRows(column, table)) {
             return "numbers the rows";
         }
-        if (column.isWholeNumbers() && column.title().has(Vocabulary.NEVER_MEASURED) && !Measure.isKnown(title)) {
+        if (isId(column)) {
             return "an id, not recorded";
         }
-        if (title.isEmpty() && !hasUnits) {
+        if (column.title().text().isEmpty() && !hasUnitsInCells(column)) {
             return "no title, not recorded";
         }
-        boolean isTime = column.title().has(Vocabulary.ELAPSED) && column.title().words().contains("elapsed")
-                || column.namesTime() && column.title().words().size() == 1;
-        return isTime ? "another time, not used" : "";
+        return isTime(column) ? "another time, not used" : "";
     }
 
+    /** Under the title of a quantity, the few numbers among many errors are still readings. */
+    private static boolean isMostlyText(ColumnSurvey column) {
+        return !column.isNumbers() && !Measure.isKnown(column.title().text()) && !column.title().is(Vocabulary.ANY_VALUE);
+    }
+
+    private static boolean numbersRows(ColumnSurvey column, TableSurvey table) {
+        if (!column.isWholeNumbers() || hasUnitsInCells(column)) {
+            return false;
+        }
+        String title = column.title().text();
+        // The first title of an EasyLog is the name of the logger, which may well be "Temp 3".
+        boolean leads = column.index() == 0 && table.head().anchor() > 0 && column.counts() && !Measure.hasUnit(title);
+        boolean isUnitOrEmpty = title.matches("[^#]*[%\u00b0].*|");
+        return leads || column.title().is(Vocabulary.ROW_NUMBER) && !isUnitOrEmpty && !Measure.isKnown(title);
+    }
+
+    private static boolean isId(ColumnSurvey column) {
+        return column.isWholeNumbers() && column.title().has(Vocabulary.NEVER_MEASURED) && !Measure.isKnown(column.title().text());
+    }
+
+    private static boolean hasUnitsInCells(ColumnSurvey column) {
+        return column.values().stream().noneMatch(values -> values.unit().isEmpty());
+    }
+
+    private static boolean isTime(ColumnSurvey column) {
+        List<String> words = column.title().words();
+        return words.contains("elapsed") || column.namesTime() && words.size() == 1;
+    }
+
+    /** In a file that a peer wrote, the title is the name of the quantity. */
     private static void keep(ValueColumn column) {
         for (Quantity quantity : Quantity.values()) {
             if (column.title().equals(quantity.column)) {
@@ -102,7 +134,8 @@ final class ValueColumns {
             String base = FieldNames.of(column.title());
             for (int n = 1; column.name().isEmpty(); n++) {
                 String name = n == 1 ? base : base.substring(0, Math.min(base.length(), QuantityNames.MAX_LENGTH - 8)) + '_' + n;
-                if (QuantityNames.isName(name) && taken.add(name)) {
+                if (QuantityNames.isName(name) && !taken.contains(name)) {
+                    taken.add(name);
                     column.becomeFurther(name);
                 }
             }

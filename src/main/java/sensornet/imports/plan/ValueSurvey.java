@@ -17,6 +17,7 @@ final class ValueSurvey {
     private final String label;
     private final String unit;
     private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
+    /** Values such as -9999 and 85, which may be codes for "no value", with their digits. */
     private final Map<Double, String> suspects = new HashMap<>();
     /** These leave out the suspects. */
     private double least = Double.POSITIVE_INFINITY;
@@ -67,13 +68,20 @@ final class ValueSurvey {
         return openExample;
     }
 
-    /** Of the suspects if there are no other values. */
+    /**
+     * The mean leaves out the suspects, unless there are no other values.
+     *
+     * @param thousands whether a number such as 1,013 is a thousand times what it was counted as
+     */
     double mean(boolean thousands) {
-        return count > 0 ? (sum + (thousands ? 999 * sumOfOpen : 0)) / count
-                : suspects.keySet().stream().mapToDouble(Double::doubleValue).filter(v -> v > -127 && v < 999).average().orElse(Double.NaN);
+        if (count == 0) {
+            return suspects.keySet().stream().mapToDouble(Double::doubleValue).filter(value -> value > -127 && value < 999).average()
+                    .orElse(Double.NaN);
+        }
+        return (sum + (thousands ? 999 * sumOfOpen : 0)) / count;
     }
 
-    /** Also if they are written as 23.0. */
+    /** Whether all values are whole numbers, even if they are written as 23.0. */
     boolean isWhole() {
         return !hasFractions;
     }

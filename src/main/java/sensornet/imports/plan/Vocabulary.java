@@ -19,7 +19,7 @@ final class Vocabulary {
     static final Pattern OUTDOOR = Pattern.compile("out|outdoor|outside|aussen|au\u00dfen|ext|exterieure?");
     /** A weather station has these beside the temperature that it is there for. */
     static final Pattern ASIDE = Pattern.compile("in|indoor|inside|innen|interieure?|soil|boden|water|extra|leaf");
-    /** Words for a temperature that yields to a plain one: of the surroundings, of the logger, or a further one by number or depth. */
+    /** A plain "Temperature" is chosen before one with such a word: of the surroundings, of the logger, or with a number or depth. */
     static final Pattern SECONDARY = Pattern.compile(OUTDOOR + "|" + OF_ROOM + "|" + AVERAGE + "|" + MEASURED + "|" + ASIDE
             + "|int(?:ernal)?|device|logger|ground|\\d+|[a-z]|[cm]m|ft");
     /** Behind a word for temperature and without its unit, these say what the value is instead: "Temp sensor battery". */

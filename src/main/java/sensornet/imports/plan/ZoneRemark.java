@@ -52,22 +52,50 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
     /** Several for a line that states several, such as a region and an offset. */
     static List<ZoneRemark> in(String line) {
         Matcher setting = SETTING.matcher(line);
-        Matcher sentence = SENTENCE.matcher(line);
-        boolean isSetting = setting.find();
-        boolean isStated = isSetting || sentence.find() && !zones(sentence.group(1)).isEmpty();
-        String text = isSetting ? setting.group(1).strip() : isStated ? sentence.group(1)
-                : Title.of(line).namesTime() ? line : ORDINARY.matcher(line).replaceAll("");
-        Matcher number = NUMBER.matcher(text);
-        List<ZoneId> zones = isSetting && number.matches() ? offset(number.group(1)) : zones(text);
-        if (zones.isEmpty()) {
-            return isSetting ? List.of(new ZoneRemark(line, zones, Weight.ASIDE)) : List.of();
+        if (setting.find()) {
+            String value = setting.group(1).strip();
+            Matcher number = NUMBER.matcher(value);
+            List<ZoneId> zones = number.matches() ? offset(number.group(1)) : zones(value);
+            return zones.isEmpty() ? List.of(new ZoneRemark(line, zones, Weight.ASIDE)) : stated(line, value, zones);
         }
-        Weight weight = !isStated && zones(MOMENT.matcher(text).replaceAll("")).isEmpty() ? Weight.ASIDE
-                : WINDOWS.matcher(text).find() || AMERICAN.matcher(text).find() ? Weight.STANDARD
-                : isStated && !isHedged(line) ? Weight.STATED : Weight.MENTIONED;
-        Stream<ZoneRemark> beside = NAME.matcher(weight == Weight.STATED ? text : "").results().map(name -> zones(name.group().strip()))
+        Matcher sentence = SENTENCE.matcher(line);
+        List<ZoneId> zones = sentence.find() ? zones(sentence.group(1)) : List.of();
+        return zones.isEmpty() ? mentioned(line) : stated(line, sentence.group(1), zones);
+    }
+
+    /**
+     * For a line such as "Time zone: CET" or "Times are in CET".
+     *
+     * @param text the part of the line that has the zones
+     */
+    private static List<ZoneRemark> stated(String line, String text, List<ZoneId> zones) {
+        if (namesRegionByStandardTime(text)) {
+            return List.of(new ZoneRemark(line, zones, Weight.STANDARD));
+        }
+        if (isHedged(line)) {
+            return List.of(new ZoneRemark(line, zones, Weight.MENTIONED));
+        }
+        Stream<ZoneRemark> beside = NAME.matcher(text).results().map(name -> zones(name.group().strip()))
                 .filter(other -> !other.isEmpty() && !other.equals(zones)).map(other -> new ZoneRemark(line, other, Weight.STANDARD));
-        return Stream.concat(Stream.of(new ZoneRemark(line, zones, weight)), beside).toList();
+        return Stream.concat(Stream.of(new ZoneRemark(line, zones, Weight.STATED)), beside).toList();
+    }
+
+    /** For any other line, which may have a zone without saying what it is for. */
+    private static List<ZoneRemark> mentioned(String line) {
+        String text = Title.of(line).namesTime() ? line : ORDINARY.matcher(line).replaceAll("");
+        List<ZoneId> zones = zones(text);
+        if (zones.isEmpty()) {
+            return List.of();
+        }
+        boolean isOfOneMoment = zones(MOMENT.matcher(text).replaceAll("")).isEmpty();
+        if (isOfOneMoment) {
+            return List.of(new ZoneRemark(line, zones, Weight.ASIDE));
+        }
+        return List.of(new ZoneRemark(line, zones, namesRegionByStandardTime(text) ? Weight.STANDARD : Weight.MENTIONED));
+    }
+
+    private static boolean namesRegionByStandardTime(String text) {
+        return WINDOWS.matcher(text).find() || AMERICAN.matcher(text).find();
     }
 
     /** "UTC, not local time" is plain, and "local time, not UTC" is not. */
@@ -79,14 +107,21 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
         return ZoneNames.find(AMERICAN.matcher(UNIVERSAL.matcher(text).replaceAll("UTC")).replaceAll("in $1 Standard Time"));
     }
 
-    /** Hours, hours and minutes as in +0530, minutes or seconds: hardly two of these are the same number. */
+    /** Reads an offset in hours, minutes or seconds, or in the form +0530. Its size tells which, since these ranges hardly overlap. */
     private static List<ZoneId> offset(String digits) {
         double number = Double.parseDouble(digits);
         if (digits.matches("[-+](?:0\\d|1[0-4])\\d\\d")) {
             return ZoneNames.find(digits);
         }
-        long seconds = Math.round(number * (Math.abs(number) <= MOST_HOURS ? 3600 : Math.abs(number) <= MOST_HOURS * 60 ? 60 : 1));
+        long seconds = Math.round(number * secondsPerUnit(Math.abs(number)));
         return seconds % 900 == 0 && Math.abs(seconds) <= MOST_HOURS * 3600 ? List.of(ZoneOffset.ofTotalSeconds((int) seconds)) : List.of();
+    }
+
+    private static int secondsPerUnit(double size) {
+        if (size <= MOST_HOURS) {
+            return 3600;
+        }
+        return size <= MOST_HOURS * 60 ? 60 : 1;
     }
 
     /** The same with no more weight than that. */

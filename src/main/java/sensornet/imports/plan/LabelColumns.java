@@ -11,8 +11,11 @@ import sensornet.imports.cell.Title;
 import sensornet.imports.cell.UnitText;
 import sensornet.imports.file.TextRecord;
 
-/** The columns that say, row by row, which quantity or unit another column has. */
-final class LongColumns {
+/**
+ * Finds the columns that say, row by row, which quantity or unit another column has. In the row "temperature, 4.5, °C" under the titles
+ * "parameter, value, unit", the first cell is the label of the value, and the last one its unit.
+ */
+final class LabelColumns {
     private static final int MOST_ENTITIES = 100;
 
     private final List<Title> titles;
@@ -27,11 +30,10 @@ final class LongColumns {
     private final Map<String, String> entityLabels = BoundedMap.of(MOST_ENTITIES);
 
     /** @param sample the first rows */
-    LongColumns(List<String> texts, List<TextRecord> sample) {
+    LabelColumns(List<String> texts, List<TextRecord> sample) {
         this.titles = texts.stream().map(text -> Title.of(text).leaf()).toList();
         this.sample = sample;
-        valueColumn = first(i -> (titles.get(i).is(Vocabulary.ANY_VALUE) || titles.get(i).is(ColumnSurvey.TIME_OR_VALUE)) && hasNumbers(i)
-                && !(titles.get(i).namesTime() && cells(i).stream().allMatch(cell -> cell.matches("\\d{8}.*"))));
+        valueColumn = first(this::isBareValue);
         int field = first(i -> isLabel(i) && titles.get(i).words().contains("field")); // InfluxDB has a measurement beside it
         labelColumn = field >= 0 ? field : first(this::isLabel);
         systemColumn = texts.indexOf(Vocabulary.UNIT_SYSTEM);
@@ -61,23 +63,43 @@ final class LongColumns {
         return cells(column).stream().anyMatch(cell -> NumberText.parse(cell) != null);
     }
 
-    private boolean isLabel(int column) {
-        if (valueColumn < 0 || titles.get(column).has(Vocabulary.UNIT) || titles.get(column).is(Vocabulary.SURE_ID) || hasNumbers(column)
-                || sample.stream().anyMatch(row -> row.cell(column).isEmpty())) {
+    /** Whether it holds measurements under a title that does not say of what, such as "Value". */
+    private boolean isBareValue(int column) {
+        Title title = titles.get(column);
+        boolean isBare = title.is(Vocabulary.ANY_VALUE) || title.is(ColumnSurvey.TIME_OR_VALUE);
+        if (!isBare || !hasNumbers(column)) {
             return false;
         }
-        // Under any other title too, a column that holds the bare words "temperature" and "humidity" names quantities.
-        return titles.get(column).is(Vocabulary.QUANTITY_LABEL) || cells(column).stream().map(Title::of)
-                .anyMatch(cell -> cell.is(Vocabulary.TEMPERATURE) || cell.is(Vocabulary.HUMIDITY)) || goesWithUnits(column);
+        boolean holdsTimes = title.namesTime() && cells(column).stream().allMatch(cell -> cell.matches("\\d{8}.*"));
+        return !holdsTimes;
     }
 
-    /** So does one in which "Water temperature" and each other word has a unit of its own. */
+    private boolean isLabel(int column) {
+        Title title = titles.get(column);
+        if (valueColumn < 0 || title.has(Vocabulary.UNIT) || title.is(Vocabulary.SURE_ID)) {
+            return false;
+        }
+        if (hasNumbers(column) || sample.stream().anyMatch(row -> row.cell(column).isEmpty())) {
+            return false;
+        }
+        return title.is(Vocabulary.QUANTITY_LABEL) || holdsQuantityWords(column) || goesWithUnits(column);
+    }
+
+    /** Under any title, a column that holds the bare word "temperature" or "humidity" names quantities. */
+    private boolean holdsQuantityWords(int column) {
+        return cells(column).stream().map(Title::of).anyMatch(cell -> cell.is(Vocabulary.TEMPERATURE) || cell.is(Vocabulary.HUMIDITY));
+    }
+
+    /** A column also names quantities if one of its words is like "Water temperature", and each word has a unit of its own. */
     private boolean goesWithUnits(int column) {
+        if (titles.get(column).is(Vocabulary.ID) || titles.get(column).is(Vocabulary.PART_OF_ID)) {
+            return false;
+        }
         int unit = first(i -> titles.get(i).is(Vocabulary.UNIT));
         List<String> words = cells(column);
-        return words.size() > 1 && words.size() == cells(unit).size() && !titles.get(column).is(Vocabulary.ID)
-                && !titles.get(column).is(Vocabulary.PART_OF_ID) && words.stream().anyMatch(word -> Measure.of(word, "").isNamed())
-                && words.size() == sample.stream().map(row -> List.of(row.cell(column), row.cell(unit))).distinct().count();
+        long pairs = sample.stream().map(row -> List.of(row.cell(column), row.cell(unit))).distinct().count();
+        boolean eachHasOwnUnit = words.size() == cells(unit).size() && words.size() == pairs;
+        return words.size() > 1 && eachHasOwnUnit && words.stream().anyMatch(word -> Measure.of(word, "").isNamed());
     }
 
     private boolean isUnits(int column) {
@@ -93,6 +115,7 @@ final class LongColumns {
         return Vocabulary.TEMPERATURE.matcher(String.join("", titles.get(column).words())).find() && hasNumbers(column);
     }
 
+    /** The columns of values that a column of units is for. */
     private IntStream targets(int column, boolean isOnly) {
         List<String> about = titles.get(column).words().stream().filter(word -> !Vocabulary.UNIT.matcher(word).matches()).toList();
         IntPredicate named = i -> i != column && !about.isEmpty() && hasNumbers(i)
@@ -124,12 +147,18 @@ final class LongColumns {
         if (from == null) {
             return number.unit();
         }
-        return from != systemColumn ? row.cell(from) : row.cell(from).equals("1") ? "\u00b0F" : "\u00b0C";
+        if (from == systemColumn) {
+            return row.cell(from).equals("1") ? "\u00b0F" : "\u00b0C";
+        }
+        return row.cell(from);
     }
 
     /** What a column does for the others; empty if it is an ordinary one. */
     String role(int column) {
-        return column == labelColumn ? "names the quantity" : units.containsValue(column) ? "names the unit" : "";
+        if (column == labelColumn) {
+            return "names the quantity";
+        }
+        return units.containsValue(column) ? "names the unit" : "";
     }
 
     /** Empty unless the table has a column of labels. */

@@ -1,0 +1,166 @@
+package sensornet.imports.plan;
+
+import java.time.LocalDate;
+import java.time.Year;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import sensornet.imports.cell.NumberText;
+import sensornet.imports.cell.NumericTime;
+import sensornet.imports.cell.Stamp;
+import sensornet.imports.cell.TimeText;
+import sensornet.imports.cell.Title;
+import sensornet.imports.cell.ZoneText;
+import sensornet.imports.file.TextRecord;
+
+/** Reads a time that is spread over columns of numbers, such as "Year, Month, Day, Hour, Minute". */
+final class TimeParts {
+    private static final Pattern YEAR = titles("year|yy|yyyy|yr|jahr|ano|annee|anno|jaar");
+    private static final Pattern MONTH = titles("month|mo|mm|mon|monat|mes|mois|mese|maand");
+    private static final Pattern DAY = titles("day|dd|dy|tag|dia|jour|giorno|dag");
+    private static final Pattern DAY_OF_YEAR = titles("doy|dayofyear|julian(?:day)?|jday|yday|day");
+    private static final Pattern HOUR = titles("hours?|hh|hr|hhmm|hourminute|stunde|uur");
+    private static final Pattern MINUTE = titles("minutes?|min|mn|mi|mm|minuto");
+    private static final Pattern SECOND = titles("seconds?|sec|ss|sekunde");
+    private static final Pattern MILLIS = titles("ms|msec|milliseconds?");
+
+    /** How a column of hours writes half past nine: as 9.5 (or as 9 beside a column of minutes), as 930, or as 93000. */
+    private enum HourForm {
+        HOURS(10_000), HHMM(100), HHMMSS(1);
+
+        private final long toHhmmss;
+
+        HourForm(long toHhmmss) {
+            this.toHhmmss = toHhmmss;
+        }
+
+        static HourForm of(ColumnSurvey hour) {
+            int digits = Math.max(hour.first().length(), String.valueOf((long) hour.greatest()).length());
+            if (hour.greatest() <= 24 && (digits <= 2 || !hour.isWholeNumbers())) {
+                return HOURS;
+            }
+            return digits <= 4 ? HHMM : HHMMSS;
+        }
+    }
+
+    private TimeParts() {
+    }
+
+    private static Pattern titles(String words) {
+        return Pattern.compile("(?:utc|local|lst)?(?:" + words + ")(?:utc|local|lst)?");
+    }
+
+    /** The date from a year, a month and a day, or from a year and a day of the year. Empty if there are no such columns. */
+    static Optional<TimeColumns> date(List<ColumnSurvey> columns) {
+        ColumnSurvey year = find(columns, YEAR, -1);
+        ColumnSurvey month = find(columns, MONTH, -1);
+        ColumnSurvey day = find(columns, month == null ? DAY_OF_YEAR : DAY, -1);
+        if (year == null || day == null) {
+            return Optional.empty();
+        }
+        if (month != null) {
+            return Optional.of(new TimeColumns(List.of(year, month, day), row -> readDate(row, year, month, day)));
+        }
+        if (day.title().is(DAY) && day.greatest() <= 31 && day.index() != year.index() + 1) {
+            return Optional.empty(); // the month may stand between them, under a title that is not known
+        }
+        return Optional.of(new TimeColumns(List.of(year, day), row -> readDayOfYear(row, year, day)));
+    }
+
+    private static Stamp readDate(TextRecord row, ColumnSurvey year, ColumnSurvey month, ColumnSurvey day) {
+        int years = whole(row, year);
+        if (years < 0) {
+            return null;
+        }
+        int months = month.isNumbers() ? whole(row, month) : TimeText.month(row.cell(month.index()));
+        return Stamp.of(Stamp.fullYear(years), months, whole(row, day), Stamp.NO_CLOCK, "");
+    }
+
+    private static Stamp readDayOfYear(TextRecord row, ColumnSurvey year, ColumnSurvey day) {
+        int years = whole(row, year);
+        int days = whole(row, day);
+        if (years < 0 || days < 1 || days > Year.of(Stamp.fullYear(years)).length()) {
+            return null;
+        }
+        LocalDate date = LocalDate.ofYearDay(Stamp.fullYear(years), days);
+        return Stamp.of(date.getYear(), date.getMonthValue(), date.getDayOfMonth(), Stamp.NO_CLOCK, "");
+    }
+
+    /**
+     * The time of day from a column of hours, and those of minutes and seconds behind it. Empty if there are no hours.
+     *
+     * @param date the last column of the date
+     * @param mapped the columns that {@code --map} calls a time
+     */
+    static Optional<TimeColumns> clock(ColumnSurvey date, List<ColumnSurvey> columns, List<ColumnSurvey> mapped) {
+        ColumnSurvey hour = Optional.ofNullable(find(columns, HOUR, -1))
+                .or(() -> columns.stream().filter(each -> mayBeHours(each, date, mapped)).findFirst()).orElse(null);
+        if (hour == null) {
+            return Optional.empty();
+        }
+        ColumnSurvey minute = Optional.ofNullable(find(columns, MINUTE, hour.index()))
+                .filter(each -> each.isWholeNumbers() && each.greatest() < 60).orElse(null);
+        ColumnSurvey second = minute == null ? null : find(columns, SECOND, minute.index());
+        HourForm form = HourForm.of(hour);
+        return Optional.of(new TimeColumns(Stream.of(hour, minute, second).filter(Objects::nonNull).toList(),
+                row -> readClock(row, form, hour, minute, second)));
+    }
+
+    /** For a column whose title is no word for the hour. */
+    private static boolean mayBeHours(ColumnSurvey column, ColumnSurvey date, List<ColumnSurvey> mapped) {
+        if (!column.isWholeNumbers() || column.greatest() > 240_000) {
+            return false;
+        }
+        boolean followsDate = column.index() == date.index() + 1;
+        return mapped.contains(column) || followsDate && (column.namesTime() || isZone(column.title()));
+    }
+
+    /** In the files of NREL, the column of hours has the zone as its title, such as MST. */
+    private static boolean isZone(Title title) {
+        return title.words().size() == 1 && !ZoneText.find(title.text()).isEmpty();
+    }
+
+    private static Stamp readClock(TextRecord row, HourForm form, ColumnSurvey hour, ColumnSurvey minute, ColumnSurvey second) {
+        NumberText hours = NumberText.parse(row.cell(hour.index()));
+        if (hours == null || hours.value() < 0) {
+            return null;
+        }
+        int minutes = whole(row, minute);
+        int seconds = whole(row, second);
+        if (minutes < 0 || minutes > 59 || seconds < 0) {
+            return null;
+        }
+        boolean mayHaveDecimals = form == HourForm.HOURS && minute == null && hours.value() <= 24;
+        long nanos = mayHaveDecimals ? Math.round(hours.value() * 3600) * Stamp.SECOND
+                : NumericTime.clock(whole(row, hour) * form.toHhmmss + minutes * 100L + seconds);
+        return Stamp.of(0, 0, 0, nanos, "");
+    }
+
+    static boolean isMillis(ColumnSurvey column) {
+        return column.title().is(MILLIS) && column.greatest() < 1000;
+    }
+
+    /** 0 if the cell has none. */
+    static int millis(TextRecord row, ColumnSurvey column) {
+        return Math.max(0, whole(row, column));
+    }
+
+    /** The first column behind that index that has such a title, apart from what stands in brackets; null if there is none. */
+    private static ColumnSurvey find(List<ColumnSurvey> columns, Pattern name, int after) {
+        return columns.stream().filter(column -> column.index() > after)
+                .filter(column -> column.isNumbers() || name == MONTH && TimeText.month(column.first()) > 0)
+                .filter(column -> Title.of(column.title().text().replaceFirst("(?<=.)[(\\[].*", "")).is(name)).findFirst().orElse(null);
+    }
+
+    /** 0 without such a column; -1 if the cell is no small whole number. */
+    private static int whole(TextRecord row, ColumnSurvey column) {
+        if (column == null) {
+            return 0;
+        }
+        NumberText number = NumberText.parse(row.cell(column.index()));
+        double value = number == null ? -1 : number.value();
+        return value >= 0 && value < 1e6 && value % 1 == 0 ? (int) value : -1;
+    }
+}
