@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,8 +128,13 @@ final class PeerHealth implements AutoCloseable {
         found.addAll(alarms.groupFindings(SensorFindings.thermometers(sensors)::contains));
         found.addAll(SensorFindings.ofBatteries(names.listed(sensors, false), names, now.at()));
         found.addAll(SensorFindings.ofCalibrations(logbook, sensors, names, LocalDate.now()));
-        found.addAll(ProbeFindings.of(logbook, sensors, names,
-                id -> rules.stream().anyMatch(rule -> !rule.isAboutHosts() && catalog.selects(rule.subject(), id)), now.at()));
+        Function<String, List<String>> ruled = id -> rules.stream()
+                .filter(rule -> !rule.isAboutHosts() && catalog.selects(rule.subject(), id)).map(Rule::quantity).toList();
+        found.addAll(ProbeFindings.of(logbook, sensors, names, id -> !ruled.apply(id).isEmpty(), now.at()));
+        for (SensorTable.Last sensor : names.listed(sensors, false)) {
+            found.addAll(ProbeFindings.ofDevice(sensor, names.name(sensor.id()), () -> ruled.apply(sensor.id()),
+                    column -> values.isInNewest(sensor.id(), column)));
+        }
         if (sensors.isEmpty()) {
             found.add(Finding.advice("no_readings", "", "the group has no readings", "add a sensor with peer setup"));
         }

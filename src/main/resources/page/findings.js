@@ -28,7 +28,8 @@ const what = ({text, subject}) => stopped(subject && text.startsWith(subject) ||
 
 /** @type {(finding: Finding) => Cause} */
 export function causeOf(finding) {
-  const remedy = WITH_BUTTONS.get(finding.kind)
+  const needsOption = finding.remedy.includes('--sensor-option'); // no button sets one
+  const remedy = (needsOption ? undefined : WITH_BUTTONS.get(finding.kind))
     ?? finding.remedy.replace(/(run|with) peer alarm test/, (_, verb) => `${verb === 'run' ? 'press' : verb} “Send a test” under Alarms`);
   return {level: RED.includes(finding.kind) ? 'bad' : 'warn', head: what(finding).replaceAll(' °', '\u00a0°'), kinds: [finding.kind],
     text: remedy && stopped(/^(peer|sudo) /.test(remedy) ? remedy : capital(remedy))};

@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import sensornet.base.Internal;
 import sensornet.catalog.Catalog;
@@ -14,6 +17,8 @@ import sensornet.internal.calibration.Calibration;
 import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.choice.ProbeIds;
 import sensornet.internal.health.Finding;
+import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.quantity.WatchedColumns;
 import sensornet.logbook.Logbook;
 import sensornet.query.SensorTable;
 
@@ -24,6 +29,10 @@ public final class ProbeFindings {
     private static final Duration MISTAKE_SHOWN = Duration.ofHours(25);
     /** The first reading is older than its claim by the time that the host has waited for a logbook. */
     private static final Duration FIRST_WAIT = Duration.ofSeconds(20);
+
+    /** The column of a probe that came later than the others of its device, which is named after its serial number. */
+    private static final Pattern NEW_PROBE = Pattern.compile("probe_(\\p{XDigit}[\\p{XDigit}_]{5,22})_temp(?:erature)?(?:_c)?");
+    private static final String MAIN = "temperature_c";
 
     private ProbeFindings() {
     }
@@ -57,6 +66,39 @@ public final class ProbeFindings {
         probes.claims().stream().filter(claim -> claim.mistakenUntil() > now.minus(MISTAKE_SHOWN).toEpochMilli())
                 .forEach(claim -> found.add(mistake(claim, names.name(claim.id()))));
         return found;
+    }
+
+    /**
+     * For a device that sends several probes in one message, as Tasmota does: a new probe reports unwatched while a watched one is gone.
+     *
+     * @param ruled the quantities of the rules that select the sensor
+     * @param reports whether its newest reading has a value in that column
+     */
+    public static List<Finding> ofDevice(SensorTable.Last sensor, String name, Supplier<List<String>> ruled, Predicate<String> reports) {
+        List<Finding> found = new ArrayList<>();
+        for (String column : sensor.further()) {
+            Matcher probe = NEW_PROBE.matcher(column);
+            if (!probe.matches() || !reports.test(column)) {
+                continue;
+            }
+            List<String> watched = ruled.get().stream().flatMap(quantity -> WatchedColumns.of(quantity, sensor.columns()).stream())
+                    .filter(each -> ColumnMeaning.of(each).isTemperature()).distinct().toList();
+            String options = watched.stream().filter(reports.negate())
+                    .map(gone -> "--sensor-option " + sensor.id() + ":map=" + takeover(column, gone)).collect(Collectors.joining(" or "));
+            if (!options.isEmpty() && !watched.contains(column)) {
+                found.add(Finding.trouble("probe_unwatched", name, "no rule watches the new probe " + probe.group(1) + " of " + name
+                        + ", which may replace one that is gone", "if it does, run sudo peer setup " + options
+                        + " on each host that receives it; otherwise give " + column + " a rule"));
+            }
+        }
+        return found;
+    }
+
+    /** The value of {@code map}. A device that is set to °F has {@code _c} behind its columns, and its values must still be converted. */
+    private static String takeover(String column, String gone) {
+        String field = column.replaceFirst("(?<=_temperature)_c$", "");
+        boolean isAsSent = field.equals(column);
+        return field + ':' + (isAsSent || !gone.equals(MAIN) ? gone : "temperature");
     }
 
     private static Finding mistake(ProbeClaim claim, String name) {

@@ -132,6 +132,12 @@ final class CurrentValue {
         return last;
     }
 
+    /** Whether the newest reading itself has a value in that column. */
+    boolean isInNewest(String column) {
+        int quantity = columns.indexOf(column) - FIRST_QUANTITY;
+        return quantity >= 0 && heard[quantity] == newest;
+    }
+
     private String withoutStaleValues() {
         long interval = times > 2 ? usual.millis() : Math.min(usual.millis(), MOST_ONLY_INTERVAL_MS);
         long carried = Math.max(UsualInterval.LEAST_QUIET_MS, SENSOR_INTERVALS * interval);

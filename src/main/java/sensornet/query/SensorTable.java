@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sensornet.base.BoundedMap;
+import sensornet.base.Internal;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.Follower;
@@ -117,6 +118,12 @@ public final class SensorTable implements Follower {
             }
             return answer;
         }
+    }
+
+    /** Whether the sensor's newest reading itself has a value in that column, and does not only carry an older one. */
+    @Internal
+    public synchronized boolean isInNewest(String id, String column) {
+        return byId.containsKey(id) && byId.get(id).isInNewest(column);
     }
 
     /** Whether the reading is newer than its sensor's present value, and does not replace it because it was imported. */

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.imports.cell.Title;
+import sensornet.imports.cell.UnitText;
 import sensornet.internal.quantity.TitleMeaning;
 import sensornet.payload.Numbers;
 import sensornet.sensor.source.Quantity;
@@ -23,6 +24,7 @@ final class MainQuantities {
     private static final double LEAST_KELVIN = 60;
     private static final String OUTSIDE = "outside";
     private static final Pattern IMPERIAL = Pattern.compile("(?i).*(?<![a-z])(?:mph|inhg)(?![a-z]).*");
+    private static final Pattern PLAIN_SCALE = Pattern.compile("(?i).*(?:(?:" + Vocabulary.TEMPERATURE + ")[ _]?|deg)[cfk]");
     private static final Map<String,
             String> SHOWN = Map.of("c", "\u00b0C", "f", "\u00b0F", "k", "K", "hpa", "hPa", "pa", "Pa", "kpa", "kPa",
             "inhg", "inHg", "mmhg", "mmHg");
@@ -216,7 +218,7 @@ final class MainQuantities {
     private void temperature(ValueColumn column, String ruled) {
         Measure measure = column.measure();
         boolean isTypeK = measure.unit().equals("k") && column.mean() < LEAST_KELVIN && !column.title().matches(".*(?:[(\\[]K|elvin).*");
-        String said = measure.quantity() == Quantity.TEMPERATURE && !isTypeK ? measure.unit() : "";
+        String said = measure.quantity() == Quantity.TEMPERATURE && !isTypeK && !isOverruled(column, ruled) ? measure.unit() : "";
         List<String> above = remarked.scales();
         List<String> beside = columns.stream().map(ValueColumn::measure).filter(other -> other.quantity() == Quantity.TEMPERATURE
                 && !other.qualifiers().equals(measure.qualifiers())).map(Measure::unit).filter(unit -> unit.matches("[cf]")).distinct()
@@ -244,6 +246,20 @@ final class MainQuantities {
                     + ImportOptions.UNIT + " F");
             become(column, Quantity.TEMPERATURE, "c", " assumed");
         }
+    }
+
+    /**
+     * A bare letter, as in {@code temp1f} or "Room F temperature", is only a guess at the scale, and a unit in {@code --map} beats it.
+     * So does the option for all columns, unless the title is as plain as {@code temperature_c}, or a twin has the other scale.
+     */
+    private boolean isOverruled(ValueColumn column, String ruled) {
+        if (TitleMeaning.spellsScale(column.title()) || !UnitText.temperature(column.values().unit()).isEmpty()) {
+            return false;
+        }
+        Measure own = column.measure();
+        boolean hasTwin = columns.stream().map(ValueColumn::measure).filter(other -> other.quantity() == Quantity.TEMPERATURE)
+                .anyMatch(other -> other.qualifiers().equals(own.qualifiers()) && !other.unit().equals(own.unit()));
+        return !ruled.isEmpty() || options.temperatureUnit().isPresent() && !hasTwin && !PLAIN_SCALE.matcher(column.title()).matches();
     }
 
     /** The pressures of air in different units are far apart. Empty if neither the file nor the values say one. */

@@ -55,7 +55,7 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
         for (int at = column.indexOf('_'); at > 0; at = column.indexOf('_', at + 1)) {
             UnitOfMeasure unit = UnitOfMeasure.withEnding(column.substring(at + 1));
             String stem = column.substring(0, at);
-            if (unit != UnitOfMeasure.NONE && isMeant(unit, stem)) {
+            if (unit != UnitOfMeasure.NONE && isMeant(unit, stem) && !TitleWords.withoutHexIds(column).endsWith(" ")) {
                 return new ColumnMeaning(column, stem.replace('_', ' '), unit, kindOf(column, unit), isProbe(stem, unit));
             }
         }

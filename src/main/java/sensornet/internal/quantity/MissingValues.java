@@ -5,6 +5,9 @@ import java.util.regex.Pattern;
 
 /** The numbers that loggers and libraries write where they have no value. */
 public final class MissingValues {
+    /** The -127 °C of a cut DS18B20, in Fahrenheit. In °C it is the temperature of liquid nitrogen. */
+    public static final double CUT_PROBE_F = -196.6;
+
     private static final Pattern ALWAYS = Pattern.compile("-(?:9{4,6}(?:\\.(?:0+|9+0*))?"
             + "|888\\.8+0*|999\\.9+0*|3276\\.80*|32768(?:\\.0+)?)");
     /** The DS18B20 library gives -127, and Campbell's loggers -6999 and -7999. */
@@ -14,7 +17,7 @@ public final class MissingValues {
             + "|(?:.*_)?(?:w|va|var|ma|mv|dbm?|x|y|z)");
     /** Nines, full registers, the start value of a DS18B20, and its -127 in Fahrenheit. Each may be a measurement too. */
     private static final double[] SUSPECTS = {-9998, -9900, -8888, -7777, -3276.7, -999.25, -998,
-        -327.68, -196.6, -99.99, -99.9, -99, 85, 99, 99.9, 99.99, 185, 327.67, 655.35, 888.8,
+        -327.68, CUT_PROBE_F, -99.99, -99.9, -99, 85, 99, 99.9, 99.99, 185, 327.67, 655.35, 888.8,
         888.88, 999, 999.9, 999.99, 3276.7, 6553.5, 6999, 7999, 9999, 9999.9, 9999.99, 32767, 65535, 99999, 99999.9, 999999};
     private static final double SMALLEST_SUSPECT = 85;
     /** A DS18B20 beyond this may really measure 85 degrees. */
@@ -51,6 +54,7 @@ public final class MissingValues {
 
     /**
      * Judges a live value without any other, so that a restart changes nothing. A whole number such as 999 ppm is likely true.
+     * {@link #CUT_PROBE_F} counts as a code here: only the caller knows whether the line says °C.
      *
      * @param measured what the column's title says; or null
      */
@@ -61,8 +65,7 @@ public final class MissingValues {
         }
         ColumnMeaning meaning = ColumnMeaning.of(column);
         if (measured == Dimension.TEMPERATURE || meaning.unit().dimension() == Dimension.TEMPERATURE) {
-            // -196.6 °C is liquid nitrogen.
-            return Double.compare(value, -196.6) == 0 ? meaning.unit() == UnitOfMeasure.FAHRENHEIT : !(isConverted && meaning.isCelsius());
+            return !(isConverted && meaning.isCelsius());
         }
         boolean passesThrough = meaning.kind() == ValueKind.COUNTER || value > 0 && (LIGHT.matcher(column).matches()
                 || measured == Dimension.PRESSURE && (value < 2000 || value > 10_000 && value < 110_000));

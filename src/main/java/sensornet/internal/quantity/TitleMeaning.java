@@ -31,6 +31,11 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return BRACKETS.matcher(title).results().anyMatch(found -> UnitsInText.isUnit(found.group(1).strip()));
     }
 
+    /** Whether a sign, a word or brackets say the scale of temperature. A bare letter, as in "Room F", may mean something else. */
+    public static boolean spellsScale(String title) {
+        return !UnitsInText.temperature(TitleWords.plain(title)).isEmpty();
+    }
+
     /** @param written the unit that the cells have; it beats the title's */
     public static TitleMeaning of(String text, String written) {
         String plain = TitleWords.plain(text);
@@ -60,11 +65,14 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
 
     private static TitleMeaning of(Dimension quantity, String said, String title, Pattern stem, String withUnit) {
         List<String> qualifiers = new ArrayList<>();
+        List<String> ofSerials = new ArrayList<>(TitleWords.of(title));
+        ofSerials.removeAll(TitleWords.of(TitleWords.withoutHexIds(title)));
         String unit = said;
         for (String word : TitleWords.of(title)) {
             Matcher found = stem.matcher(word);
             for (String part : found.find() ? List.of(word.substring(0, found.start()), word.substring(found.end())) : List.of(word)) {
-                if (quantity == Dimension.TEMPERATURE && (SCALE_LETTER.matcher(part).matches() || part.equals("inf"))) {
+                boolean isLetter = SCALE_LETTER.matcher(part).matches() || part.equals("inf");
+                if (quantity == Dimension.TEMPERATURE && isLetter && !ofSerials.contains(word)) {
                     unit = unit.isEmpty() ? part.substring(part.length() - 1) : unit;
                     qualifiers.addAll(part.equals("inf") ? List.of("in") : List.of());
                 } else if (!part.isEmpty() && !TitleWords.NEUTRAL.matcher(part).matches() && !SHORT.matcher(part).matches()
@@ -76,8 +84,9 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         if (title.matches("(?i).* in [\u00b0%(\\[]?(?:[CF%]|rh|hpa|mbar|celsius|fahrenheit)\\b.*|.* in %.*")) {
             qualifiers.remove("in"); // "Temperature in °F"
         }
-        boolean isOther = qualifiers.stream().anyMatch(word -> TitleWords.NOT_MEASURED.matcher(word).matches()
-                || quantity == Dimension.PERCENTAGE && TitleWords.OTHER_HUMIDITY.matcher(word).matches());
+        boolean isOther = qualifiers.stream().filter(word -> !ofSerials.contains(word))
+                .anyMatch(word -> TitleWords.NOT_MEASURED.matcher(word).matches()
+                        || quantity == Dimension.PERCENTAGE && TitleWords.OTHER_HUMIDITY.matcher(word).matches());
         TitleMeaning part = new TitleMeaning(quantity, unit, qualifiers, !isOther, names(title, stem), false);
         return new TitleMeaning(quantity, unit, qualifiers, !isOther, part.isNamed, !isOther && part.isWhole(title, stem, withUnit));
     }

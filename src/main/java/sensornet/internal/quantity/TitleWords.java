@@ -60,6 +60,14 @@ public final class TitleWords {
     private static final Pattern MARKS = Pattern.compile("\\p{M}");
     /** Serial numbers in a title say nothing about the quantity, and would give each logger other column names. */
     private static final Pattern SERIALS = Pattern.compile(" ?\\((?:LGR |SEN )?S/N:[^)]*\\)");
+    /**
+     * A serial number without a label: four or more hex digits as in {@code 52c8}, pairs as in {@code 3f:2a:1b}, and what mixes digits
+     * and letters as {@code ATC3F2A1B} and {@code SN12345K} do. The short number in {@code temp1f} is none.
+     */
+    private static final Pattern HEX_ID = Pattern.compile("(?<![\\p{L}\\d])(?:\\p{XDigit}{2}(?:[-:_. ]\\p{XDigit}{2}){2,}"
+            + "|(?=[a-fA-F]*\\d)\\p{XDigit}{4,})(?![\\p{L}\\d])"
+            + "|(?:(?:(?<!\\p{L})|(?<=\\p{Ll})(?=\\p{Lu}))[a-fA-FkK]+)?(?:\\d+(?:(?:[a-fA-F]+|\\p{L})\\d+)+|\\d{4,})"
+            + "(?:[a-fA-FkK]+(?=\\P{L}|\\p{Lu}\\p{Ll}|(?i:temp)|$))?");
     private static final Pattern GAPS = Pattern.compile(
             "[^\\p{L}\\d]+|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll}{2})|(?<=\\p{L})(?=\\d)|(?<=\\d)(?=\\p{L})");
     /** Longer ones are sentences. */
@@ -73,6 +81,11 @@ public final class TitleWords {
         String bare = UnitsInText.without(withoutSerials(text.substring(0, Math.min(text.length(), LONGEST))));
         String plain = MARKS.matcher(Normalizer.normalize(bare, Normalizer.Form.NFKD)).replaceAll("");
         return Arrays.stream(GAPS.split(plain)).filter(word -> !word.isEmpty()).map(word -> word.toLowerCase(Locale.ROOT)).toList();
+    }
+
+    /** The text with a blank for each serial number, whose letters are neither units nor words. */
+    public static String withoutHexIds(String text) {
+        return HEX_ID.matcher(text.substring(0, Math.min(text.length(), LONGEST))).replaceAll(" ");
     }
 
     public static String withoutSerials(String text) {

@@ -257,14 +257,18 @@ final class MainColumns {
             }
             return null;
         }
-        if (isNew || !chosen.containsKey(slot)) {
-            chosen.put(slot, new Chosen(best.name(), Reason.TITLE));
-            sayChosen(best);
+        if (!isNew && chosen.containsKey(slot)) {
+            return best;
         }
-        if (isNew) {
-            Unit unit = Objects.requireNonNullElse(Quantities.unit(best.field, best.unit, fields), best.unit);
-            kept.choose(slot.sensor, slot.quantity.column, new ChosenTitle(slot.quantity.column, best.name(), unit.sent(best.field.text()),
-                    best.rank == PLACED, List.of()).fields(), best.name() + " is recorded as " + slot.quantity.column);
+        chosen.put(slot, new Chosen(best.name(), Reason.TITLE));
+        sayChosen(best);
+        UnitOfMeasure unit = Objects.requireNonNullElse(Quantities.unit(best.field, best.unit, fields), best.unit).sent(best.field.text());
+        Optional<ChosenTitle> known = isNew ? Optional.empty() : title(slot);
+        // The logbook may have a unit that an earlier release read from a serial number. Rules under this name would convert with it.
+        boolean hasSerial = !TitleWords.withoutHexIds(best.name()).equals(best.name());
+        if (isNew || hasSerial && known.filter(title -> title.unit() != unit).isPresent()) {
+            kept.choose(slot.sensor, slot.quantity.column, new ChosenTitle(slot.quantity.column, best.name(), unit, best.rank == PLACED,
+                    known.map(ChosenTitle::rivals).orElse(List.of())).fields(), best.name() + " is recorded as " + slot.quantity.column);
         }
         return best;
     }

@@ -122,7 +122,7 @@ final class NamedFields {
             named = named(fields, rules(own));
         }
         String given = NamedField.text(named, Meaning.Kind.ID, Meaning.SENSOR_ID);
-        String id = forced != null ? forced : given.isEmpty() ? ids.of(named) : given;
+        String id = forced != null ? forced : given.isEmpty() ? sender(named) : given;
         List<NamedField> times = times(named);
         if (times.isEmpty() && hadTime && TOTAL.matcher(id).matches()) {
             throw new IllegalArgumentException("a row " + Texts.shown(id) + " without a time, after rows that have one, is no reading");
@@ -168,7 +168,7 @@ final class NamedFields {
         List<NamedField> values = fields;
         for (int i = 0; i < fields.size(); i++) {
             NamedField each = fields.get(i);
-            if (each.meaning().kind() == Meaning.Kind.QUANTITY && isCode(id, each)) {
+            if (each.meaning().kind() == Meaning.Kind.QUANTITY && isCode(id, each, fields)) {
                 omissions.add(each.shown(), each.shown() + " " + each.text() + " is a code for \"no value\" and is not recorded");
                 values = values == fields ? new ArrayList<>(fields) : values;
                 values.set(i, new NamedField(new Field(each.field().path(), each.field().name(), "", false), each.meaning()));
@@ -177,14 +177,15 @@ final class NamedFields {
         return values;
     }
 
-    private boolean isCode(String id, NamedField field) {
+    private boolean isCode(String id, NamedField field, List<NamedField> line) {
         Unit unit = field.meaning().unit();
         boolean hasNoRange = isStdin || unit == null;
         String name = field.meaning().name();
         String digits = Numbers.isNumber(field.text()) ? field.text() : DEGREES.matcher(field.text()).replaceFirst("");
         return hasNoRange && NoValueCodes.is(field.text(), name)
                 || (hasNoRange || unit.quantity() == Quantity.TEMPERATURE) && Numbers.isNumber(digits)
-                && MissingValues.isCodeAlone(Double.parseDouble(digits), name, FieldTitles.of(name).quantity()) && !isAdmitted(id, field);
+                && MissingValues.isCodeAlone(Double.parseDouble(digits), name, FieldTitles.of(name).quantity()) && !isAdmitted(id, field)
+                && !(Double.compare(Double.parseDouble(digits), MissingValues.CUT_PROBE_F) == 0 && Quantities.saysCelsius(field, line));
     }
 
     /** A kiln's owner says with its range that 999.9 °C is true. */
@@ -274,9 +275,15 @@ final class NamedFields {
     }
 
     private String id(JsonPart part, List<NamedField> fields, boolean isOfOne) {
-        return part.vessel() != null ? vessels.of(sender(fields), forced != null, part, fields)
-                : part.origin() != null ? ids.ofPart(sender(fields), forced != null, part.origin(), isOfOne)
-                : forced != null ? forced : ids.withPlace(fields);
+        return ids.withoutPosition(fields, part.origin(), (naming, origin) -> id(part, origin, naming, isOfOne));
+    }
+
+    private String id(JsonPart part, JsonPart.Origin origin, List<NamedField> fields, boolean isOfOne) {
+        if (part.vessel() == null && origin == null) {
+            return forced != null ? forced : ids.withPlace(fields);
+        }
+        String sender = forced != null ? forced : ids.of(fields);
+        return part.vessel() != null ? vessels.of(sender, forced != null, part, fields) : ids.ofPart(sender, forced != null, origin, isOfOne);
     }
 
     /**
@@ -293,7 +300,7 @@ final class NamedFields {
     }
 
     private String sender(List<NamedField> fields) {
-        return forced != null ? forced : ids.of(fields);
+        return forced != null ? forced : ids.withoutPosition(fields, null, (naming, none) -> ids.of(naming));
     }
 
     private JsonShapes.Exempt staysWhole(String id) {

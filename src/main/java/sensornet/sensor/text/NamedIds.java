@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import sensornet.base.Checksum;
@@ -100,6 +101,23 @@ final class NamedIds {
             }
         }
         return id;
+    }
+
+    /**
+     * The id that {@code idOf} makes of a line without its position, which changes when the device moves. A device that has a file only
+     * under an id with the position goes on there while it stays in that spot: its rules must keep judging it.
+     *
+     * @param origin the device, if the fields are those of an item in a list; otherwise null
+     */
+    String withoutPosition(List<NamedField> fields, JsonPart.Origin origin, BiFunction<List<NamedField>, JsonPart.Origin, String> idOf) {
+        for (NamedField each : fields) {
+            if (each.isPosition()) {
+                List<NamedField> others = fields.stream().filter(other -> !other.isPosition()).toList();
+                String id = idOf.apply(others, origin == null ? null : origin.without(each.text()));
+                return continued.hasFile(id) ? id : kept.record().continued(id, idOf.apply(fields, origin));
+            }
+        }
+        return idOf.apply(fields, origin);
     }
 
     /** Whether it names the device inside an object that only wraps the message. The address of a network or a gateway does not. */

@@ -53,7 +53,8 @@ final class NumberedProbes {
         if (known(kept, sensor).isEmpty() && lacksOne(sensor, serials.keySet().stream().map(FieldNames::of).toList())) {
             return fields;
         }
-        serials.replaceAll((object, serial) -> name(sensor, FieldNames.of(object), serial, serials.size() == 1));
+        List<String> present = serials.values().stream().map("p"::concat).toList();
+        serials.replaceAll((object, serial) -> name(sensor, FieldNames.of(object), serial, present));
         serials.entrySet().removeIf(each -> each.getValue().equals(FieldNames.of(each.getKey())));
         return serials.isEmpty() ? fields : fields.stream().map(each -> !serials.containsKey(each.object()) ? each
                 : new Field(serials.get(each.object()) + '.' + each.name(), each.name(), each.text(), each.quoted())).toList();
@@ -65,15 +66,16 @@ final class NumberedProbes {
         return kept.inFile(sensor).stream().map(ofAProbe::matcher).anyMatch(column -> column.matches() && !sent.contains(column.group(1)));
     }
 
-    private String name(String sensor, String sent, String serial, boolean isAlone) {
+    private String name(String sensor, String sent, String serial, List<String> present) {
         Map<String, String> known = known(kept, sensor);
         if (known.containsKey('p' + serial)) {
             return known.get('p' + serial);
         }
-        if (isAlone && known.size() == 1) {
+        if (present.size() == 1 && known.size() == 1) {
             known.values().remove(sent); // the only probe was replaced, and stays watched
         }
-        String name = known.containsValue(sent) ? FieldNames.of("probe_" + serial) : sent;
+        boolean mayReplaceOne = !present.containsAll(known.keySet()) && present.stream().anyMatch(known::containsKey);
+        String name = mayReplaceOne || known.containsValue(sent) ? FieldNames.of("probe_" + serial) : sent;
         if (known.size() < MOST_PROBES && writes.merge(sensor, 1, Integer::sum) <= MOST_WRITES) {
             known.put('p' + serial, name);
             kept.choose(sensor, SUBJECT, known, "the probe " + serial + " is " + name);

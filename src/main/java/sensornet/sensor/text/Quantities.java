@@ -172,6 +172,19 @@ final class Quantities {
         return unit;
     }
 
+    /** Whether the value itself, its name, {@code map} or a field beside it says that it is in °C. */
+    static boolean saysCelsius(NamedField value, List<NamedField> fields) {
+        if (!Numbers.isNumber(value.text())) {
+            return value.text().endsWith("C");
+        }
+        String name = value.meaning().name();
+        Unit named = value.meaning().unit();
+        if (named == null) {
+            named = Unit.of(Quantity.TEMPERATURE, ColumnMeaning.of(name).isCelsius() ? "c" : FieldTitles.of(name).unit());
+        }
+        return Unit.of(Quantity.TEMPERATURE, "c").equals(named == null ? null : unit(value, named, fields));
+    }
+
     /** Zigbee's values are always in °C, whatever a device is set to show. Without its link quality, Zigbee2MQTT's spelling tells it. */
     private static boolean isOfDisplay(NamedField unit, NamedField value, List<NamedField> fields) {
         boolean isSpelled = unit.field().path().startsWith("temperature_unit") && unit.text().equals("fahrenheit");

@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.InProcessPeer;
 import sensornet.Needs;
 import sensornet.cli.Subcommand;
@@ -42,6 +45,36 @@ class ProbeInPeerTest {
 
     private static void awaitRow(InProcessPeer peer, String id, String degrees) {
         Await.until(id + " has " + degrees, () -> peer.get("/readings").contains("," + id + "," + degrees + ","));
+    }
+
+    /** Starts a peer that hears a Tasmota in that scale twice: with its old probes, and with one of them replaced. */
+    private InProcessPeer hearing(String scale, int replaced, String... options) throws IOException {
+        String line = "{`topic`:`tele/pantry/SENSOR`,`payload`:{`DS18B20-1`:{`Id`:`0000F2000011`,`Temperature`:14},"
+                + "`DS18B20-2`:{`Id`:`0000F2000022`,`Temperature`:14},`TempUnit`:`" + scale + "`}}\n";
+        String next = line.replace("" + replaced + replaced + "`,`Temperature`:14", "33`,`Temperature`:23");
+        Path before = Files.writeString(dir.resolve("before"), line.replace('`', '"'));
+        Path after = Files.writeString(dir.resolve("after"), next.replace('`', '"'));
+        List<String> args = new ArrayList<>(List.of("--keep-data", "--sensor-interval", "100ms", "--sensor",
+                "exec:cat '" + before + "' && cp '" + after + "' '" + before + "'"));
+        args.addAll(List.of(options));
+        return InProcessPeer.ready(dir, args.toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"C,1,temperature_c,23", "F,1,temperature_c,-5.00", "C,2,ds18b20_2_temperature,23", "F,2,ds18b20_2_temperature_c,-5.00"})
+    void theFindingOfAReplacedTasmotaProbeSaysWhatToType(String scale, int replaced, String column, String degrees) throws Exception {
+        Needs.unix("sh");
+        String option;
+        try (InProcessPeer peer = hearing(scale, replaced)) {
+            Await.until("the new probe reports", () -> peer.get("/sensors").contains("probe_0000f2000033_temperature"));
+            run(peer, new AlarmCommand(), "add", "tele.pantry.SENSOR " + column + " above 30");
+            Await.until("it is named", () -> peer.get("/findings").contains("new probe 0000f2000033"));
+            option = peer.get("/findings").replaceFirst("(?s).*peer setup --sensor-option (\\S+) .*", "$1");
+        }
+        try (InProcessPeer peer = hearing(scale, replaced, "--sensor-option", option)) {
+            Await.until("it has the old column", () -> peer.get("/readings?format=json").contains('"' + column + "\":" + degrees));
+            Await.until("it is watched", () -> !peer.get("/findings").contains("probe_unwatched"));
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package sensornet.sensor.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import sensornet.catalog.LiveCatalog;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.calibration.TemperatureOffsets;
+import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.choice.FirstChoices;
+import sensornet.internal.quantity.UnitOfMeasure;
+import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.sensor.Measuring;
@@ -248,6 +252,35 @@ class KeptColumnsTest {
     void aProbeThatTheOwnerGivesAnotherNameLetsGoOfTheMainColumn() {
         values(start(), 1, 2);
         assertEquals("2{door=1}", values(start("map=ds18b20_1_temperature:door"), 1, 2));
+    }
+
+    @Test
+    void aProbeThatComesWhileAnotherIsGoneIsNamedByItsSerialNumber() {
+        StdinParser parser = start();
+        values(parser, 1);
+        values(parser, 1, 2);
+        assertEquals("{ds18b20_2_temperature=2, probe_0000a1000013_temperature=3}", values(parser, 3, 2));
+    }
+
+    @Test
+    void aUnitThatWasReadFromASerialNumberIsTakenBack() {
+        String name = "atc_3f2a1b_temperature";
+        ChosenTitle misread = new ChosenTitle("temperature_c", name, UnitOfMeasure.FAHRENHEIT, true, List.of("box_temp"));
+        logbook.append("", Edit.put(FirstChoices.KIND, "own temperature_c", misread.fields()));
+        assertEquals("4.5", read(start(), "{`" + name + "`:4.5}").temperature());
+        assertEquals(List.of(new ChosenTitle("temperature_c", name, UnitOfMeasure.CELSIUS, true, List.of("box_temp"))),
+                FirstChoices.titles(logbook).get("own"));
+    }
+
+    @Test
+    void aFileUnderAPositionGoesOnUntilTheDeviceHasMoved() {
+        String parked = "{`device`:`van`,`data`:{`temp`:4,`location`:`48.1,11.5`}}";
+        Set<String> files = new HashSet<>(Set.of(NamedIds.checked("van-48.1,11.5")));
+        StdinParser parser = start(new FormerIds(files::contains, null), () -> true);
+        assertEquals(files, Set.of(read(parser, parked).sensor()));
+        assertEquals("van", read(parser, parked.replace("48.1", "48.2")).sensor());
+        files.add("van");
+        assertEquals("van", read(parser, parked).sensor());
     }
 
     private static Reading read(StdinParser parser, String line) {

@@ -1,6 +1,7 @@
 package sensornet.sensor.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,9 +13,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TitleMeaning;
 import sensornet.sensor.Measuring;
 import sensornet.sensor.TakenReadings;
+import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorOptions;
@@ -69,10 +73,83 @@ class LiveTitlesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"temp,85", "temp,99.9", "temp,-196.6", "pressure,999.9", "power,327.67", "rssi,-99.9", "co2_ppm,999", "lux,9999",
+    @CsvSource({"temp,85", "temp,99.9", "temperature_c,-196.6", "pressure,999.9", "power,327.67", "rssi,-99.9", "co2_ppm,999", "lux,9999",
         "total,65535", "lux,65535", "temperature_c,621.8", "temp_f,621.7", "distance,621.8"})
     void whatMayBeTrueIsKept(String name, String value) {
         assertEquals(2, Fed.stdin("{\"" + name + "\":4}\n{\"" + name + "\":" + value + "}").readings().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"`temp`:-196.6", "`temp`:`-196.60`", "`Freezer temp`:-196.6", "`temp2`:-196.6", "`temp`:`-196.6 °F`",
+        "`DS18B20`:{`Temperature`:-196.6},`TempUnit`:`F`", "`temp2`:-196.6,`unit`:`F`", "`atc_52c8_temperature`:-196.6"})
+    void aCutProbeInFahrenheitIsLeftOut(String fields) {
+        String line = "{`rssi`:-63," + fields + "}";
+        for (Fed fed : List.of(Fed.follow(line.replace('`', '"')), Fed.stdin(line.replace('`', '"')))) {
+            assertEquals(List.of("own|now||||rssi=-63"), fed.readings());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"{`temp_c`:-196.6}|", "{`TempC`:-196.6}|", "{`temp`:`-196.6 °C`}|", "{`temp`:-196.6,`unit`:`C`}|",
+        "{`Tank (°C)`:-196.6}|", "{`DS18B20`:{`Temperature`:-196.6},`TempUnit`:`C`}|", "T=-196.6C H=4%|", "own,,-196.6,,|",
+        "{`temp`:-196.6}|map=temp:temperature_c", "{`temp`:-196.6}|temperature-range=-200..-150"})
+    void liquidNitrogenIsRecordedWhereSomebodySaysCelsius(String line, String option) {
+        Fed fed = Fed.follow(line.replace('`', '"'), option == null ? new String[0] : new String[] {option});
+        assertEquals(List.of("-196.6"), fed.readings().stream().map(reading -> reading.split("\\|")[2]).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"atc_3#2a1b_temperature", "atc_#32a1b_temperature", "ATC3A2B1#Temperature", "temperature_52#8", "temp_521#",
+        "Bench temperature (7a1#40d2-93b6-4e58-a7d1-52e0b9d46a83)", "a4:#1:38:3b:2a:1b temperature", "temp_a4_b1_38_3b_2a_1#",
+        "28-00000a1b2d3# temp", "SN12345#_temp", "temp3#2a1b", "room_3dd2#1_temp"})
+    void aLetterInASerialNumberIsNoUnit(String title) {
+        for (String letter : "c f C F".split(" ")) {
+            TitleMeaning meaning = TitleMeaning.of(title.replace("#", letter), "");
+            assertEquals("", meaning.unit(), letter);
+            assertTrue(meaning.isMeasured(), letter);
+            assertEquals(TitleMeaning.of(title.replace("#", "e"), "").isUnderstood(), meaning.isUnderstood(), letter);
+            assertTrue(ColumnMeaning.of(FieldNames.of(title.replace("#", letter))).isTemperature(), letter);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{`atc_3f2a1b_temperature`:4.5}", "atc_3f2a1b_temperature=4.5", "own atc_3f2a1b_temperature=4.5",
+        "own/atc_3f2a1b_temperature 4.5", "{`topic`:`own/atc_3f2a1b_temperature/state`,`payload`:`4.5`}", "{`sn4k7_temp`:4.5}"})
+    void aSerialNumberConvertsNothingInAnyForm(String line) {
+        assertEquals(List.of("own|now|4.5||"), Fed.follow(line.replace('`', '"')).readings());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"temp1f", "tempf", "temp_f", "temp_probe2_F", "soiltemp10f", "DS18B20TempF", "ds18b20tempf", "TempF1",
+        "atc_3c2a1b_temp_f", "temp_3c2a1b_F", "pt1000_temp_f"})
+    void aLetterBesideAShortNumberIsAUnitThatMapOverrules(String title) {
+        String line = "{\"" + title + "\":41}";
+        assertEquals("f", TitleMeaning.of(title, "").unit());
+        assertEquals(List.of("own|now|41||"), Fed.follow(line, "map=" + FieldNames.of(title) + ":temperature_c").readings());
+    }
+
+    @Test
+    void theEndOfAnAddressIsNoUnit() {
+        assertTrue(ColumnMeaning.of("temp_a4_c1_38_3f_2a_db").isTemperature());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"`48.1371,11.5754`", "`48.1 11.5`", "`-33.9, +151.2`", "`0,0`", "`48.1,11.5,520`", "`48.13N 11.57E`",
+        "`48°8'13 N 11°34'31 E`", "`geo:48.137,11.575`", "`POINT(11.575 48.137)`", "`48,1371; 11,5754`", "`[48.1, 11.5]`", "48.1371",
+        "[48.1,11.5]", "{`lat`:48.1,`lon`:11.5}"})
+    void aPositionNamesNoSensor(String position) {
+        for (String form : List.of("{`device`:`van`,`data`:{`temp`:4,`location`:@}}", "{`device`:`van`,`temp`:4,`location`:@}",
+                "{`device`:`van`,`readings`:[{`ts`:1772344800,`temp`:4,`location`:@}]}")) {
+            List<String> readings = Fed.follow(form.replace("@", position).replace('`', '"')).readings();
+            assertEquals(List.of("van"), readings.stream().map(reading -> reading.split("\\|")[0]).toList(), form);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shed", "2-14", "B2", "lab1.02"})
+    void aPlaceNamesASensor(String place) {
+        assertEquals(List.of("van-" + place + "|now|4||"),
+                Fed.follow("{\"device\":\"van\",\"data\":{\"temp\":4,\"location\":\"" + place + "\"}}").readings());
     }
 
     @Test
