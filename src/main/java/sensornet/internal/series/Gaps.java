@@ -42,10 +42,14 @@ public final class Gaps {
         }
         Side earlier = side(pauses, -1, before);
         Side later = side(pauses, 1, after);
+        int recurrences = earlier.recurrences + later.recurrences;
+        boolean allFollowPattern = earlier.busyMs + later.busyMs <= length / 2;
+        if (!allFollowPattern) {
+            return recurrences < RECURRENCES;
+        }
         // Where all readings in sight follow the pattern, there can be no more proof.
-        boolean isAll = earlier.busyMs + later.busyMs <= length / 2;
         boolean isYoung = before + after < NEIGHBOURS && length <= UsualInterval.MISSED * HOUR;
-        return earlier.recurrences + later.recurrences < (!isAll ? RECURRENCES : isYoung ? Math.min(1, before + after) : 2);
+        return recurrences < (isYoung ? Math.min(1, before + after) : 2);
     }
 
     private static Side side(IntToLongFunction pauses, int direction, int count) {
@@ -82,10 +86,28 @@ public final class Gaps {
         boolean isDense = filled > RECURRENCES && holes <= Math.max(1, filled / DENSE_RUN)
                 && Arrays.stream(counts).sum() > (long) UsualInterval.MISSED * filled;
         return IntStream.rangeClosed(0, filled).filter(i -> at[i + 1] - at[i] > 1)
-                .filter(i -> filled < 2 || (at[i + 1] - at[i]) * partMs > limitMs)
-                .filter(i -> filled < 2 || limitMs > 0 && (at[i + 1] - at[i] - 1) * partMs > Math.max(limitMs, Rhythm.MOST_MS)
-                        || isDense && (at[i + 1] - at[i] - 1) * partMs >= LEAST_MS
-                        || isGap(k -> (at[i + k + 1] - at[i + k]) * Math.round(partMs), Math.max(0, i - 1), Math.max(0, filled - 1 - i)))
+                .filter(i -> filled < 2 || isGapInParts(at, i, partMs, limitMs, isDense))
                 .mapToObj(i -> new Hole(at[i] + 1, at[i + 1])).toList();
+    }
+
+    /**
+     * Whether the empty parts between {@code at[i]} and {@code at[i + 1]} are a gap.
+     *
+     * @param at the indexes of the parts that have readings, with one more before the first part and one after the last
+     */
+    private static boolean isGapInParts(int[] at, int i, double partMs, long limitMs, boolean isDense) {
+        int distance = at[i + 1] - at[i];
+        if (distance * partMs <= limitMs) {
+            return false;
+        }
+        double emptyMs = (distance - 1) * partMs;
+        if (limitMs > 0 && emptyMs > Math.max(limitMs, Rhythm.MOST_MS)) {
+            return true;
+        }
+        if (isDense && emptyMs >= LEAST_MS) {
+            return true;
+        }
+        int filled = at.length - 2;
+        return isGap(k -> (at[i + k + 1] - at[i + k]) * Math.round(partMs), Math.max(0, i - 1), Math.max(0, filled - 1 - i));
     }
 }

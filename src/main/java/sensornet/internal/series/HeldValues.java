@@ -118,12 +118,21 @@ public final class HeldValues {
     public void finish(long now, boolean mayUpload) {
         awaitsUpload = mayUpload;
         while (passed < taken) {
-            long time = at(passed).time;
-            pass(passed + 1 < taken ? at(passed + 1).time : now > time ? now : time + MAX_STATE_MS);
+            pass(timeOfNextReading(now));
         }
         Arrays.fill(ring, null); // a report keeps hundreds of these
     }
 
+    /** No reading follows the last one, so its pause lasts until now. If it is not in the past, it gets the longest pause that counts. */
+    private long timeOfNextReading(long now) {
+        if (passed + 1 < taken) {
+            return at(passed + 1).time;
+        }
+        long last = at(passed).time;
+        return now > last ? now : last + MAX_STATE_MS;
+    }
+
+    /** Hands the oldest waiting reading to the sink. The reading after it has the time {@code next}. */
     private void pass(long next) {
         Held held = at(passed);
         long length = next - held.time;
@@ -132,21 +141,36 @@ public final class HeldValues {
         boolean missedThree = taken == 1 || Gaps.isGap(k -> k == 0 ? length : pause(k), before, after);
         rhythm.take(held.time);
         SilenceLimit limit = rhythm.limit().under(terms.apply(held.time));
-        boolean isGap = limit.isGap(length, missedThree) && !(awaitsUpload && passed + 1 == taken && length <= limit.millis());
-        long most = length;
-        if (limit.terms().setMs() > 0) {
-            most = isGap ? Math.min(limit.millis(), oneInterval(after)) : length;
-        } else if (isGap || length > MAX_HOLD_MS) {
-            most = isStateThatReportsChanges(before, after) ? MAX_STATE_MS : Math.min(MAX_HOLD_MS, oneInterval(after));
+        boolean mayStillBeUploaded = awaitsUpload && passed + 1 == taken && length <= limit.millis();
+        boolean isGap = limit.isGap(length, missedThree) && !mayStillBeUploaded;
+        long most = longestHold(length, isGap, limit, before, after);
+        if (held.confirmed > held.time) {
+            most = held.confirmed - held.time + Math.max(most, MAX_HOLD_MS);
         }
-        most = held.confirmed > held.time ? held.confirmed - held.time + Math.max(most, MAX_HOLD_MS) : most;
-        sinceInterval += isGap || missedThree ? 0 : length;
-        if (!isGap && !missedThree && sinceInterval >= interval) {
-            interval = length;
-            sinceInterval = 0;
+        if (!isGap && !missedThree) {
+            learnInterval(length);
         }
         sink.hold(held, held.time + Math.min(length, most));
         passed++;
+    }
+
+    /** For how long the reading may stand for its value, if a pause of that length follows it. */
+    private long longestHold(long length, boolean isGap, SilenceLimit limit, int before, int after) {
+        if (limit.terms().setMs() > 0) { // the owner has said how long the sensor may be silent
+            return isGap ? Math.min(limit.millis(), oneInterval(after)) : length;
+        }
+        if (!isGap && length <= MAX_HOLD_MS) {
+            return length;
+        }
+        return isStateThatReportsChanges(before, after) ? MAX_STATE_MS : Math.min(MAX_HOLD_MS, oneInterval(after));
+    }
+
+    private void learnInterval(long length) {
+        sinceInterval += length;
+        if (sinceInterval >= interval) {
+            interval = length;
+            sinceInterval = 0;
+        }
     }
 
     private long pause(int offset) {
@@ -154,7 +178,10 @@ public final class HeldValues {
     }
 
     private long oneInterval(int after) {
-        return interval > 0 ? interval : after > 1 ? Math.min(pause(1), pause(2)) : Gaps.LEAST_MS;
+        if (interval > 0) {
+            return interval;
+        }
+        return after > 1 ? Math.min(pause(1), pause(2)) : Gaps.LEAST_MS;
     }
 
     /** Its silence means that nothing has changed. A contact that is polled mostly repeats its value, and has gaps like any sensor. */

@@ -75,17 +75,34 @@ public final class UsualInterval {
             usual = recurring;
             hasRecurred = true;
         } else if (!hasRecurred) {
-            usual = usual == UNKNOWN ? length : Math.max(usual, length) > HOUR ? Math.min(usual, length) : Math.max(usual, length);
+            usual = firstGuess(length);
         }
+        remember(length);
+    }
+
+    /** Until a pause has recurred, the longest one counts. Beyond an hour the shorter one does, since the longer may be an outage. */
+    private long firstGuess(long length) {
+        if (usual == UNKNOWN) {
+            return length;
+        }
+        long longer = Math.max(usual, length);
+        return longer > HOUR ? Math.min(usual, length) : longer;
+    }
+
+    /** A usual pause adds to the time for which the usual interval is remembered, and a shorter one uses that time up. */
+    private void remember(long length) {
         boolean isUsual = length >= usual - usual / 4 && length <= ALIKE * usual;
-        remembered = isUsual ? Math.min(Math.max(0, remembered) + CREDIT * usual, Math.max(MEMORY * Math.min(usual, HOUR), ALIKE * usual))
-                : remembered - (length < usual ? length : 0);
+        if (isUsual) {
+            long most = Math.max(MEMORY * Math.min(usual, HOUR), ALIKE * usual);
+            remembered = Math.min(Math.max(0, remembered) + CREDIT * usual, most);
+        } else if (length < usual) {
+            remembered -= length;
+        }
     }
 
     /** The length that this pause and those of its kind before it have all reached; 0 if there are too few. */
     private long recurring(long length) {
-        while (pauses != null && (ALIKE * pauses.last < length || elapsed - pauses.end > Math.min(pauses.last, HOUR)
-                || pauses.longer != null && pauses.longer.last <= ALIKE * length)) {
+        while (pauses != null && endsRun(pauses, length)) {
             pauses = pauses.longer;
         }
         if (pauses == null || pauses.last > ALIKE * length) {
@@ -99,6 +116,14 @@ public final class UsualInterval {
         pauses.last = length;
         pauses.end = elapsed;
         return recurring;
+    }
+
+    /** A run of pauses is over if the new one is much longer, comes too long after them, or belongs to the next longer kind. */
+    private boolean endsRun(Pauses run, long length) {
+        boolean isMuchLonger = length > ALIKE * run.last;
+        boolean comesTooLate = elapsed - run.end > Math.min(run.last, HOUR);
+        boolean isOfLongerKind = run.longer != null && run.longer.last <= ALIKE * length;
+        return isMuchLonger || comesTooLate || isOfLongerKind;
     }
 
     /** The usual pause, or {@link #UNKNOWN}. */
