@@ -1,6 +1,5 @@
 package sensornet.internal.health;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +46,11 @@ public record DegradedHosts(Logbook logbook) {
 
     /** @param since a logical clock: that the host was relieved before then does not count */
     public Standing standing(String host, long since) {
-        return !stalledParts(host).isEmpty() ? Standing.STALLED
-                : logbook.get(RELIEVED, host).filter(event -> event.clock() > since).isPresent() ? Standing.RELIEVED : Standing.SOUND;
+        if (!stalledParts(host).isEmpty()) {
+            return Standing.STALLED;
+        }
+        boolean wasRelieved = logbook.get(RELIEVED, host).filter(event -> event.clock() > since).isPresent();
+        return wasRelieved ? Standing.RELIEVED : Standing.SOUND;
     }
 
     /** Whether this peer removes what delivery needs no more: it is the first keeper that can. */
@@ -60,16 +62,21 @@ public record DegradedHosts(Logbook logbook) {
     /** Of the whole view, since a degraded host may not be able to report itself. */
     public List<Finding> findings() {
         List<String> keepers = logbook.roster().keepers();
-        List<Finding> found = new ArrayList<>();
-        for (LogbookEvent lapse : all()) {
-            if (keepers.contains(lapse.key())) {
-                String kind = lapse.kind().equals(RELIEVED) ? "host_relieved"
-                        : List.of("", Part.CATCH_UP.name()).contains(lapse.field("parts")) ? "logbook_lags" : "host_stalled";
-                found.add(Finding.trouble(kind, lapse.key(), lapse.field(Edit.SUMMARY), kind.equals("host_stalled")
-                        ? "read its log, and restart it" : "read the logs of the hosts, and restart the one that reports a fault"));
-            }
+        return all().stream().filter(event -> keepers.contains(event.key())).map(DegradedHosts::finding).toList();
+    }
+
+    private static Finding finding(LogbookEvent event) {
+        String host = event.key();
+        String text = event.field(Edit.SUMMARY);
+        String findTheHost = "read the logs of the hosts, and restart the one that reports a fault";
+        if (event.kind().equals(RELIEVED)) {
+            return Finding.trouble("host_relieved", host, text, findTheHost);
         }
-        return found;
+        boolean onlyLags = List.of("", Part.CATCH_UP.name()).contains(event.field("parts"));
+        if (onlyLags) {
+            return Finding.trouble("logbook_lags", host, text, findTheHost);
+        }
+        return Finding.trouble("host_stalled", host, text, "read its log, and restart it");
     }
 
     List<LogbookEvent> all() {

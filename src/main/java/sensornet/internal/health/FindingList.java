@@ -50,7 +50,10 @@ public record FindingList(List<Finding> all) {
 
     private String count(Finding.Severity severity, String noun) {
         int n = of(severity).size();
-        return n == 0 ? "" : n + " " + noun + (n == 1 ? "" : "s");
+        if (n == 0) {
+            return "";
+        }
+        return n + " " + noun + (n == 1 ? "" : "s");
     }
 
     public String json() {

@@ -1,7 +1,8 @@
 package sensornet.internal.past;
 
 /**
- * The time in which the readings of an id are those of a sensor, in milliseconds since 1970.
+ * The time in which the readings of one id count for a sensor. If the probe of "Freezer 1" was replaced in May, the sensor has two of
+ * these: the old id until May, and the new id since. Times are milliseconds since 1970.
  *
  * @param to exclusive
  */

@@ -15,7 +15,8 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * The time in which an entry of the logbook was in force, in milliseconds since 1970.
+ * The time in which an entry of the logbook was in force: for example a rule, from when it was added until it was removed. Times are
+ * milliseconds since 1970.
  *
  * @param to exclusive; {@link Long#MAX_VALUE} if it still is
  * @param endedBy who removed or replaced it
@@ -85,7 +86,10 @@ public record Tenure(LogbookEvent put, long from, long to, String endedBy) {
 
     /** Its part between these times. A rule that was replaced at once still has one, since it may be a sensor's first. */
     public Optional<Tenure> within(long start, long end) {
-        return from >= end || to <= start && from < start ? Optional.empty()
-                : Optional.of(new Tenure(put, Math.max(from, start), Math.min(to, end), to <= end ? endedBy : ""));
+        boolean endedBefore = to <= start && from < start;
+        if (from >= end || endedBefore) {
+            return Optional.empty();
+        }
+        return Optional.of(new Tenure(put, Math.max(from, start), Math.min(to, end), to <= end ? endedBy : ""));
     }
 }

@@ -189,17 +189,29 @@ public final class SensorLife {
      */
     private List<Span> meantBy(PastNote past) {
         SensorPattern pattern = new SensorPattern(past.note().sensor());
-        if (past.byName() ? idsAt(past.written()).contains(pattern.text())
-                : pattern.isPattern() && Stream.of(past.written(), Math.max(past.written(), past.note().from()))
-                        .anyMatch(time -> time >= probes.get(0).named && pattern.matches(names.floorEntry(time).getValue()))) {
+        if (meansWholeSensor(past, pattern)) {
             return List.of(PastRules.ALWAYS);
         }
-        return union(probes.stream().map(probe -> {
-            boolean isOwn = pattern.matches(probe.stint.id());
-            boolean cameAlong = past.written() < probe.named && (isOwn || pattern.isPattern() && pattern.matches(probe.was));
-            return new Span(probe.stint.from(),
-                    isOwn && !past.byName() ? probe.stint.to() : cameAlong ? Math.min(probe.named, probe.stint.to()) : Long.MIN_VALUE);
-        }));
+        return union(probes.stream().map(probe -> new Span(probe.stint.from(), meantUntil(past, pattern, probe))));
+    }
+
+    private boolean meansWholeSensor(PastNote past, SensorPattern pattern) {
+        if (past.byName()) {
+            return idsAt(past.written()).contains(pattern.text());
+        }
+        return pattern.isPattern() && Stream.of(past.written(), Math.max(past.written(), past.note().from()))
+                .anyMatch(time -> time >= probes.get(0).named && pattern.matches(names.floorEntry(time).getValue()));
+    }
+
+    /** Up to when the note means the readings of that probe; {@link Long#MIN_VALUE} if it means none of them. */
+    private static long meantUntil(PastNote past, SensorPattern pattern, Probe probe) {
+        boolean matchesId = pattern.matches(probe.stint.id());
+        if (matchesId && !past.byName()) {
+            return probe.stint.to();
+        }
+        boolean matchesFormerName = pattern.isPattern() && pattern.matches(probe.was);
+        boolean cameAlong = past.written() < probe.named && (matchesId || matchesFormerName);
+        return cameAlong ? Math.min(probe.named, probe.stint.to()) : Long.MIN_VALUE;
     }
 
     /** The rows that its charts use. */
