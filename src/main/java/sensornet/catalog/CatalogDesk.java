@@ -32,6 +32,9 @@ public final class CatalogDesk {
     public record Decision(String text, List<Edit> edits) {
     }
 
+    private record Stretch(long start, long end) {
+    }
+
     private final Catalog catalog;
     private final Set<String> recorded;
     private final List<Rule> rules;
@@ -99,10 +102,17 @@ public final class CatalogDesk {
             throw new IllegalArgumentException(unknown(pattern.text()).getMessage().replaceFirst("(?<!\\?)$", ".")
                     + " To hide one without readings, write '" + pattern.text() + "*'");
         }
-        String what = stopRecording ? "hidden and no longer recorded" : isStopped(keys) ? "hidden, and recorded again" : "hidden";
+        String what = hiddenHow(keys, stopRecording);
         return new Decision(catalog.name(pattern.text()) + " is " + what + which(pattern) + warnings(catalog.hiding(keys, stopRecording)),
                 keys.stream().map(key -> Edit.put(Hiding.KIND, key, Map.of(Hiding.STOPS, Boolean.toString(stopRecording),
                         Hiding.RULES, retiredRules(key), Edit.SUMMARY, catalog.name(key) + " is " + what))).toList());
+    }
+
+    private String hiddenHow(List<String> keys, boolean stopRecording) {
+        if (stopRecording) {
+            return "hidden and no longer recorded";
+        }
+        return isStopped(keys) ? "hidden, and recorded again" : "hidden";
     }
 
     /** Only its hiding remembers the rules of a retired sensor, so no other command may drop them. */
@@ -112,9 +122,12 @@ public final class CatalogDesk {
 
     /** The end of an answer: the sensors that a pattern stands for. */
     private String which(SensorPattern pattern) {
+        if (!pattern.isPattern()) {
+            return "";
+        }
         List<String> matching = recorded.stream().filter(id -> catalog.matches(pattern, id))
                 .map(catalog::name).distinct().sorted().toList();
-        return !pattern.isPattern() ? "" : matching.isEmpty() ? "; it matches no sensor yet" : ": " + listed(matching);
+        return matching.isEmpty() ? "; it matches no sensor yet" : ": " + listed(matching);
     }
 
     /** @param typedPlace null undoes what was said of that pattern; if nothing was, its sensors leave their places */
@@ -167,18 +180,33 @@ public final class CatalogDesk {
         List<String> wider = catalog.hidings().stream().filter(hiding -> ids.stream().anyMatch(id -> catalog.hides(hiding, id)))
                 .map(hiding -> hiding.pattern().text()).filter(key -> !keys.contains(key)).toList();
         if (keys.isEmpty()) {
-            throw new IllegalArgumentException(!wider.isEmpty() ? pattern + " is hidden by the pattern " + listed(wider) + ": undo that"
-                    : pattern + " is not hidden; " + (all.isEmpty() ? "nothing is" : "these are: "
-                            + listed(all.stream().map(catalog::name).distinct().toList())));
+            throw new IllegalArgumentException(whyNotShown(pattern, wider, all));
         }
         if (keys.stream().anyMatch(key -> !retiredRules(key).isEmpty())) {
             throw new IllegalArgumentException(catalog.name(pattern) + " is retired, and would be shown without its rules: run peer retire "
                     + new Selector(catalog.name(pattern)) + " --undo");
         }
-        return new Decision(catalog.name(pattern) + (!wider.isEmpty() ? " is still hidden by " + listed(wider)
-                : isStopped(keys) ? " is shown and recorded again" : " is shown again"),
+        return new Decision(catalog.name(pattern) + " is " + shownHow(keys, wider),
                 keys.stream().map(key -> Edit.remove(Hiding.KIND, key,
                         Map.of(Edit.SUMMARY, catalog.name(key) + " is no longer hidden"))).toList());
+    }
+
+    /** @param wider the patterns that hide the sensor, among {@code all} that hide any */
+    private String whyNotShown(String pattern, List<String> wider, List<String> all) {
+        if (!wider.isEmpty()) {
+            return pattern + " is hidden by the pattern " + listed(wider) + ": undo that";
+        }
+        if (all.isEmpty()) {
+            return pattern + " is not hidden; nothing is";
+        }
+        return pattern + " is not hidden; these are: " + listed(all.stream().map(catalog::name).distinct().toList());
+    }
+
+    private String shownHow(List<String> keys, List<String> wider) {
+        if (!wider.isEmpty()) {
+            return "still hidden by " + listed(wider);
+        }
+        return isStopped(keys) ? "shown and recorded again" : "shown again";
     }
 
     /**
@@ -187,24 +215,31 @@ public final class CatalogDesk {
      */
     public Decision note(String sensor, String typed, Long from, Long to, boolean exclude, long now) {
         String text = text("the note", typed, MAX_NOTE);
-        if (from == null && (exclude || to != null && to <= now)) {
-            throw new IllegalArgumentException("a stretch needs its beginning: add --from");
-        }
-        long start = from == null ? now : from;
-        long end = to != null ? to : exclude ? now : start;
-        if (end < start || exclude && end == start) {
-            throw new IllegalArgumentException("the stretch begins at " + shown(start) + " and ends at " + shown(end)
-                    + ": give a --to that is after --from");
-        }
+        Stretch stretch = stretch(from, to, exclude, now);
         SensorPattern selector = new SensorPattern(UserText.line(sensor));
         if (selector.isPattern() && recorded.stream().noneMatch(id -> catalog.matches(selector, id))) {
             throw unknown(sensor);
         }
         String key = selector.isPattern() ? text("the pattern", sensor, MAX_NAME) : idsMeantBy(sensor).get(0);
         boolean byName = !selector.isPattern() && catalog.name(key).equals(selector.text());
-        Note note = new Note(key, start, end, text, exclude, "", now);
+        Note note = new Note(key, stretch.start(), stretch.end(), text, exclude, "", now);
         String summary = described(note) + (exclude ? "; these readings are left out of charts and means" : "");
         return new Decision("Noted " + summary, List.of(note.put("note " + summary, byName)));
+    }
+
+    private Stretch stretch(Long from, Long to, boolean exclude, long now) {
+        boolean hasEnded = to != null && to <= now;
+        if (from == null && (exclude || hasEnded)) {
+            throw new IllegalArgumentException("a stretch needs its beginning: add --from");
+        }
+        long start = from == null ? now : from;
+        long defaultEnd = exclude ? now : start;
+        long end = to == null ? defaultEnd : to;
+        if (end < start || exclude && end == start) {
+            throw new IllegalArgumentException("the stretch begins at " + shown(start) + " and ends at " + shown(end)
+                    + ": give a --to that is after --from");
+        }
+        return new Stretch(start, end);
     }
 
     /** Removes the notes with that text; with {@code from} or {@code to} only those with that time. An empty text stands for any. */
@@ -212,17 +247,27 @@ public final class CatalogDesk {
         List<String> ids = catalog.resolve(UserText.line(sensor), recorded);
         List<Note> own = catalog.notes().stream()
                 .filter(note -> note.sensor().equals(UserText.line(sensor)) || ids.contains(note.sensor())).toList();
-        List<Note> meant = own.stream().filter(note -> (typed.isBlank() || note.text().equals(UserText.line(typed)))
-                && (from == null || note.from() == from) && (to == null || note.to() == to)).toList();
-        if (meant.isEmpty() || meant.size() > 1) {
-            throw new IllegalArgumentException(own.isEmpty() ? sensor + " has no notes"
-                    : (meant.isEmpty() ? sensor + " has no such note" : meant.size() + " notes fit")
-                    + ": give the text and --from of one of " + listed((meant.isEmpty() ? own : meant).stream()
-                            .map(note -> "'" + note.text() + "' at " + shown(note.from())).toList()));
+        if (own.isEmpty()) {
+            throw new IllegalArgumentException(sensor + " has no notes");
+        }
+        List<Note> meant = own.stream()
+                .filter(note -> typed.isBlank() || note.text().equals(UserText.line(typed)))
+                .filter(note -> from == null || note.from() == from)
+                .filter(note -> to == null || note.to() == to).toList();
+        if (meant.isEmpty()) {
+            throw new IllegalArgumentException(sensor + " has no such note: " + howToChoose(own));
+        }
+        if (meant.size() > 1) {
+            throw new IllegalArgumentException(meant.size() + " notes fit: " + howToChoose(meant));
         }
         String what = "the note " + described(meant.get(0));
         return new Decision("Removed " + what,
                 List.of(Edit.remove(Note.KIND, meant.get(0).key(), Map.of(Edit.SUMMARY, "removed " + what))));
+    }
+
+    private String howToChoose(List<Note> notes) {
+        return "give the text and --from of one of "
+                + listed(notes.stream().map(note -> "'" + note.text() + "' at " + shown(note.from())).toList());
     }
 
     private String described(Note note) {
