@@ -57,9 +57,13 @@ final class Breaches {
     }
 
     /** @param time up to then the last values stand */
-    boolean finish(long time) {
+    void finish(long time) {
         judges.values().forEach(own -> own.forEach(judge -> judge.finish(time, Long.MAX_VALUE)));
         judges.clear();
+    }
+
+    /** Whether any rule would have rung. The answer is final after {@link #finish}. */
+    boolean isBroken() {
         return isBroken;
     }
 }

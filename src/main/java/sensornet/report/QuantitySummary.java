@@ -141,7 +141,8 @@ final class QuantitySummary {
     /** @param mayUpload see {@link HeldValues#finish} */
     void finish(long now, boolean mayUpload) {
         held.finish(now, mayUpload);
-        if (breaches.finish(isComplete() ? period.to() : now) && total.outOfRangeMs() > 0) {
+        breaches.finish(isComplete() ? period.to() : now);
+        if (breaches.isBroken() && total.outOfRangeMs() > 0) {
             total.breakRule();
         }
         excursions.end(period.to(), Ending.PERIOD_OVER);

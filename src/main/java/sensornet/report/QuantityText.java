@@ -68,17 +68,25 @@ record QuantityText(QuantitySummary summary, TemperatureScale scale) {
     /** What a counter or a state came to in the period. */
     String result() {
         Figures total = summary.total();
-        return total.countedMs() == 0 ? ReportText.NONE : !isState() ? "amount: " + value(total.amount())
-                : summary.countedState() + " " + ReportText.count(total.openings(), "time") + ", for " + ReportText.minutes(total.openMs())
-                        + " min";
+        if (total.countedMs() == 0) {
+            return ReportText.NONE;
+        }
+        if (!isState()) {
+            return "amount: " + value(total.amount());
+        }
+        return summary.countedState() + " " + ReportText.count(total.openings(), "time") + ", for " + ReportText.minutes(total.openMs())
+                + " min";
     }
 
     /** Such as "at most -15 °C", or "must be closed". */
     String limit(AllowedRange.Bound bound) {
-        boolean allowsOneState = isState() && (bound.excess(0) > 0) != (bound.excess(1) > 0);
-        return (allowsOneState ? "must be " + value(bound.isUpper() ? 0 : 1)
-                : (bound.isUpper() ? "at most " : "at least ") + summary.meaning().amount(bound.value(), scale))
-                + (bound.during() == null ? "" : " during " + bound.during());
+        String when = bound.during() == null ? "" : " during " + bound.during();
+        boolean forbidsZero = bound.excess(0) > 0;
+        boolean forbidsOne = bound.excess(1) > 0;
+        if (isState() && forbidsZero != forbidsOne) {
+            return "must be " + value(bound.isUpper() ? 0 : 1) + when;
+        }
+        return (bound.isUpper() ? "at most " : "at least ") + summary.meaning().amount(bound.value(), scale) + when;
     }
 
     /** In their order; empty if none of the terms has limits. */

@@ -106,13 +106,24 @@ final class ReportChart {
         double rough = (high - low) / VALUE_TICKS;
         int exponent = (int) Math.floor(Math.log10(rough));
         double mantissa = rough / Math.pow(10, exponent);
-        BigDecimal step = BigDecimal.valueOf(mantissa < 1.5 ? 1 : mantissa < 3.5 ? 2 : mantissa < 7.5 ? 5 : 10).scaleByPowerOfTen(exponent);
+        BigDecimal step = BigDecimal.valueOf(roundStep(mantissa)).scaleByPowerOfTen(exponent);
         BigDecimal tick = step.multiply(BigDecimal.valueOf(Math.ceil(low / step.doubleValue())));
         for (int i = 0; i < 3 * VALUE_TICKS && tick.doubleValue() <= high; i++, tick = tick.add(step)) {
             double y = y(tick.doubleValue());
             path("grid", "M" + LEFT + " " + y + "H" + RIGHT);
             text("end", LEFT - 5, y + 3, ReportText.fixed(tick.doubleValue(), Math.max(0, step.stripTrailingZeros().scale())));
         }
+    }
+
+    /** The nearest of 1, 2, 5 and 10. */
+    private static int roundStep(double mantissa) {
+        if (mantissa < 1.5) {
+            return 1;
+        }
+        if (mantissa < 3.5) {
+            return 2;
+        }
+        return mantissa < 7.5 ? 5 : 10;
     }
 
     private void timeAxis() {
@@ -141,7 +152,10 @@ final class ReportChart {
     }
 
     private double bar(Figures day) {
-        return summary.kind() == ValueKind.STATE ? day.openMs() / 60_000.0 : Double.isNaN(day.amount()) ? 0 : day.amount();
+        if (summary.kind() == ValueKind.STATE) {
+            return day.openMs() / 60_000.0;
+        }
+        return Double.isNaN(day.amount()) ? 0 : day.amount();
     }
 
     private void bars() {

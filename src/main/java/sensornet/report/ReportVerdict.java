@@ -96,8 +96,10 @@ record ReportVerdict(ReportPeriod period, Catalog catalog) {
 
     private static String some(List<String> names) {
         List<String> html = names.stream().map(ReportText::isolated).toList();
+        if (html.size() > MOST_NAMED) {
+            return ReportText.count(html.size(), "sensor");
+        }
         int last = html.size() - 1;
-        return html.size() > MOST_NAMED ? ReportText.count(html.size(), "sensor")
-                : last == 0 ? html.get(0) : String.join(", ", html.subList(0, last)) + " and " + html.get(last);
+        return last == 0 ? html.get(0) : String.join(", ", html.subList(0, last)) + " and " + html.get(last);
     }
 }

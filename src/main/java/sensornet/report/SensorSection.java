@@ -143,9 +143,12 @@ final class SensorSection {
 
     private String handling(PastAlarm past) {
         String raised = past.raised() == 0 ? "held back" : "raised " + period.moment(past.raised());
-        return raised + (past.acknowledgements().isEmpty() ? ", not acknowledged" : past.acknowledgements().stream()
+        if (past.acknowledgements().isEmpty()) {
+            return raised + ", not acknowledged";
+        }
+        return raised + past.acknowledgements().stream()
                 .map(ack -> ", acknowledged " + period.moment(ack.time()) + " by " + isolated(ack.author())
-                        + (ack.comment().isEmpty() ? "" : ": “" + isolated(ack.comment()) + "”")).collect(Collectors.joining()));
+                        + (ack.comment().isEmpty() ? "" : ": “" + isolated(ack.comment()) + "”")).collect(Collectors.joining());
     }
 
     private void otherAlarms() throws IOException {

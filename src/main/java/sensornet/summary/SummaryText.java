@@ -52,16 +52,29 @@ public record SummaryText(String title, String text) {
         lines.count("sensor", " out of range", sensors(facts, Watched::wasOutOfRange));
         lines.some(facts.findings().of(Finding.Severity.ADVICE).stream().filter(advice -> !advice.kind().equals(Finding.UNWATCHED))
                 .map(advice -> "Advice: " + advice.text()).toList());
-        String verdict = !lines.counts.isEmpty() ? String.join(", ", lines.counts)
-                : facts.watched().isEmpty() ? "no sensor is watched"
-                : !isPastLimit.get(true).isEmpty() ? "no alarm so far"
-                : sensors(facts, each -> each.figures().excludedMs() > 0) > 0 ? "no alarm, but a note leaves readings out" : "all is well";
-        String first = heading + ": " + verdict;
+        String first = heading + ": " + verdict(facts, lines.counts, !isPastLimit.get(true).isEmpty());
         lines.all.add(0, first + ".");
         String period = "Minimum to maximum, " + moment(facts.from(), zone) + " to " + moment(facts.to(), zone) + " " + zone.getId() + ":";
         String text = withSensors(lines, period, facts, scale, Integer.MAX_VALUE);
         return new SummaryText(first, text.getBytes(StandardCharsets.UTF_8).length <= Memo.MAX_BYTES ? text
                 : withSensors(lines, period, facts, scale, SHORT_NAME));
+    }
+
+    /** @param troubles such as "2 alarms" and "1 sensor with gaps" */
+    private static String verdict(SummaryFacts facts, List<String> troubles, boolean isPastLimit) {
+        if (!troubles.isEmpty()) {
+            return String.join(", ", troubles);
+        }
+        if (facts.watched().isEmpty()) {
+            return "no sensor is watched";
+        }
+        if (isPastLimit) {
+            return "no alarm so far";
+        }
+        if (sensors(facts, each -> each.figures().excludedMs() > 0) > 0) {
+            return "no alarm, but a note leaves readings out";
+        }
+        return "all is well";
     }
 
     private static long sensors(SummaryFacts facts, Predicate<Watched> which) {

@@ -82,7 +82,8 @@ final class SummaryTimer {
     long step(Now now) {
         List<Scheduled> schedules = book.schedules();
         Roster roster = logbook.roster();
-        boolean isNew = follow(schedules, now.wall()) || !roster.keepers().equals(keepers);
+        boolean hasNewSchedule = follow(schedules, now.wall());
+        boolean isNew = hasNewSchedule || !roster.keepers().equals(keepers);
         if (isNew || !roster.caughtUp()) {
             keepers = roster.keepers();
             settledAt = now.steady() + SETTLE_MS;

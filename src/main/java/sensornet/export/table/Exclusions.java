@@ -15,14 +15,23 @@ public final class Exclusions {
     }
 
     public boolean contains(long time) {
+        advanceTo(time);
+        return time < until;
+    }
+
+    /** The cursor only saves searching: it changes no answer for this time or a later one. */
+    private void advanceTo(long time) {
         while (next < stretches.size() && stretches.get(next).from() <= time) {
             until = Math.max(until, stretches.get(next++).to());
         }
-        return time < until;
     }
 
     /** The first later time at which the answer of {@link #contains} may be another. */
     public long nextChange(long time) {
-        return contains(time) ? until : next < stretches.size() ? stretches.get(next).from() : Long.MAX_VALUE;
+        advanceTo(time);
+        if (time < until) {
+            return until;
+        }
+        return next < stretches.size() ? stretches.get(next).from() : Long.MAX_VALUE;
     }
 }

@@ -25,7 +25,10 @@ public record Intervals(long length, ZoneId zone, LocalDate firstDay) {
         long start = time - Math.floorMod(local(time), DAY) % length;
         ZoneOffsetTransition change = zone.getRules().previousTransition(Instant.ofEpochMilli(time + 1));
         long changed = change == null ? Long.MIN_VALUE : change.getInstant().toEpochMilli();
-        return changed < start ? start : begins(changed) ? changed : start(changed - 1);
+        if (changed < start) {
+            return start;
+        }
+        return begins(changed) ? changed : start(changed - 1);
     }
 
     /** The end of the interval that holds this time, exclusive. */
@@ -37,7 +40,10 @@ public record Intervals(long length, ZoneId zone, LocalDate firstDay) {
         long end = time + toNextRound(local(time));
         ZoneOffsetTransition change = zone.getRules().nextTransition(Instant.ofEpochMilli(time));
         long changed = change == null ? Long.MAX_VALUE : change.getInstant().toEpochMilli();
-        return changed > end ? end : begins(changed) ? changed : end(changed);
+        if (changed > end) {
+            return end;
+        }
+        return begins(changed) ? changed : end(changed);
     }
 
     /** Whether the clocks, which change then, land on a round time or jump over one. */

@@ -41,7 +41,8 @@ final class ReadingRows {
             while (!waiting.isEmpty() && waiting.element().isAt(time, nanos)) {
                 Source source = waiting.remove();
                 taken.add(source);
-                while (source.isAt(time, nanos) && put(source, cells)) {
+                while (source.isAt(time, nanos) && hasRoom(source, cells)) {
+                    put(source, cells);
                     source.rows.advance();
                 }
             }
@@ -58,19 +59,23 @@ final class ReadingRows {
         taken.clear();
     }
 
-    /** False, and nothing is put, if a cell that the reading needs is taken. */
-    private static boolean put(Source source, List<String> cells) {
+    /** Whether all cells that the reading needs are still empty. */
+    private static boolean hasRoom(Source source, List<String> cells) {
         int quantities = source.rows.sensor().quantities().size();
         for (int q = 0; q < quantities; q++) {
             if (!cells.get(source.column + q).isEmpty() && !Double.isNaN(source.rows.value(q))) {
                 return false;
             }
         }
+        return true;
+    }
+
+    private static void put(Source source, List<String> cells) {
+        int quantities = source.rows.sensor().quantities().size();
         for (int q = 0; q < quantities; q++) {
             if (!Double.isNaN(source.rows.value(q))) {
                 cells.set(source.column + q, source.rows.digits(q));
             }
         }
-        return true;
     }
 }

@@ -56,27 +56,9 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
      * @param to exclusive
      */
     public List<NamedSensor> sensors(SensorChoice choice, long from, long to, SensorTimeline timeline) throws IOException {
-        List<SensorLife> all = timeline.sensors().stream().sorted(Comparator.comparing(SensorLife::name, NaturalOrder::compare)).toList();
-        Map<SensorLife, Boolean> chosen = new LinkedHashMap<>();
-        for (String wanted : choice.sensors().isEmpty() ? List.of("*") : choice.sensors()) {
-            SensorPattern selector = new SensorPattern(UserText.composed(wanted));
-            List<SensorLife> found = new ArrayList<>();
-            for (SensorLife life : all) {
-                if (matches(selector, life, Long.MIN_VALUE, Long.MAX_VALUE) && (!selector.isPattern() || choice.withHidden()
-                        || !life.isHiddenFrom(from, to)) && !life.readings().isEmpty()) {
-                    found.add(life);
-                }
-            }
-            if (found.isEmpty() && !choice.sensors().isEmpty()) {
-                throw new RequestRefused("--sensor " + RequestRefused.shown(wanted)
-                        + " matches no sensor with readings: `status` lists them");
-            }
-            List<SensorLife> then = found.stream().filter(life -> matches(selector, life, from, to)).toList();
-            (then.isEmpty() && !selector.isPattern() ? found : then)
-                    .forEach(life -> chosen.merge(life, !selector.isPattern(), Boolean::logicalOr));
-        }
+        Map<SensorLife, Boolean> isNamed = chosen(choice, from, to, timeline);
         List<NamedSensor> sensors = new ArrayList<>();
-        for (SensorLife life : chosen.keySet()) {
+        for (SensorLife life : isNamed.keySet()) {
             survey(life, choice.quantities(), from, to).ifPresent(sensors::add);
         }
         for (String quantity : choice.quantities()) {
@@ -88,11 +70,40 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
         List<NamedSensor> then = new ArrayList<>();
         for (NamedSensor sensor : sensors) {
             List<String> quantities = sensor.quantities().stream().filter(sensor.life().columns(to)::contains).toList();
-            if (chosen.get(sensor.life()) || !quantities.isEmpty()) {
-                then.add(chosen.get(sensor.life()) ? sensor : sensor.with(quantities));
+            if (isNamed.get(sensor.life())) {
+                then.add(sensor);
+            } else if (!quantities.isEmpty()) {
+                then.add(sensor.with(quantities));
             }
         }
         return then;
+    }
+
+    /** The sensors that the choice means, in its order. Each maps to true if it was named, and to false if only a pattern matches it. */
+    private Map<SensorLife, Boolean> chosen(SensorChoice choice, long from, long to, SensorTimeline timeline) throws IOException {
+        List<SensorLife> all = timeline.sensors().stream().sorted(Comparator.comparing(SensorLife::name, NaturalOrder::compare)).toList();
+        Map<SensorLife, Boolean> chosen = new LinkedHashMap<>();
+        for (String wanted : choice.sensors().isEmpty() ? List.of("*") : choice.sensors()) {
+            SensorPattern selector = new SensorPattern(UserText.composed(wanted));
+            boolean isNamed = !selector.isPattern();
+            boolean takesHidden = isNamed || choice.withHidden();
+            List<SensorLife> found = new ArrayList<>();
+            for (SensorLife life : all) {
+                boolean isMeant = matches(selector, life, Long.MIN_VALUE, Long.MAX_VALUE) && (takesHidden || !life.isHiddenFrom(from, to));
+                if (isMeant && !life.readings().isEmpty()) {
+                    found.add(life);
+                }
+            }
+            if (found.isEmpty() && !choice.sensors().isEmpty()) {
+                throw new RequestRefused("--sensor " + RequestRefused.shown(wanted)
+                        + " matches no sensor with readings: `status` lists them");
+            }
+            List<SensorLife> then = found.stream().filter(life -> matches(selector, life, from, to)).toList();
+            // A name that no sensor had in the period means those that had it at another time.
+            List<SensorLife> meant = then.isEmpty() && isNamed ? found : then;
+            meant.forEach(life -> chosen.merge(life, isNamed, Boolean::logicalOr));
+        }
+        return chosen;
     }
 
     /** An id means each sensor that it was part of in that time. */
