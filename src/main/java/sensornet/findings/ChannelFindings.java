@@ -51,8 +51,10 @@ public final class ChannelFindings {
 
     /** As its owner knows it, who has never seen a name such as {@code ntfy-618df2}. */
     private static String server(ChannelHealth channel) {
-        return isPing(channel) ? "the service that notices a power cut"
-                : channel.kind().equals("ntfy") ? "the phone's server" : "the " + channel.kind() + " server";
+        if (isPing(channel)) {
+            return "the service that notices a power cut";
+        }
+        return channel.kind().equals("ntfy") ? "the phone's server" : "the " + channel.kind() + " server";
     }
 
     /** A group without rules only records, and needs no channel. */

@@ -48,11 +48,19 @@ public final class MachineFindings {
         if (succeeded != 0 && Duration.between(last, now).abs().compareTo(BACKUP_AGE) < 0) {
             return Optional.empty();
         }
-        LocalDate day = LocalDate.ofInstant(last, ZoneId.systemDefault());
-        return Optional.of(Finding.trouble("backup_old", host, host + (succeeded == 0 ? ": the backup has never succeeded"
-                : last.isAfter(now) ? ": the last backup is dated " + day + ", so its age is unknown"
-                : ": the backup has not succeeded since " + day),
+        return Optional.of(Finding.trouble("backup_old", host, host + ": " + backupTrouble(last, now),
                 "on that host, run sudo systemctl start sensornet-backup; sudo journalctl -u sensornet-backup says why it fails"));
+    }
+
+    private static String backupTrouble(Instant lastSuccess, Instant now) {
+        if (lastSuccess.equals(Instant.EPOCH)) {
+            return "the backup has never succeeded";
+        }
+        LocalDate day = LocalDate.ofInstant(lastSuccess, ZoneId.systemDefault());
+        if (lastSuccess.isAfter(now)) {
+            return "the last backup is dated " + day + ", so its age is unknown";
+        }
+        return "the backup has not succeeded since " + day;
     }
 
     /** Of sysfs; empty if there is none. */

@@ -34,11 +34,18 @@ public final class VoltageWatch {
         flag = Stream.ofNullable(sysfs.resolve("class/hwmon").toFile().listFiles()).flatMap(Arrays::stream)
                 .filter(chip -> attribute(chip.toPath().resolve("name")).equals("rpi_volt"))
                 .map(chip -> chip.toPath().resolve("in0_lcrit_alarm")).findAny();
+        String hex = firmwareFlags(sysfs);
+        wasLow = hex.matches("\\p{XDigit}{1,8}") && (Long.parseLong(hex, 16) & UNDERVOLTAGE) != 0;
+    }
+
+    /** In hexadecimal digits; any other text if the firmware cannot be asked. */
+    private String firmwareFlags(Path sysfs) {
+        if (flag.isPresent()) {
+            return ToolOutput.of("vcgencmd", "get_throttled").text().replace("throttled=0x", "");
+        }
         // The file is for kernels without that driver. Later ones log a stack trace when it is read.
         Path board = sysfs.resolve("devices/platform/soc"); // asked first, since Windows refuses a path with a colon
-        String hex = flag.isPresent() ? ToolOutput.of("vcgencmd", "get_throttled").text().replace("throttled=0x", "")
-                : board.toFile().isDirectory() ? attribute(board.resolve("soc:firmware/get_throttled")) : "";
-        wasLow = hex.matches("\\p{XDigit}{1,8}") && (Long.parseLong(hex, 16) & UNDERVOLTAGE) != 0;
+        return board.toFile().isDirectory() ? attribute(board.resolve("soc:firmware/get_throttled")) : "";
     }
 
     /** If so, {@link #look} has to be called every {@link #LOOK_MS}. */

@@ -141,17 +141,23 @@ final class AlarmJson {
         JsonWriter json = new JsonWriter().beginObject().member("show_in", scale.name()).name("alarms").beginArray();
         for (AlarmRecords.PastAlarm past : alarms) {
             Alarm end = past.ending();
-            begin(json, past.alarm()).member("state",
-                    end != null ? "cleared" : past.acknowledgements().isEmpty() ? "raised" : "acknowledged")
+            begin(json, past.alarm()).member("state", state(past))
                     .member("raised", past.raised() == 0 ? null : time(past.raised()))
                     .member("until", end == null ? null : time(end.since() + end.lastedMs()))
-                    .member("worst", (end == null ? past.alarm() : end).evidence().worst()).member("ending",
-                    end == null ? null : end.text())
+                    .member("worst", (end == null ? past.alarm() : end).evidence().worst())
+                    .member("ending", end == null ? null : end.text())
                     .name("acknowledgements").beginArray();
             past.acknowledgements().forEach(ack -> acknowledgement(json, ack));
             json.endArray().endObject();
         }
         return names(json.endArray(), names).endObject().toString();
+    }
+
+    private static String state(AlarmRecords.PastAlarm past) {
+        if (past.ending() != null) {
+            return "cleared";
+        }
+        return past.acknowledgements().isEmpty() ? "raised" : "acknowledged";
     }
 
     static String trial(Rule rule, long from, RuleTrial.Result result, Map<String, String> names, TemperatureScale scale) {

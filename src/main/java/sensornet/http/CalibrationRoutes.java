@@ -71,8 +71,11 @@ final class CalibrationRoutes {
         }
         String summary = sensor + (after.isRemoved() ? " is no longer calibrated" : " is calibrated: " + after.text(scale()));
         LogbookChanges.awaitConfirmed(LogbookChanges.append(logbook, request.author(), List.of(after.edit(summary))));
-        return summary + (hasNewOffset ? ". New values of " + after.column() + " get this offset, in place of any earlier one"
-                + (after.isOnMainColumn() ? " and of a host's temperature-offset" : "") + ". Recorded rows stay as they are" : "");
+        if (!hasNewOffset) {
+            return summary;
+        }
+        return summary + ". New values of " + after.column() + " get this offset, in place of any earlier one"
+                + (after.isOnMainColumn() ? " and of a host's temperature-offset" : "") + ". Recorded rows stay as they are";
     }
 
     /** The one that a rule on its temperature watches. An offset that corrects nothing must not stand beside a certificate. */

@@ -85,7 +85,9 @@ final class CurrentValue {
     void take(CommittedReading reading, Arrival arrival) {
         highest = Math.max(highest, reading.sequence());
         boolean isImported = arrival.kind() == Arrival.Kind.IMPORTED;
-        if (!arrival.isPresent() && !(isImported && (line == null || imported && arrival.heard() >= newest))) {
+        boolean hasNothingBetter = line == null || imported && arrival.heard() >= newest;
+        boolean isShown = arrival.isPresent() || isImported && hasNothingBetter;
+        if (!isShown) {
             return;
         }
         if (imported && !isImported) {

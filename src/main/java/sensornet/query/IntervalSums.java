@@ -33,7 +33,8 @@ final class IntervalSums {
     /** By interval and quantity. */
     List<List<Totals>> read(BlockIndex index, Heartbeat heartbeat) throws IOException {
         index.forEach((start, block) -> {
-            if (moveTo(block.earliest()) && block.latest() < edges[interval + 1] && block.lastSequence() <= lastSequence) {
+            boolean beginsInside = moveTo(block.earliest());
+            if (beginsInside && block.latest() < edges[interval + 1] && block.lastSequence() <= lastSequence) {
                 addBlock(block);
             } else if (block.latest() >= edges[0] && block.earliest() < edges[sums.length]) {
                 heartbeat.beat();
@@ -66,7 +67,8 @@ final class IntervalSums {
     }
 
     private void addRow(CsvRow row) {
-        if (moveTo(row.time()) && row.sequence() <= lastSequence) {
+        boolean isInside = moveTo(row.time());
+        if (isInside && row.sequence() <= lastSequence) {
             for (int q = 0; q < columns.length; q++) {
                 double value = columns[q] < 0 ? Double.NaN : row.value(columns[q]);
                 if (!Double.isNaN(value)) {

@@ -85,7 +85,11 @@ public final class TimeOrderedRows {
 
     /** Null after the last row. */
     public TimedRow next() throws IOException {
-        TimedRow row = position < batch.size() || fill() ? batch.get(position++) : null;
+        boolean hasRow = position < batch.size();
+        if (!hasRow) {
+            hasRow = fill();
+        }
+        TimedRow row = hasRow ? batch.get(position++) : null;
         onlooker.accept(row);
         return row;
     }
@@ -222,8 +226,9 @@ public final class TimeOrderedRows {
                 firstBeyond = Math.min(firstBeyond, time);
             } else if (time >= from) {
                 TimedRow row = new TimedRow(csv.buf, block.start(), stored, time, columns);
-                if (row.sequence() <= question.lastSequence && (last == null || TimedRow.compare(row, last) > 0)
-                        && (cut == null || TimedRow.compare(row, cut) < 0)) {
+                boolean isUnread = last == null || TimedRow.compare(row, last) > 0;
+                boolean isBeforeCut = cut == null || TimedRow.compare(row, cut) < 0;
+                if (row.sequence() <= question.lastSequence && isUnread && isBeforeCut) {
                     add(row);
                 }
             }

@@ -38,18 +38,22 @@ final class SensorState {
     /** Reads what {@link #message} wrote; null for any other message. */
     static SensorState parse(Publication message) {
         try {
-            if (JsonReader.read(message.payload(), digits -> digits) instanceof Map<?, ?> json && !message.properties().isEmpty()
-                    && json.get("sensor_id") instanceof String id && json.get("timestamp") instanceof String timestamp
-                    && json.get("sequence") instanceof String sequence && sequence.matches("\\d{1,18}")) {
-                SensorState state = new SensorState(id);
-                state.sequence = Long.parseLong(sequence);
-                state.timestamp = timestamp;
-                state.time = millis(timestamp);
-                message.properties().forEach((name, memo) ->
-                        state.quantities.put(name, new LatestValue(json.get(name) instanceof String value ? value : null, memo)));
-                return state;
+            if (message.properties().isEmpty() || !(JsonReader.read(message.payload(), digits -> digits) instanceof Map<?, ?> json)) {
+                return null;
             }
-            return null;
+            if (!(json.get("sensor_id") instanceof String id) || !(json.get("timestamp") instanceof String timestamp)) {
+                return null;
+            }
+            if (!(json.get("sequence") instanceof String sequence) || !sequence.matches("\\d{1,18}")) {
+                return null;
+            }
+            SensorState state = new SensorState(id);
+            state.sequence = Long.parseLong(sequence);
+            state.timestamp = timestamp;
+            state.time = millis(timestamp);
+            message.properties().forEach((name, memo) ->
+                    state.quantities.put(name, new LatestValue(json.get(name) instanceof String value ? value : null, memo)));
+            return state;
         } catch (IllegalArgumentException | DateTimeException e) {
             return null;
         }

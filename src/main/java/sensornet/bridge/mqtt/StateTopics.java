@@ -54,7 +54,8 @@ final class StateTopics {
         if (state == null) {
             state = new SensorState(reading.sensor());
         } else if (caughtUp && state.isReplayed(now, Long.MAX_VALUE) && !state.isReplayed(now, IMPORT_PAUSE_MS)
-                && unpublished.remove(state.id()) != null) {
+                && unpublished.containsKey(state.id())) {
+            unpublished.remove(state.id());
             publish(state, outlet); // it was held back, and this reading would hold it back again
         }
         if (state.offer(reading, now, caughtUp)) {
