@@ -101,8 +101,10 @@ public final class ChangeOptions {
 
     private static List<Local> running(Path directory) throws IOException {
         try {
-            List<Path> all = !Files.exists(directory) ? List.of()
-                    : PeerDirectories.isOfPeer(directory) ? List.of(directory) : PeerDirectories.in(directory);
+            if (!Files.exists(directory)) {
+                return List.of();
+            }
+            List<Path> all = PeerDirectories.isOfPeer(directory) ? List.of(directory) : PeerDirectories.in(directory);
             return withAccess(all.stream().filter(DataDirectory::isInUse).toList());
         } catch (AccessDeniedException e) {
             throw new IOException("cannot read " + e.getFile()

@@ -66,7 +66,9 @@ public final class ChangeTarget {
         if (reply.status() == 400) {
             throw new UsageException(line);
         }
-        throw new IOException(reply.status() == 405 ? HttpText.url(page) + " runs a release without this command: upgrade it"
-                : line.isEmpty() ? HttpText.url(page) + " answers with status " + reply.status() : line);
+        if (reply.status() == 405) {
+            throw new IOException(HttpText.url(page) + " runs a release without this command: upgrade it");
+        }
+        throw new IOException(line.isEmpty() ? HttpText.url(page) + " answers with status " + reply.status() : line);
     }
 }

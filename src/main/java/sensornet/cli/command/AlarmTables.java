@@ -65,8 +65,12 @@ final class AlarmTables {
         if (!(board.get("unwatched") instanceof List<?> ids)) {
             return ""; // an older peer
         }
-        return Table.printable(board.get("coverage") + (ids.isEmpty() ? "" : ids.stream().limit(MOST_IN_STATUS).map(id -> name(id, board))
-                .collect(Collectors.joining(", ", ": ", ids.size() > MOST_IN_STATUS ? " and more" : "")))) + "\n";
+        String text = String.valueOf(board.get("coverage"));
+        if (!ids.isEmpty()) {
+            String more = ids.size() > MOST_IN_STATUS ? " and more" : "";
+            text += ": " + ids.stream().limit(MOST_IN_STATUS).map(id -> name(id, board)).collect(Collectors.joining(", ")) + more;
+        }
+        return Table.printable(text) + "\n";
     }
 
     static List<RuleSuggestion> suggestions(Map<?, ?> answer) {
@@ -79,9 +83,7 @@ final class AlarmTables {
         List<Map<?, ?>> alarms = objects(board, "alarms").stream()
                 .sorted(Comparator.comparing(alarm -> alarm.get("acknowledgement") != null)).toList();
         for (Map<?, ?> alarm : alarms.subList(0, Math.min(most, alarms.size()))) {
-            String held = alarm.get("held_until") == null ? ""
-                    : (Boolean.TRUE.equals(alarm.get("snoozed")) ? " (snoozed until " : " (flapping: no message before ")
-                            + time(alarm.get("held_until")) + ")";
+            String held = whyHeldBack(alarm);
             if (alarm.get("acknowledgement") instanceof Map<?, ?> ack) {
                 line(text, "alarm: " + alarm.get("text") + " (acknowledged by " + acknowledgement(ack) + ")", false);
             } else {
@@ -99,6 +101,14 @@ final class AlarmTables {
         }
         objects(board, "snoozes").forEach(s -> line(text, "snoozed: " + s.get("name") + " until " + time(s.get("until")), false));
         return text.toString();
+    }
+
+    private static String whyHeldBack(Map<?, ?> alarm) {
+        if (alarm.get("held_until") == null) {
+            return "";
+        }
+        String why = Boolean.TRUE.equals(alarm.get("snoozed")) ? "snoozed until " : "flapping: no message before ";
+        return " (" + why + time(alarm.get("held_until")) + ")";
     }
 
     private static String troubles(Map<?, ?> board) {
@@ -134,9 +144,12 @@ final class AlarmTables {
         Table table = new Table("would ring", "sensor", "since", ">lasted", ">worst");
         alarms.forEach(alarm -> table.row(time(alarm.get("raised")), name(alarm.get("sensor"), answer), time(alarm.get("since")),
                 alarm.get("until") == null ? "still" : lasted(alarm), worst(alarm, answer.get("quantity"), answer)));
-        return Table.printable(String.valueOf(answer.get("text"))) + "\nIt would " + (count == 0 ? "not have rung"
-                : "have rung " + count + (count == 1 ? " time" : " times")) + " in " + ((Number) answer.get("readings")).longValue()
-                + " readings since " + time(answer.get("from")) + ".\n" + (count == 0 ? "" : "\n" + table)
+        String times = count == 1 ? "1 time" : count + " times";
+        String outcome = count == 0 ? "not have rung" : "have rung " + times;
+        long readings = ((Number) answer.get("readings")).longValue();
+        return Table.printable(String.valueOf(answer.get("text"))) + "\n"
+                + "It would " + outcome + " in " + readings + " readings since " + time(answer.get("from")) + ".\n"
+                + (count == 0 ? "" : "\n" + table)
                 + (count > alarms.size() ? "and " + (count - alarms.size()) + " more\n" : "");
     }
 

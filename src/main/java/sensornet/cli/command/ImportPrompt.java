@@ -53,10 +53,18 @@ final class ImportPrompt {
         for (int i = 0; i < choices.size(); i++) {
             err.println("  " + (i + 1) + "  " + Table.printable(choices.get(i).label()));
         }
-        err.print(!choices.isEmpty() ? "Which? " : question.option().equals(ImportOptions.ZONE)
-                ? "Zone of the logger's clock [" + ZoneId.systemDefault() + "]: "
-                : "(" + question.advice() + ") " + question.option() + ' ');
+        err.print(prompt(question));
         err.flush();
+    }
+
+    private static String prompt(OpenQuestion question) {
+        if (!question.choices().isEmpty()) {
+            return "Which? ";
+        }
+        if (question.option().equals(ImportOptions.ZONE)) {
+            return "Zone of the logger's clock [" + ZoneId.systemDefault() + "]: ";
+        }
+        return "(" + question.advice() + ") " + question.option() + ' ';
     }
 
     private static OpenQuestion.Choice choice(OpenQuestion question, String answer) {

@@ -55,12 +55,20 @@ public final class LogbookCommand implements Subcommand {
             long events = print(new BufferedInputStream(answer.body()), json, ZoneId.systemDefault(),
                     line.hasMatchedOption("--kind") ? (event, fields) -> true : new LogbookNews(), out);
             if (events == 0 && !json) {
-                err.println(line.hasMatchedOption("--kind") ? "The logbook has no event of that kind."
-                        : line.hasMatchedOption("--last") ? "The last events hold nothing to show: give a larger --last."
-                        : "The logbook is empty.");
+                err.println(whyNothingIsShown(line));
             }
         }
         return OK;
+    }
+
+    private static String whyNothingIsShown(ParseResult line) {
+        if (line.hasMatchedOption("--kind")) {
+            return "The logbook has no event of that kind.";
+        }
+        if (line.hasMatchedOption("--last")) {
+            return "The last events hold nothing to show: give a larger --last.";
+        }
+        return "The logbook is empty.";
     }
 
     private static String path(ParseResult line) throws UsageException {
@@ -99,8 +107,12 @@ public final class LogbookCommand implements Subcommand {
         do {
             line = nextLine(answer);
             boolean isEvent = !line.equals("[") && !line.equals("]");
-            Optional<String> shown = json ? Optional.of(LogbookText.escaped(line))
-                    : isEvent ? LogbookText.of(line.replaceFirst(",$", ""), zone, filter) : Optional.empty();
+            Optional<String> shown = Optional.empty();
+            if (json) {
+                shown = Optional.of(LogbookText.escaped(line));
+            } else if (isEvent) {
+                shown = LogbookText.of(line.replaceFirst(",$", ""), zone, filter);
+            }
             if (shown.isPresent()) {
                 events += isEvent ? 1 : 0;
                 out.writeBytes((shown.get() + "\n").getBytes(Terminal.charset()));

@@ -22,25 +22,47 @@ final class LogbookNews implements LogbookText.Filter {
     private final Set<List<String>> failures = new HashSet<>();
 
     @Override
-    public boolean shows(Map<?, ?> event, Map<?, ?> fields) {
+    public boolean take(Map<?, ?> event, Map<?, ?> fields) {
         String kind = text(event, "kind");
-        if (kind.equals(CounterRange.KIND) || kind.equals(HostReports.KIND) || OldImports.isBookkeeping(kind, fields)
-                || kind.startsWith("summary.") || kind.startsWith("alarm.") && text(fields, Edit.SUMMARY).isEmpty()) {
+        if (isBookkeeping(kind, fields)) {
             return false;
         }
-        if (kind.startsWith("notify.")) { // of errands, only a new failure is news
-            return isNew(text(event, "key"), text(fields, "problem")) && !text(fields, "problem").isEmpty();
+        String problem = text(fields, "problem");
+        if (kind.startsWith("notify.")) { // of the work that the channels do, only a new failure is news
+            boolean isNew = recordOutcome(text(event, "key"), problem);
+            return isNew && !problem.isEmpty();
         }
         if (text(event, "action").equals("remove")) {
-            return !text(fields, Edit.SUMMARY).isEmpty() || !DELIVERY.contains(kind) && !kind.startsWith("alarm.");
+            boolean isOfAlarms = DELIVERY.contains(kind) || kind.startsWith("alarm.");
+            return hasSummary(fields) || !isOfAlarms;
         }
         if (kind.equals(Notice.KIND)) {
             return text(fields, "state").equals(Notice.State.TEST.word()); // the others have an alarm event with the same sentence
         }
-        return !kind.equals(SENDER) || isNew(text(event, "key"), text(fields, "problem"));
+        if (kind.equals(SENDER)) {
+            return recordOutcome(text(event, "key"), problem);
+        }
+        return true;
     }
 
-    private boolean isNew(String channel, String problem) {
+    private static boolean isBookkeeping(String kind, Map<?, ?> fields) {
+        if (kind.startsWith("alarm.") && !hasSummary(fields)) {
+            return true;
+        }
+        return kind.equals(CounterRange.KIND) || kind.equals(HostReports.KIND) || kind.startsWith("summary.")
+                || OldImports.isBookkeeping(kind, fields);
+    }
+
+    private static boolean hasSummary(Map<?, ?> fields) {
+        return !text(fields, Edit.SUMMARY).isEmpty();
+    }
+
+    /**
+     * Returns false for a failure that was shown already.
+     *
+     * @param problem empty if the channel works
+     */
+    private boolean recordOutcome(String channel, String problem) {
         if (problem.isEmpty()) {
             failures.removeIf(failure -> failure.get(0).equals(channel));
             return true;

@@ -17,10 +17,11 @@ import sensornet.logbook.Edit;
 final class LogbookText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx", Locale.ROOT);
 
-    /** Chooses the events to show. It is asked about each, in order. */
+    /** Chooses the events to show. It is given each, in order, and may remember them. */
     @FunctionalInterface
     interface Filter {
-        boolean shows(Map<?, ?> event, Map<?, ?> fields);
+        /** Returns whether the event is to be shown. */
+        boolean take(Map<?, ?> event, Map<?, ?> fields);
     }
 
     private LogbookText() {
@@ -34,7 +35,8 @@ final class LogbookText {
     static Optional<String> of(String json, ZoneId zone, Filter filter) throws IOException {
         try {
             if (JsonReader.read(json) instanceof Map<?, ?> event && event.get("fields") instanceof Map<?, ?> fields) {
-                if (!filter.shows(event, fields)) {
+                boolean isShown = filter.take(event, fields);
+                if (!isShown) {
                     return Optional.empty();
                 }
                 String time = TIME.format(Instant.parse(text(event, "time")).atZone(zone));
@@ -66,12 +68,18 @@ final class LogbookText {
         StringBuilder out = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (Character.isISOControl(c) || c >= 0x2028 && c <= 0x202e || c >= 0x2066 && c <= 0x2069) {
+            boolean breaksLine = c == 0x2028 || c == 0x2029;
+            if (Character.isISOControl(c) || breaksLine || setsDirection(c)) {
                 out.append("\\u").append(HexFormat.of().toHexDigits(c));
             } else {
                 out.append(c);
             }
         }
         return out.toString();
+    }
+
+    /** Unicode's embeddings and overrides, and its isolates. */
+    private static boolean setsDirection(char c) {
+        return c >= 0x202a && c <= 0x202e || c >= 0x2066 && c <= 0x2069;
     }
 }

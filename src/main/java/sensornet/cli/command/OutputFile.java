@@ -73,9 +73,17 @@ final class OutputFile implements Closeable {
     }
 
     private IOException failed(IOException e) {
-        String why = e instanceof NoSuchFileException ? "its directory does not exist" : e instanceof AccessDeniedException
-                ? "permission denied" : e instanceof FileSystemException known ? known.getReason() : e.getMessage();
-        return new IOException("cannot write " + target + " (" + why + "): choose another --output", e);
+        return new IOException("cannot write " + target + " (" + reason(e) + "): choose another --output", e);
+    }
+
+    private static String reason(IOException e) {
+        if (e instanceof NoSuchFileException) {
+            return "its directory does not exist";
+        }
+        if (e instanceof AccessDeniedException) {
+            return "permission denied";
+        }
+        return e instanceof FileSystemException known ? known.getReason() : e.getMessage();
     }
 
     @Override

@@ -29,9 +29,13 @@ record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
             try {
                 all = all.plus(Answer.read(lists.get(i), PeerClient::findings).all());
             } catch (IOException e) {
-                all = PeerClient.isUnknownRoute(e) ? all.plus(MemberFindings.ofOlderPeer(peer, hasList ? AlarmStatus.NONE : alarms))
-                        : all.plus(MemberFindings.ofStatus(peer)).plus(List.of(Finding.trouble("no_answer", peer.peer().id(),
-                                peer.peer().id() + " does not say whether all is well", e.getMessage())));
+                if (PeerClient.isUnknownRoute(e)) {
+                    all = all.plus(MemberFindings.ofOlderPeer(peer, hasList ? AlarmStatus.NONE : alarms));
+                } else {
+                    String id = peer.peer().id();
+                    all = all.plus(MemberFindings.ofStatus(peer))
+                            .plus(List.of(Finding.trouble("no_answer", id, id + " does not say whether all is well", e.getMessage())));
+                }
             }
         }
         return all.plus(ClockFindings.of(peers.stream().flatMap(status -> status.peer().time().stream()

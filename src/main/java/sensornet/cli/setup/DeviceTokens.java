@@ -131,7 +131,10 @@ final class DeviceTokens {
     }
 
     private List<String> read(Path file) throws IOException {
-        return made.containsKey(file) ? made.get(file) : exists(file) ? SecretFiles.lines("token-file", file) : List.of();
+        if (made.containsKey(file)) {
+            return made.get(file);
+        }
+        return exists(file) ? SecretFiles.lines("token-file", file) : List.of();
     }
 
     /** The service has another working directory, and cannot read a home directory or /tmp. So it gets a copy, as of the key. */

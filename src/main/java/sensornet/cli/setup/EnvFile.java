@@ -97,10 +97,19 @@ final class EnvFile {
             String decoded = new String(value.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
             assignments.add(new Assignment(name, decoded, line, start, end));
         } else {
-            slips.add("line " + line + " is ignored by the service: " + (name.startsWith("export ") ? "remove the word export"
-                    : first.startsWith("\u00ef\u00bb\u00bf") ? "save the file without a byte order mark" : "write NAME=VALUE"));
+            slips.add("line " + line + " is ignored by the service: " + remedy(first, name));
         }
         return end;
+    }
+
+    private static String remedy(String ignoredLine, String name) {
+        if (name.startsWith("export ")) {
+            return "remove the word export";
+        }
+        if (ignoredLine.startsWith("\u00ef\u00bb\u00bf")) {
+            return "save the file without a byte order mark";
+        }
+        return "write NAME=VALUE";
     }
 
     /** Unlike in a shell, quotes count only before the first bare character, and # begins no comment. */

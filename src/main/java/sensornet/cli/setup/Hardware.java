@@ -29,6 +29,9 @@ final class Hardware {
     record Nic(String name, String address) {
     }
 
+    /** In the order in which interfaces are offered. */
+    private enum NicKind { CABLE, WIFI_OR_OTHER, VIRTUAL, LOOPBACK }
+
     /** A sensor of this host. */
     record AttachedSensor(HostSensors.Found found) {
         /** For {@code --sensor}. A 1-Wire probe goes by its serial number, or a second probe could later take its name and limits. */
@@ -42,10 +45,14 @@ final class Hardware {
         }
 
         boolean isReadBy(SensorSpec spec) {
+            if (!spec.source().equals(found.kind())) {
+                return false;
+            }
             String selector = spec.argument().replaceFirst("@\\d+$", "");
-            return spec.source().equals(found.kind()) && (selector.isEmpty() || List.of(found.name().split("[ ()]+")).contains(selector)
-                    || selector.equals("/dev/" + found.name())
-                    || found.option().replaceFirst("@\\d+$", "").equals(spec.source() + ":" + selector));
+            boolean isWordOfName = List.of(found.name().split("[ ()]+")).contains(selector);
+            boolean isDevicePath = selector.equals("/dev/" + found.name());
+            boolean isAsOffered = found.option().replaceFirst("@\\d+$", "").equals(spec.source() + ":" + selector);
+            return selector.isEmpty() || isWordOfName || isDevicePath || isAsOffered;
         }
 
         /** Null if it has no temperature. */
@@ -69,7 +76,7 @@ final class Hardware {
     static List<Nic> interfaces() throws IOException {
         List<Nic> usable = new ArrayList<>();
         for (NetworkInterface nic : NetworkInterface.networkInterfaces()
-                .sorted(Comparator.comparingInt(Hardware::rank).thenComparing(NetworkInterface::getName)).toList()) {
+                .sorted(Comparator.comparing(Hardware::kind).thenComparing(NetworkInterface::getName)).toList()) {
             try {
                 usable.add(new Nic(nic.getName(), BindAddress.find(nic.getName()).address().getHostAddress()));
             } catch (NetException e) {
@@ -85,10 +92,13 @@ final class Hardware {
      * @throws IllegalArgumentException with the choices
      */
     static String checkInterface(String text, Path sysfs) throws IOException {
+        boolean isInSysfs = text.matches("\\w[\\w.-]*") && Files.exists(sysfs.resolve("class/net").resolve(text));
+        if (isInSysfs || NetworkInterface.getByName(text) != null) {
+            return text;
+        }
         // A mistyped name must not go to a name server.
         boolean isName = text.matches("[A-Za-z][\\w-]*") && !text.equals("localhost");
-        if (text.matches("\\w[\\w.-]*") && Files.exists(sysfs.resolve("class/net").resolve(text))
-                || NetworkInterface.getByName(text) != null || !isName && isOwnAddress(text)) {
+        if (!isName && isOwnAddress(text)) {
             return text;
         }
         throw new IllegalArgumentException("'" + text + "' is neither an interface nor an address of this host: for --bind there are "
@@ -104,11 +114,14 @@ final class Hardware {
         }
     }
 
-    private static int rank(NetworkInterface nic) {
+    private static NicKind kind(NetworkInterface nic) {
         if (nic.inetAddresses().anyMatch(InetAddress::isLoopbackAddress)) {
-            return 3;
+            return NicKind.LOOPBACK;
         }
-        return VIRTUAL.matcher(nic.getName()).lookingAt() ? 2 : nic.getName().startsWith("e") ? 0 : 1;
+        if (VIRTUAL.matcher(nic.getName()).lookingAt()) {
+            return NicKind.VIRTUAL;
+        }
+        return nic.getName().startsWith("e") ? NicKind.CABLE : NicKind.WIFI_OR_OTHER;
     }
 
     static List<AttachedSensor> sensors(Path sysfs) throws IOException {

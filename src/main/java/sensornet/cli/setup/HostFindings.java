@@ -54,12 +54,21 @@ final class HostFindings {
     static Optional<String> readableByService(Path secret) {
         try {
             PosixFileAttributes file = Files.readAttributes(secret, PosixFileAttributes.class);
-            PosixFilePermission needed = file.owner().getName().equals(SystemService.USER) ? PosixFilePermission.OWNER_READ
-                    : file.group().getName().equals(SystemService.USER) ? PosixFilePermission.GROUP_READ : PosixFilePermission.OTHERS_READ;
+            PosixFilePermission needed = permissionOfService(file);
             return file.permissions().contains(needed) ? Optional.empty() : Optional.of("the service cannot read " + secret
                     + ": sudo chgrp " + SystemService.USER + " " + secret + " && sudo chmod 640 " + secret);
         } catch (IOException e) {
             return Optional.empty(); // reading the options has reported it
         }
+    }
+
+    private static PosixFilePermission permissionOfService(PosixFileAttributes file) {
+        if (file.owner().getName().equals(SystemService.USER)) {
+            return PosixFilePermission.OWNER_READ;
+        }
+        if (file.group().getName().equals(SystemService.USER)) {
+            return PosixFilePermission.GROUP_READ;
+        }
+        return PosixFilePermission.OTHERS_READ;
     }
 }

@@ -264,7 +264,10 @@ final class HostOptions {
     /** As the file says. A host that was set up by hand has it only as the name of its unit, and so of its directory. */
     private String savedId() {
         String named = file.values().getOrDefault(Opt.PEER_ID.variable(), "").strip();
-        return !named.isEmpty() ? named : dataDir().isAbsolute() ? recordIn(dataDir()).orElseGet(HostOptions::hostName) : hostName();
+        if (!named.isEmpty()) {
+            return named;
+        }
+        return dataDir().isAbsolute() ? recordIn(dataDir()).orElseGet(HostOptions::hostName) : hostName();
     }
 
     static String hostName() {

@@ -102,7 +102,8 @@ record SensorWish(String id, String name, String limits, boolean isChecked, bool
 
     /** @param called what the sensor is called now. People read the rule, so it has the name; the group ties that to the sensor */
     List<List<String>> commands(String called) {
-        String rule = limits.isEmpty() ? "" : new Selector(name.isEmpty() ? called : name) + " " + limits;
+        String sensor = name.isEmpty() ? called : name;
+        String rule = limits.isEmpty() ? "" : new Selector(sensor) + " " + limits;
         return Stream.of(List.of("name", id, name), List.of("alarm", "add", rule)).filter(words -> !words.contains("")).toList();
     }
 }

@@ -99,10 +99,18 @@ public final class SetupCommand implements Subcommand {
         }
         new GroupListeners(options, prompter).showUrls();
         SetupStart start = new SetupStart(options, prompter, commands, out, err);
-        boolean runs = !line.hasMatchedOption("--no-start") && start.start(before, !written.isEmpty(), questions.answers(), joins);
+        boolean runs = false;
+        if (!line.hasMatchedOption("--no-start")) {
+            runs = start.start(before, !written.isEmpty(), questions.answers(), joins);
+        }
         try {
             start.unschedule(before);
-            List<String> rung = rings ? options.all(Opt.NOTIFY) : joins ? List.of() : start.newToGroup(before);
+            List<String> rung = List.of();
+            if (rings) {
+                rung = options.all(Opt.NOTIFY);
+            } else if (!joins) {
+                rung = start.newToGroup(before);
+            }
             if (!runs) {
                 start.explain(questions.answers(), rung, joins);
             } else if (!start.finish(questions.answers(), joins, rings, rung)) {
@@ -129,12 +137,7 @@ public final class SetupCommand implements Subcommand {
         if (joins) {
             group.join(pasted);
         }
-        boolean isRenamed = !HostOptions.given(line, Opt.PEER_ID).stream().allMatch(options.peerId()::equals);
-        if (isRenamed && hasRecorded) {
-            options.removeSensors(List.of()); // writes their ids out, so that they keep their names and rules
-        } else if (isRenamed) {
-            SourceIds.write(options, false);
-        }
+        prepareRename(line, options, hasRecorded);
         boolean hasOptions = takeOptions(line, options);
         group.keepOrFound(hasRecorded);
         if (isFirst && !options.has(Opt.PEER_ID)) {
@@ -146,10 +149,32 @@ public final class SetupCommand implements Subcommand {
             options.tokens().keepOrMake();
         }
         options.tokens().guardListeners();
-        if (!isFirst) {
-            options.check();
-            return !joins && !hasOptions && questions.changeOneThing();
+        if (isFirst) {
+            askFirstTime(pasted, options, questions);
+            return true;
         }
+        options.check();
+        if (joins || hasOptions) {
+            return false;
+        }
+        return questions.changeOneThing();
+    }
+
+    /** Sensors without an id of their own are called after the host, so a new --peer-id would change their ids. */
+    private static void prepareRename(ParseResult line, HostOptions options, boolean hasRecorded) throws UsageException, IOException {
+        boolean keepsName = HostOptions.given(line, Opt.PEER_ID).stream().allMatch(options.peerId()::equals);
+        if (keepsName) {
+            return;
+        }
+        if (hasRecorded) {
+            options.removeSensors(List.of()); // writes their ids out, so that they keep their names and rules
+        } else {
+            SourceIds.write(options, false);
+        }
+    }
+
+    /** Asks all questions, and adds the options that a service needs. */
+    private static void askFirstTime(JoinLine pasted, HostOptions options, SetupQuestions questions) throws UsageException, IOException {
         if (options.has(Opt.SENSOR) || !options.has(Opt.SENSOR_OPTION)) {
             options.check(); // or every later answer would be refused for a fault that is not its own
         }
@@ -164,7 +189,6 @@ public final class SetupCommand implements Subcommand {
             options.set(Opt.HTTP_PORT, options.get(Opt.HTTP_PORT, "8080"));
             options.set(Opt.MDNS, options.get(Opt.MDNS, "true"));
         }
-        return true;
     }
 
     /** Returns whether there were any. */

@@ -102,13 +102,20 @@ final class SetupLosses {
         if (rows > 0 || isShort) {
             losses.add("--keep-for " + after.get(Opt.KEEP_FOR, "") + " means " + DurationText.words(next.keepFor().toMillis())
                     + (isShort ? " (a year is 365d)" : "") + ". It deletes all older readings for good"
-                    + (rows == 0 ? "" : ", beginning with " + (rows >= MOST_COUNTED ? "at least " : "") + rows + " from before "
-                    + limit.truncatedTo(ChronoUnit.SECONDS))
+                    + firstToGo(rows, limit)
                     + (next.archive() == null ? "." : ". Only the archive keeps them."));
         } else if (logbook.hasImportBefore(limit.toEpochMilli())) { // those stand after young rows, and were not counted
             losses.add("With --keep-for " + after.get(Opt.KEEP_FOR, "") + ", the imported readings from before "
                     + limit.truncatedTo(ChronoUnit.SECONDS) + " expire too.");
         }
+    }
+
+    private static String firstToGo(long rows, Instant limit) {
+        if (rows == 0) {
+            return "";
+        }
+        return ", beginning with " + (rows >= MOST_COUNTED ? "at least " : "") + rows + " from before "
+                + limit.truncatedTo(ChronoUnit.SECONDS);
     }
 
     /** Readings expire from the head of a file, so it is read up to the first block without an old one. */

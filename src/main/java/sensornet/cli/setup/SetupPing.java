@@ -22,7 +22,11 @@ final class SetupPing {
                 + "\nwhich tells you when the calls stop. Make a check at healthchecks.io, or on a server of your own.");
         try {
             prompter.ask("Its ping URL, or none", options.has(Opt.PING) ? KEEP : "none", answer -> options.attempt(() -> {
-                options.set(Opt.PING, answer.equals(KEEP) ? options.all(Opt.PING) : answer.equals("none") ? List.of() : List.of(answer));
+                options.set(Opt.PING, switch (answer) {
+                    case KEEP -> options.all(Opt.PING);
+                    case "none" -> List.of();
+                    default -> List.of(answer);
+                });
                 return answer;
             }));
         } catch (EOFException e) {

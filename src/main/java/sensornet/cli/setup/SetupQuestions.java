@@ -274,9 +274,13 @@ final class SetupQuestions {
     private void addChannel() throws IOException {
         prompter.say("\nAlarms reach a phone through the app ntfy, without an account. Its public server, ntfy.sh, is an outside"
                 + "\nservice: it would see the messages, with your sensors' names and values.");
-        String channel = prompter.agrees("Send alarms through ntfy.sh?", false) ? addChannel("ntfy://" + newTopic())
-                : prompter.ask("Your own ntfy server (http://HOST:PORT), a URL of notify.md, or none", "none",
-                        answer -> answer.equals("none") ? "" : addChannel(answer));
+        String channel;
+        if (prompter.agrees("Send alarms through ntfy.sh?", false)) {
+            channel = addChannel("ntfy://" + newTopic());
+        } else {
+            channel = prompter.ask("Your own ntfy server (http://HOST:PORT), a URL of notify.md, or none", "none",
+                    answer -> answer.equals("none") ? "" : addChannel(answer));
+        }
         offerExtras(channel);
     }
 

@@ -195,10 +195,8 @@ public final class SetupStart {
             prompter.say("With --http-port off this peer takes no commands: set names and limits on another host.");
             return true;
         }
-        if (joins && !await(NEWS_LIMIT, () -> peer().status().view().ids().size() > 1)) {
-            fail("this host records, but has not found the others yet: " + peer().get(FindingList.PATH, PeerClient::findings).all().stream()
-                    .filter(finding -> finding.kind().equals(MemberFindings.ALONE)).findAny().map(Finding::remedy)
-                    .orElse("see sudo peer doctor").replace(Meeting.ADD_ONE, "see that they run"));
+        if (joins) {
+            awaitOtherHosts();
         }
         prompter.say("Hosts of the group " + config.group() + ": " + String.join(", ", peer().status().view().ids()));
         for (SensorWish wish : answers.wishes()) {
@@ -215,11 +213,7 @@ public final class SetupStart {
             reviewSensors();
         }
         if (!joins && (showsPage || !rung.isEmpty())) {
-            prompter.say("\nThe page, for a phone on this network. With this link it can also change things; 'peer link' only looks.");
-            hasFailed |= !(answers.hasNewKey() ? showLinkOfAll() : run(List.of("link", "--change")));
-            if (showTopics(rung) && !answers.hasNewKey()) {
-                prompter.ask("Press Enter when the phone has subscribed, and it will ring", "", answer -> answer);
-            }
+            showPhoneTheWay(answers, rung);
         }
         if (answers.hasNewKey()) { // a test would fail for the old channels of the hosts that cannot be reached now
             prompter.say("\nWhen all hosts have the new join line and the phones have subscribed, make them ring: sudo peer alarm test");
@@ -229,6 +223,24 @@ public final class SetupStart {
         }
         prompter.say("\nWhen all hosts are set up, 'sudo peer doctor' says whether you would be told tonight.");
         return !hasFailed;
+    }
+
+    private void awaitOtherHosts() throws IOException {
+        boolean hasFound = await(NEWS_LIMIT, () -> peer().status().view().ids().size() > 1);
+        if (!hasFound) {
+            fail("this host records, but has not found the others yet: " + peer().get(FindingList.PATH, PeerClient::findings).all().stream()
+                    .filter(finding -> finding.kind().equals(MemberFindings.ALONE)).findAny().map(Finding::remedy)
+                    .orElse("see sudo peer doctor").replace(Meeting.ADD_ONE, "see that they run"));
+        }
+    }
+
+    private void showPhoneTheWay(SetupQuestions.Answers answers, List<String> rung) throws IOException {
+        prompter.say("\nThe page, for a phone on this network. With this link it can also change things; 'peer link' only looks.");
+        hasFailed |= !(answers.hasNewKey() ? showLinkOfAll() : run(List.of("link", "--change")));
+        boolean showedTopics = showTopics(rung);
+        if (showedTopics && !answers.hasNewKey()) {
+            prompter.ask("Press Enter when the phone has subscribed, and it will ring", "", answer -> answer);
+        }
     }
 
     /** Hosts with the old key are strangers, and keep the group's name. The name that this one takes meanwhile ends when they join. */

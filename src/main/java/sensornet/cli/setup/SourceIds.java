@@ -61,7 +61,10 @@ final class SourceIds {
         options.set(Opt.SENSOR, IntStream.range(0, values.size()).mapToObj(i -> {
             String id = options.idByPlace(i + 1) + '=';
             String source = values.get(i).substring(values.get(i).startsWith(id) ? id.length() : 0);
-            return !source.matches(UNNAMED) ? values.get(i) : isWritten ? id + source : source;
+            if (!source.matches(UNNAMED)) {
+                return values.get(i);
+            }
+            return isWritten ? id + source : source;
         }).toList());
     }
 }
