@@ -16,6 +16,7 @@ export default [
       'eqeqeq': 'error',
       'max-lines': ['error', 400],
       'max-lines-per-function': ['error', 60],
+      'no-nested-ternary': 'error',
       'no-restricted-properties': ['error', ...['innerHTML', 'outerHTML', 'insertAdjacentHTML']
         .map(property => ({property, message: 'Names and comments come from users: set them as text.'}))],
       'no-shadow': 'error',

@@ -54,8 +54,9 @@ export async function refreshCalibrations() {
 
 /** @param {string} probe */
 export function calibrationOf(probe) {
-  const last = known?.findLast(one => one.id === probe);
-  return !known ? '' : !last || last.removed ? 'none' : textOf(last).replace('Calibrated', moment(Date.parse(last.at), now()));
+  if (!known) return '';
+  const last = known.findLast(one => one.id === probe);
+  return !last || last.removed ? 'none' : textOf(last).replace('Calibrated', moment(Date.parse(last.at), now()));
 }
 
 /** @param {Mark[]} marks */

@@ -13,8 +13,16 @@ const WORST_FIRST = ['ringing', 'handled', 'beyond', 'quiet', 'within', 'unjudge
 /** @param {Alarm} alarm */
 export const isRinging = alarm => alarm.state === 'raised' && !alarm.snoozed;
 
-/** @type {(limit: Limit, value: number) => 'above' | 'below' | ''} */
-export const sideOf = ({low, high}, value) => high !== null && value > high ? 'above' : low !== null && value < low ? 'below' : '';
+/**
+ * @param {Limit} limit
+ * @param {number} value
+ * @returns {'above' | 'below' | ''}
+ */
+export function sideOf({low, high}, value) {
+  if (high !== null && value > high) return 'above';
+  if (low !== null && value < low) return 'below';
+  return '';
+}
 
 /**
  * @param {Sensor} sensor
@@ -94,7 +102,9 @@ function limitsText(limits, words) {
   const always = limits.filter(limit => !limit.during), some = always.length ? always : limits.slice(0, 1), {quantity} = limits[0];
   const low = Math.max(...some.map(limit => limit.low ?? -Infinity)), high = Math.min(...some.map(limit => limit.high ?? Infinity));
   const [from, to] = [low, high].map(value => Number(converted(quantity, value).toFixed(isTemperature(quantity) ? 2 : 6)));
-  const range = low === -Infinity ? `≤ ${to}` : high === Infinity ? `≥ ${from}` : `${from} to ${to}`;
+  let range = `${from} to ${to}`;
+  if (low === -Infinity) range = `≤ ${to}`;
+  else if (high === Infinity) range = `≥ ${from}`;
   const text = words ? words[high < 1 ? 0 : 1].toLowerCase() : `${range}\u00a0${described(quantity).unit}`.trim();
   return text + (always.length ? '' : ', at times');
 }

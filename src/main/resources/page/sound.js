@@ -7,8 +7,14 @@ const EVERY_MS = 2000, HERTZ = 880, BEEP_S = 0.15, BEEPS = 3;
 /** @type {AudioContext | undefined} */
 let audio;
 
-/** @type {(isOn: boolean, isAllowed: boolean) => string} */
-export const soundLabel = (isOn, isAllowed) => !isOn ? 'Sound is off' : isAllowed ? 'Sound is on' : 'The browser blocks sound: tap here';
+/**
+ * @param {boolean} isOn
+ * @param {boolean} mayPlay
+ */
+export function soundLabel(isOn, mayPlay) {
+  if (!isOn) return 'Sound is off';
+  return mayPlay ? 'Sound is on' : 'The browser blocks sound: tap here';
+}
 
 const isAllowed = () => audio?.state === 'running';
 
