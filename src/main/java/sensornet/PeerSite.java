@@ -15,7 +15,7 @@ import sensornet.alarm.Rule;
 import sensornet.base.Counters;
 import sensornet.base.text.DurationText;
 import sensornet.catalog.Catalog;
-import sensornet.internal.choice.GroupSettings;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 import sensornet.internal.message.SensorLabel;
@@ -94,7 +94,7 @@ final class PeerSite implements WatchedSite {
     /** A line for each sensor, those ids first. The word follows the age of a value that is not good. */
     private List<String> present(Set<String> first, String ago) {
         Catalog names = catalog.get();
-        TemperatureScale scale = GroupSettings.of(logbook).fahrenheit() ? TemperatureScale.F : TemperatureScale.C;
+        TemperatureScale scale = GroupSetting.scale(logbook);
         Map<String, PresentState> states = alarms.get().states();
         return names.listed(values.sensors(), false).stream().sorted(Comparator.comparing(sensor -> !first.contains(sensor.id())))
                 .map(sensor -> names.name(sensor.id()) + ": " + present(sensor, scale)

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import sensornet.base.Internal;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
-import sensornet.internal.choice.GroupSettings;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.TemperatureScale;
@@ -182,7 +182,7 @@ public final class AlarmWatcher {
 
     /** In which people see temperatures. Any thread. */
     public TemperatureScale scale() {
-        return GroupSettings.of(logbook).fahrenheit() ? TemperatureScale.F : TemperatureScale.C;
+        return GroupSetting.scale(logbook);
     }
 
     private Checked check(Now now) {

@@ -6,7 +6,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -15,7 +14,7 @@ import sensornet.alarm.Selector;
 import sensornet.base.text.NearestWord;
 import sensornet.base.text.SensorPattern;
 import sensornet.base.text.UserText;
-import sensornet.internal.choice.GroupSettings;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.logbook.Edit;
 
 /**
@@ -147,21 +146,10 @@ public final class CatalogDesk {
 
     /** @param value null for the default */
     public Decision set(String setting, String value) {
-        Edit edit = switch (setting) {
-            case GroupSettings.UNIT -> GroupSettings.unitEdit(value != null && isFahrenheit(text("the unit", value, MAX_NAME)));
-            case GroupSettings.TITLE -> GroupSettings.titleEdit(value == null ? "" : text("the title", value, MAX_NAME));
-            default -> throw new IllegalArgumentException("there is no setting '" + text("the setting", setting, MAX_NAME)
-                    + "': set unit or title");
-        };
+        GroupSetting chosen = GroupSetting.withKey(setting).orElseThrow(() -> new IllegalArgumentException("there is no setting '"
+                + text("the setting", setting, MAX_NAME) + "': set " + GroupSetting.listed(GroupSetting::key, " or ")));
+        Edit edit = chosen.edit(value == null ? chosen.defaultValue() : chosen.parse(text("the " + chosen.key(), value, MAX_NAME)));
         return new Decision(edit.fields().get(Edit.SUMMARY), List.of(edit));
-    }
-
-    private static boolean isFahrenheit(String unit) {
-        return switch (unit.toLowerCase(Locale.ROOT)) {
-            case "f", "°f", "fahrenheit" -> true;
-            case "c", "°c", "celsius" -> false;
-            default -> throw new IllegalArgumentException("temperatures cannot be shown in '" + unit + "': give C or F");
-        };
     }
 
     private boolean isStopped(List<String> keys) {

@@ -14,7 +14,7 @@ import sensornet.catalog.Derived;
 import sensornet.catalog.LiveCatalog;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.calibration.CalibrationChange;
-import sensornet.internal.choice.GroupSettings;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.quantity.WatchedColumns;
 import sensornet.json.JsonWriter;
@@ -115,7 +115,7 @@ final class CalibrationRoutes {
     }
 
     private TemperatureScale scale() {
-        return GroupSettings.of(logbook).fahrenheit() ? TemperatureScale.F : TemperatureScale.C;
+        return GroupSetting.scale(logbook);
     }
 
     private void list(HttpExchange exchange) throws IOException {

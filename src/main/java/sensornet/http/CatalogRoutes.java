@@ -15,7 +15,7 @@ import sensornet.catalog.Hiding;
 import sensornet.catalog.LiveCatalog;
 import sensornet.catalog.Note;
 import sensornet.catalog.Successions;
-import sensornet.internal.choice.GroupSettings;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 import sensornet.query.Moments;
@@ -105,8 +105,10 @@ public final class CatalogRoutes {
             json.beginObject().member("pattern", hiding.pattern().text()).member("stop_recording", hiding.stopsRecording())
                     .member("by", hiding.author()).member("since", iso(hiding.since())).endObject();
         }
-        GroupSettings settings = GroupSettings.of(logbook);
-        json.endArray().member("unit", settings.unit()).member("title", settings.title());
+        json.endArray();
+        for (GroupSetting setting : GroupSetting.values()) {
+            json.member(setting.key(), setting.valueIn(logbook));
+        }
         if (!brief) {
             notes(json.name("notes"), now.notes());
             json.name("suggestions").beginArray();

@@ -5,7 +5,7 @@ import io.nayuki.qrcodegen.QrCode;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import sensornet.internal.choice.GroupSettings;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 
@@ -22,7 +22,7 @@ final class ShareRoutes {
 
     static void serve(HttpFront front, Logbook logbook) {
         front.serve("/share", ShareRoutes::share);
-        front.serve("/manifest.webmanifest", exchange -> manifest(exchange, GroupSettings.of(logbook).title()));
+        front.serve("/manifest.webmanifest", exchange -> manifest(exchange, GroupSetting.TITLE.valueIn(logbook)));
     }
 
     /** The browser says where the page is: behind a proxy or a VPN this peer cannot know. */

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import sensornet.export.table.NamedSensor;
 import sensornet.imports.undo.PastImport;
-import sensornet.internal.choice.GroupSettings;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.quantity.TemperatureScale;
 
 /** A report as one HTML file that needs no other, and no script: the verdict, an overview, a section for each sensor, and the hash. */
@@ -41,7 +41,8 @@ final class ReportPage {
 
     private final Writer out;
     private final ReportRequest request;
-    private final GroupSettings settings;
+    private final String groupTitle;
+    private final TemperatureScale scale;
     private final ReportSource source;
     private final ReportPeriod period;
     private final PeriodAlarms alarms;
@@ -50,7 +51,9 @@ final class ReportPage {
         this.out = out;
         this.request = request;
         this.source = source;
-        settings = GroupSettings.of(source.logbook());
+        groupTitle = GroupSetting.TITLE.valueIn(source.logbook());
+        scale = request.fahrenheit().map(fahrenheit -> fahrenheit ? TemperatureScale.F : TemperatureScale.C)
+                .orElse(GroupSetting.scale(source.logbook()));
         this.period = period;
         this.alarms = alarms;
     }
@@ -61,7 +64,6 @@ final class ReportPage {
      */
     void write(List<List<QuantitySummary>> sensors, long expiredBefore, Fingerprint fingerprint) throws IOException {
         head();
-        TemperatureScale scale = request.fahrenheit().orElse(settings.fahrenheit()) ? TemperatureScale.F : TemperatureScale.C;
         List<QuantityText> all = sensors.stream().flatMap(List::stream).map(summary -> new QuantityText(summary, scale)).toList();
         List<QuantityText> sheets = all.stream().filter(this::hasSheet).toList();
         List<QuantityText> devices = all.stream().filter(text -> !hasSheet(text)).toList();
@@ -114,14 +116,14 @@ final class ReportPage {
         boolean isMonth = first.atStartOfDay(period.zone()).toInstant().equals(Instant.ofEpochMilli(period.from()))
                 && first.plusMonths(1).atStartOfDay(period.zone()).toInstant().equals(Instant.ofEpochMilli(period.to()));
         String what = "Sensor report, " + (isMonth ? ReportText.MONTH.format(first) : span);
-        String title = settings.title().isEmpty() ? what : settings.title() + ": " + what;
+        String title = groupTitle.isEmpty() ? what : groupTitle + ": " + what;
         try (InputStream style = ReportPage.class.getResourceAsStream("/report/report.css")) {
             out.write("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n"
                     + "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>" + html(title)
                     + "</title>\n<style>\n" + new String(style.readAllBytes(), StandardCharsets.UTF_8)
                     + "@page { @bottom-left { content: \"" + css(title) + "\"; } }\n</style></head><body>\n");
         }
-        out.write("<header><h1>" + (settings.title().isEmpty() ? what : isolated(settings.title()) + " <small>" + what + "</small>")
+        out.write("<header><h1>" + (groupTitle.isEmpty() ? what : isolated(groupTitle) + " <small>" + what + "</small>")
                 + "</h1>\n<p>Group " + html(source.group()) + ", from " + span + ". All times are in "
                 + html(period.zone().getId()) + ". Made on " + full(source.now()) + " by host "
                 + html(String.valueOf(source.directory().getFileName())) + ".</p></header>\n<main>\n");

@@ -22,7 +22,7 @@ import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.catalog.CatalogDesk;
 import sensornet.export.table.RequestOptions;
-import sensornet.internal.choice.GroupSettings;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.health.FindingList;
 import sensornet.internal.message.SummaryHooks;
 import sensornet.internal.quantity.TemperatureScale;
@@ -129,10 +129,10 @@ public class Summaries implements SummaryHooks, AutoCloseable {
     }
 
     private SummaryText text(String heading, long from, long to, ZoneId zone) throws IOException {
-        GroupSettings settings = GroupSettings.of(logbook);
-        return SummaryText.of(heading + (settings.title().isEmpty() ? "" : " of " + settings.title()),
-                new SummarySurvey(record.get(), from, to, zone).facts(findings.get()), zone,
-                settings.fahrenheit() ? TemperatureScale.F : TemperatureScale.C);
+        String title = GroupSetting.TITLE.valueIn(logbook);
+        TemperatureScale scale = GroupSetting.scale(logbook);
+        return SummaryText.of(heading + (title.isEmpty() ? "" : " of " + title),
+                new SummarySurvey(record.get(), from, to, zone).facts(findings.get()), zone, scale);
     }
 
     public SummaryBook book() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.http.AlarmService;
-import sensornet.internal.choice.GroupSettings;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
 
@@ -131,7 +131,7 @@ class AlarmDeskTest {
 
     @Test
     void aGroupInFahrenheitWantsUnitsAndSpeaksThem() throws RuleException {
-        g.member("c").logbook.append("anna", GroupSettings.unitEdit(true));
+        g.member("c").logbook.append("anna", GroupSetting.UNIT.edit("F"));
         g.reports("fridge", 7.78);
         refused("the group shows °F, so a temperature needs its unit: write 'fridge above 46F' or 'fridge above 46C'",
                 (desk, now) -> desk.add("fridge above 46", now));

@@ -2,27 +2,45 @@ package sensornet.cli.command;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.ChangeOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.json.JsonWriter;
 
-/** {@code set}: the unit and the title of the group. */
+/** {@code set}: one of the {@link GroupSetting}s, such as the unit or the title. */
 final class SetCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
+        String keys = GroupSetting.listed(GroupSetting::key, " or ");
+        String values = GroupSetting.listed(setting -> setting.help().values(), "; or ");
+        String defaults = GroupSetting.listed(setting -> setting.help().undone(), ", or to ");
         CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name("set"));
-        spec.addPositional(AlarmCommand.parameter(0, "SETTING", "unit or title."));
-        spec.addPositional(NameCommand.optional("VALUE", "C or F; or the title, in quotes."));
-        spec.addOption(OptionSpec.builder("--undo").description("Back to Celsius, or to no title.").build());
+        spec.addPositional(AlarmCommand.parameter(0, "SETTING", keys + "."));
+        spec.addPositional(NameCommand.optional("VALUE", values + "."));
+        spec.addOption(OptionSpec.builder("--undo").description("Back to " + defaults + ".").build());
         ChangeOptions.addTo(spec);
-        spec.usageMessage().header("Sets the unit of temperatures, or the title, for the whole group.", "",
-                "  java -jar peer.jar set unit F", "      for messages, status, reports and the page; files stay in Celsius",
-                "  java -jar peer.jar set title 'Virology, 2nd floor'", "");
+        spec.usageMessage().header(header().toArray(String[]::new));
         return spec;
+    }
+
+    private static List<String> header() {
+        List<String> lines = new ArrayList<>();
+        lines.add("Sets " + GroupSetting.listed(setting -> setting.help().subject(), ", or ") + ", for the whole group.");
+        lines.add("");
+        for (GroupSetting setting : GroupSetting.values()) {
+            lines.add("  java -jar peer.jar set " + setting.key() + " " + setting.help().example());
+            if (!setting.help().remark().isEmpty()) {
+                lines.add("      " + setting.help().remark());
+            }
+        }
+        lines.add("");
+        return lines;
     }
 
     @Override

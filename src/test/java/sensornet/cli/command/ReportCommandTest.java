@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.cli.UsageException;
-import sensornet.internal.choice.GroupSettings;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.logbook.Edit;
 import sensornet.report.DailyCheck;
 import sensornet.verify.Verify;
@@ -284,7 +284,7 @@ class ReportCommandTest {
     void theFirstSheetHasTitleVerdictAndChecksAndABatteryALine() throws IOException, UsageException {
         record.fourth = "battery_pct";
         record.add("f", DAY, Duration.ofHours(1), 48, i -> (i % 2 == 0 ? "2.22" : "7.78") + ",,," + (90 - i));
-        record.change(DAY, "an\u202ena", rule("f outside 36F..46F"), GroupSettings.unitEdit(true), GroupSettings.titleEdit("Lab </style>"),
+        record.change(DAY, "an\u202ena", rule("f outside 36F..46F"), GroupSetting.UNIT.edit("F"), GroupSetting.TITLE.edit("Lab </style>"),
                 Edit.put("calibration", "f", Map.of("offset", "-0.5", "certificate", "K-17")),
                 new DailyCheck(Instant.parse(DAY).toEpochMilli(), "B\u202een").edit());
         String days = "--from 2025-11-03 --to 2025-11-05";
