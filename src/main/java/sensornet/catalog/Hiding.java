@@ -4,7 +4,7 @@ import sensornet.alarm.Selector;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Hides sensors.
+ * One {@code peer hide} that is in force: the sensors that match its pattern are kept out of sight.
  *
  * @param pattern matches ids and names
  * @param stopsRecording whether peers refuse their readings too

@@ -8,7 +8,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import sensornet.query.SensorTable.Last;
 
-/** A radio thermometer draws a new id with each battery. This finds a new id of a model that began when a named one fell silent. */
+/**
+ * Finds sensors that seem to go on under a new id. A radio thermometer draws a new id with each battery, so a new id of the same model that
+ * began when a named one fell silent is likely the same device.
+ */
 public final class Successions {
     /** A flat battery may be noticed after a holiday. */
     private static final long MAX_GAP_MS = 30 * 24 * 3_600_000L;

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import sensornet.base.Internal;
 
-/** Why a host stays alone, by what its network has counted lately. Any thread. */
+/**
+ * Explains why this host has not found another host, and says what to do. It goes by the network's counters of the last half minute:
+ * refused handshakes, for example, mean that the two have different keys. Any thread.
+ */
 @Internal
 public final class Meeting {
     /** How a remedy begins if no other host is known. No advice for a host that has just joined. */

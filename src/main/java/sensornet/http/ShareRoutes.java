@@ -10,8 +10,8 @@ import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 
 /**
- * Takes the page to a colleague's phone, or to a home screen. Both hand back only the token of the asker's own cookie, so nobody learns
- * one here, and a cookie never holds the change token.
+ * The routes that take the page to a colleague's phone, or to a home screen. Both hand back only the token of the asker's own cookie, so
+ * nobody learns one here, and a cookie never holds the change token.
  */
 final class ShareRoutes {
     /** Far below what a QR code holds. */

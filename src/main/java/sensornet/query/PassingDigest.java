@@ -6,8 +6,8 @@ import sensornet.base.Internal;
 import sensornet.internal.series.RowMask;
 
 /**
- * Gives the hash of {@link RowDigest} without a reading of its own, from a reader that passes the rows anyway. That reader goes by time, so
- * this works only while the file does too. Otherwise the rows are read again. Not thread-safe.
+ * Works out the hash of {@link RowDigest} from the rows that another reader reads anyway, which saves a second pass over the file. That
+ * reader goes by time, so this works only while the file is in the order of time too. Otherwise the rows are read again. Not thread-safe.
  */
 @Internal
 public final class PassingDigest {

@@ -33,7 +33,7 @@ final class QuantitySummary {
     private final boolean isTemperature;
     private final Figures total;
     private final List<Figures> days;
-    private final Envelope envelope;
+    private final ChartBand chartBand;
     private final Excursions excursions;
     private final HeldValues held;
     private final Breaches breaches;
@@ -69,7 +69,7 @@ final class QuantitySummary {
         service = sensor.life().service();
         total = figures(period.from(), period.to());
         days = period.days().stream().map(day -> figures(day.from(), day.to())).toList();
-        envelope = new Envelope(period);
+        chartBand = new ChartBand(period);
         excursions = new Excursions(mostExcursions, range.rules().stream().mapToLong(each -> each.rule().forMs()).min().orElse(0));
         excludedReadings = new Exclusions(sensor);
         excludedTime = new Exclusions(sensor);
@@ -187,7 +187,7 @@ final class QuantitySummary {
             figures.hold(to - from, reading.mean(), rate, excess > 0);
             figures.stayOpen(reading.last() == open ? to - from : 0);
         }
-        envelope.add(from, to, reading.low(), reading.mean(), reading.high());
+        chartBand.add(from, to, reading.low(), reading.mean(), reading.high());
     }
 
     NamedSensor sensor() {
@@ -233,8 +233,8 @@ final class QuantitySummary {
         return days;
     }
 
-    Envelope envelope() {
-        return envelope;
+    ChartBand chartBand() {
+        return chartBand;
     }
 
     Excursions excursions() {

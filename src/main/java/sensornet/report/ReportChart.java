@@ -16,7 +16,7 @@ final class ReportChart {
     private static final int HEIGHT = 170;
     private static final int LEFT = 62;
     private static final int PART_WIDTH = 2;
-    private static final int RIGHT = LEFT + PART_WIDTH * Envelope.PARTS;
+    private static final int RIGHT = LEFT + PART_WIDTH * ChartBand.PARTS;
     private static final int TOP = 14;
     private static final int BOTTOM = HEIGHT - 18;
     private static final int VALUE_TICKS = 4;
@@ -172,20 +172,20 @@ final class ReportChart {
 
     /** For each run of parts that have values a band, along the highest ones and back along the lowest, and a line for the mean. */
     private void values() {
-        Envelope envelope = summary.envelope();
+        ChartBand chartBand = summary.chartBand();
         StringBuilder band = new StringBuilder();
         StringBuilder line = new StringBuilder();
         int first = 0;
-        for (int part = 0; part < Envelope.PARTS; part++) {
-            if (!envelope.has(part)) {
+        for (int part = 0; part < ChartBand.PARTS; part++) {
+            if (!chartBand.has(part)) {
                 first = part + 1;
                 continue;
             }
-            band.append(part == first ? 'M' : ' ').append(point(part, envelope.high(part)));
-            line.append(part == first ? 'M' : ' ').append(point(part, envelope.mean(part)));
-            if (!envelope.has(part + 1)) {
+            band.append(part == first ? 'M' : ' ').append(point(part, chartBand.high(part)));
+            line.append(part == first ? 'M' : ' ').append(point(part, chartBand.mean(part)));
+            if (!chartBand.has(part + 1)) {
                 for (int back = part; back >= first; back--) {
-                    band.append(' ').append(point(back, envelope.low(back)));
+                    band.append(' ').append(point(back, chartBand.low(back)));
                 }
                 band.append('z');
                 line.append("h0"); // a lone point is drawn only if it is a line

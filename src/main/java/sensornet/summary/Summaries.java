@@ -111,7 +111,7 @@ public class Summaries implements SummaryHooks, AutoCloseable {
             case MONTHLY -> "Monthly summary";
         };
         try {
-            return AfterRepair.read(REPAIR_MS, () -> text(heading, schedule.start(day), schedule.end(day), schedule.zone()));
+            return RetryAfterRepair.read(REPAIR_MS, () -> text(heading, schedule.start(day), schedule.end(day), schedule.zone()));
         } catch (IOException | UncheckedIOException e) {
             if (stopping) {
                 throw new CancellationException("the next host writes it");
@@ -146,7 +146,7 @@ public class Summaries implements SummaryHooks, AutoCloseable {
     /** @param token a month, a blank and a zone */
     @Override
     public Attachment attachment(String token) throws IOException {
-        return AfterRepair.read(REPAIR_MS, () -> report(token));
+        return RetryAfterRepair.read(REPAIR_MS, () -> report(token));
     }
 
     private Attachment report(String token) throws IOException {

@@ -14,7 +14,7 @@ final class LatestValue {
     private static final long LATE = 60_000;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    private final Cadence cadence;
+    private final ValueLifetime lifetime;
     private String value;
     private long time;
     /** The newest time that was not in the future. It stands in for a time that is. */
@@ -27,7 +27,7 @@ final class LatestValue {
     /** Before the first reading, which has that time. */
     LatestValue(long time) {
         this.time = time;
-        this.cadence = new Cadence(0, time, time);
+        this.lifetime = new ValueLifetime(0, time, time);
     }
 
     /**
@@ -44,12 +44,12 @@ final class LatestValue {
         this.value = value;
         this.time = Long.parseLong(fields[0]);
         this.plausibleTime = fields[1].equals("-") ? NEVER : Long.parseLong(fields[1]);
-        this.cadence = new Cadence(Long.parseLong(fields[2]), Long.parseLong(fields[3]), time);
+        this.lifetime = new ValueLifetime(Long.parseLong(fields[2]), Long.parseLong(fields[3]), time);
     }
 
     /** What the next bridge needs besides the value. */
     String memo() {
-        return time + " " + (plausibleTime == NEVER ? "-" : plausibleTime) + " " + cadence.learned() + " " + cadence.steadySince();
+        return time + " " + (plausibleTime == NEVER ? "-" : plausibleTime) + " " + lifetime.learned() + " " + lifetime.steadySince();
     }
 
     /**
@@ -69,9 +69,9 @@ final class LatestValue {
             return false;
         }
         if (at < time) {
-            cadence.restart(at);
+            lifetime.restart(at);
         } else if (!future || time > now + SKEW) { // a leap into the future is no gap
-            cadence.gap(time, at);
+            lifetime.gap(time, at);
         }
         value = offered;
         time = at;
@@ -91,7 +91,7 @@ final class LatestValue {
     }
 
     long lifetime() {
-        return cadence.lifetime();
+        return lifetime.millis();
     }
 
     boolean isLate(long now) {
@@ -100,7 +100,7 @@ final class LatestValue {
 
     /** For how long the value is still current; 0 or less if it is not. */
     long remaining(long now) {
-        return cadence.freshFor() - Math.max(0, now - measuredAt);
+        return lifetime.freshFor() - Math.max(0, now - measuredAt);
     }
 
     /** Whether it has changed since the last call. */

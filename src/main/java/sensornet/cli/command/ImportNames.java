@@ -12,7 +12,7 @@ import sensornet.json.JsonReader;
 import sensornet.sensor.source.SensorIds;
 
 /**
- * Rows are recorded by id, and people know their sensors by name.
+ * Translates between the names by which people know their sensors and the ids under which an import records its rows.
  *
  * @param recorded the ids in the record
  */

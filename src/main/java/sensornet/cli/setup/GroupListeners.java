@@ -16,7 +16,10 @@ import sensornet.net.BindAddress;
 import sensornet.net.NetException;
 import sensornet.sensor.SensorSpec;
 
-/** Devices belong to the group: the join line carries their tokens and listeners, so that every host takes what any host takes. */
+/**
+ * Puts the listeners for devices and their tokens into the join line, and takes them from it. So a device can send to any host of the
+ * group.
+ */
 record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompter) {
     private static final String TOKENS = "DEVICE_TOKENS";
     private static final String LISTENERS = "LISTENERS";

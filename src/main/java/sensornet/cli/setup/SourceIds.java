@@ -13,7 +13,10 @@ import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.RecordedIds;
 import sensornet.sensor.source.SensorIds;
 
-/** The ids of programs and serial ports. These say nothing of themselves, so only an id in the option outlasts another order. */
+/**
+ * Writes the ids of programs and serial ports into their {@code --sensor} options. Such a source has no serial number, so without a written
+ * id it is named by its place in the list, and another order would give it the id of another sensor.
+ */
 final class SourceIds {
     /** In the join line, since a new card learns what the group knows only when it records already. */
     static final String HOSTS_WITH_SEVERAL = "HOSTS_WITH_SEVERAL";

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Times the work that another host owes. It never asks why the work is not done, so it also covers faults that nobody has thought of.
- * Times are on this host's steady clock. One thread at a time.
+ * Measures how long another host has left some work undone, such as raising an alarm, so that this host can take it over. It never asks why
+ * the work is not done, so it also covers faults that nobody has thought of. Times are on this host's steady clock. One thread at a time.
  */
 public final class Overdue {
     /** Longer than any request for an alarm takes, so a host that works is not overtaken. */

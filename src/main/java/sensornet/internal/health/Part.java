@@ -1,6 +1,6 @@
 package sensornet.internal.health;
 
-/** What has to work in a host, beside the protocol, for an alarm to be told. The names are in the logbook. */
+/** A part of a host that has to work, beside the protocol, for an alarm to reach somebody. The names are stored in the logbook. */
 public enum Part {
     ALARM("cannot judge alarms: its alarm thread hangs or fails"),
     FEED("cannot judge alarms: new readings do not reach its rules"),

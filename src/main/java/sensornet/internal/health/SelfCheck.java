@@ -19,9 +19,9 @@ import sensornet.logbook.LogbookFullException;
 import sensornet.logbook.Roster;
 
 /**
- * Asks each {@link Part} of this host whether it gets on, and tells the group of those that do not. No alarm waits for that: it is for the
- * owner, the watchdog, and duties such as the ping, whose neglect no other host can see. It counts looks and not time, so a process that
- * was paused does not blame its parts.
+ * Asks each {@link Part} of this host whether it makes progress, and tells the group of those that do not. Alarms do not wait for this
+ * check. It serves the owner, the watchdog, and duties such as the ping, whose neglect no other host can see. It counts its own rounds
+ * instead of time, so a process that was paused does not blame its parts.
  */
 public final class SelfCheck {
     public static final long LOOK_MS = 10_000;

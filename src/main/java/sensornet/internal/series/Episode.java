@@ -1,7 +1,8 @@
 package sensornet.internal.series;
 
 /**
- * What would be one alarm, as the judge of a series finds it. Times are milliseconds, on the scale of its readings.
+ * A stretch of past readings for which a rule would have raised one alarm, such as one thaw of a freezer. Times are milliseconds, on the
+ * scale of the readings.
  *
  * @param due when it had lasted long enough within the hours of its rule
  * @param until when all was well again; {@link Long#MAX_VALUE} while it goes on

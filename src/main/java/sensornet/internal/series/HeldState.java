@@ -4,8 +4,9 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.ValueKind;
 
 /**
- * A door or a leak contact may report only its changes. Then any other reading of its device says that it is still as it was. One that
- * mostly repeats its value is polled, and a reading without it has lost it. Not thread-safe.
+ * Carries the last value of a state, such as a door or a leak contact, over readings that lack it. Such a contact may report only its
+ * changes, and then any other reading of its device says that it is still as it was. A contact that mostly repeats its value is polled
+ * instead, so a reading without it means that the value is missing. Not thread-safe.
  */
 public final class HeldState {
     /** Radio sensors repeat each message within this time. */

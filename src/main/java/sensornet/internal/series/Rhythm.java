@@ -3,9 +3,9 @@ package sensornet.internal.series;
 import java.util.Arrays;
 
 /**
- * Learns the {@link SilenceLimit} of one series from its pauses: its usual interval, and the gaps that a radio link leaves every day.
- * Both are bounded by the pace that it has proven, so that a fading sensor cannot talk its limit up. Times are milliseconds. Not
- * thread-safe.
+ * Learns how long one series may be silent, which is its {@link SilenceLimit}. That follows from its usual interval, and from the gaps that
+ * a radio link leaves every day. Both are bounded by the interval that the sensor has kept up for a good while, so that the limit of a
+ * fading sensor does not grow with its pauses. Times are milliseconds. Not thread-safe.
  */
 public final class Rhythm {
     private static final long HOUR = 3_600_000;

@@ -1,7 +1,7 @@
 package sensornet.internal.series;
 
 /**
- * What can be said of some values without their order and times.
+ * The statistics of some values that need neither their order nor their times, such as the count, the minimum and the maximum.
  *
  * @param mean NaN without values; so are the extremes
  * @param decimals the most that any of them has

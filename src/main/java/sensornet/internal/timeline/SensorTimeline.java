@@ -24,7 +24,7 @@ import sensornet.internal.calibration.Calibration;
 import sensornet.internal.past.Stint;
 import sensornet.internal.past.Tenure;
 import sensornet.internal.series.Extent;
-import sensornet.internal.timeline.Lineage.Naming;
+import sensornet.internal.timeline.NamingHistory.Naming;
 import sensornet.logbook.Logbook;
 import sensornet.query.CsvReadings;
 import sensornet.query.Heartbeat;
@@ -200,7 +200,7 @@ public final class SensorTimeline {
                     List.of(naming.id(), naming.name()).stream().filter(words::add).forEach(open::add);
                 }
             }
-            Collection<SensorLife> family = new Lineage(this, related).play(related.isEmpty() ? words
+            Collection<SensorLife> family = new NamingHistory(this, related).play(related.isEmpty() ? words
                     : words.stream().filter(recorded()::contains).toList());
             words.forEach(word -> families.put(word, family));
         }

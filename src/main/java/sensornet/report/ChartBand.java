@@ -2,8 +2,11 @@ package sensornet.report;
 
 import java.util.Arrays;
 
-/** The lowest, mean and highest value in each of many equal parts of a period: a chart in which no peak is averaged away. */
-final class Envelope {
+/**
+ * The points of a chart: the lowest, mean and highest value in each of many equal parts of a period. The chart draws a band from the lowest
+ * to the highest, so no peak is averaged away.
+ */
+final class ChartBand {
     static final int PARTS = 310;
 
     private final ReportPeriod period;
@@ -14,7 +17,7 @@ final class Envelope {
     private int current;
     private long partEnd = Long.MIN_VALUE;
 
-    Envelope(ReportPeriod period) {
+    ChartBand(ReportPeriod period) {
         this.period = period;
         Arrays.fill(low, Float.POSITIVE_INFINITY);
         Arrays.fill(high, Float.NEGATIVE_INFINITY);

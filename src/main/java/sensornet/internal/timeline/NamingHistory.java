@@ -13,10 +13,11 @@ import sensornet.internal.series.Extent;
 import sensornet.internal.series.UsualInterval;
 
 /**
- * Plays the namings of some ids through, and so finds the sensors that they have made up. A naming is judged by what was known then, so
- * that later commands and readings do not move it.
+ * Replays the commands that gave names to some ids, and so finds which ids were one sensor at which time. For example, if a spare probe is
+ * named "Freezer 1", that sensor goes on with the spare. Each naming is judged by what was known when it was made, so that later commands
+ * and readings do not change its meaning.
  */
-final class Lineage {
+final class NamingHistory {
     /** Who renames a probe and then gives its name to another has changed the probe, and not the name of the freezer. */
     private static final long HANDED_ON_MS = 24 * 3_600_000L;
 
@@ -32,7 +33,7 @@ final class Lineage {
     private final Map<String, SensorLife> byId = new HashMap<>();
 
     /** @param namings all that concern these ids and their names */
-    Lineage(SensorTimeline timeline, Collection<Naming> namings) {
+    NamingHistory(SensorTimeline timeline, Collection<Naming> namings) {
         this.timeline = timeline;
         this.namings = namings.stream().sorted(Comparator.comparingLong(Naming::time).thenComparingInt(Naming::order)).toList();
     }

@@ -5,15 +5,18 @@ import java.io.UncheckedIOException;
 import sensornet.base.Threads;
 import sensornet.csvfile.DamagedFile;
 
-/** Reads the record again while one of its files is being rebuilt. Nobody asks a second time for a scheduled summary or its report. */
-final class AfterRepair {
+/**
+ * Tries again to read the record while one of its files is being rebuilt. A person can repeat a command that has failed, but a scheduled
+ * summary or its report would be lost.
+ */
+final class RetryAfterRepair {
     static final int TRIES = 30;
 
     interface Work<T> {
         T read() throws IOException;
     }
 
-    private AfterRepair() {
+    private RetryAfterRepair() {
     }
 
     /** @throws IOException that of the last try */

@@ -10,7 +10,7 @@ import sensornet.csvfile.DamagedFile;
 import sensornet.csvfile.PageSums;
 import sensornet.csvfile.WrittenFiles;
 
-class AfterRepairTest {
+class RetryAfterRepairTest {
     private int tries;
 
     /** Reads a file that is empty until that try, although a byte was written. */
@@ -24,12 +24,12 @@ class AfterRepairTest {
 
     @Test
     void itWaitsForTheRepair() throws IOException {
-        assertEquals(1, AfterRepair.read(0, () -> read(3)));
+        assertEquals(1, RetryAfterRepair.read(0, () -> read(3)));
     }
 
     @Test
     void itGivesUpOnAFileThatStaysDamaged() {
-        assertThrows(DamagedFile.class, () -> AfterRepair.read(0, () -> read(Integer.MAX_VALUE)));
-        assertEquals(AfterRepair.TRIES, tries);
+        assertThrows(DamagedFile.class, () -> RetryAfterRepair.read(0, () -> read(Integer.MAX_VALUE)));
+        assertEquals(RetryAfterRepair.TRIES, tries);
     }
 }

@@ -4,9 +4,10 @@ import java.util.Arrays;
 import sensornet.internal.series.UsualInterval;
 
 /**
- * How long a value stays valid: about four usual intervals, in steps that seldom change. Times are in milliseconds. One thread.
+ * Learns how long a value stays valid: about four usual intervals of its sensor, rounded up to a step that seldom changes, such as five
+ * minutes or an hour. Times are in milliseconds. One thread.
  */
-final class Cadence {
+final class ValueLifetime {
     private static final long HOUR = 3_600_000;
     private static final long DAY = 24 * HOUR;
     /** Few steps, so that a small change of the interval announces nothing. */
@@ -25,7 +26,7 @@ final class Cadence {
     private long longestInWindow;
 
     /** @param lifetime as {@link #learned} gave it, or 0 */
-    Cadence(long lifetime, long steadySince, long lastReading) {
+    ValueLifetime(long lifetime, long steadySince, long lastReading) {
         this.lifetime = lifetime;
         this.steadySince = steadySince;
         this.windowStart = lastReading;
@@ -59,7 +60,7 @@ final class Cadence {
     }
 
     /** A day until the readings tell. */
-    long lifetime() {
+    long millis() {
         return lifetime == 0 ? DAY : lifetime;
     }
 
