@@ -23,6 +23,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         COMMA_OR_THOUSANDS
     }
 
+    private static final String MINUS_SIGNS = "-\u2212\u2013";
     private static final String GROUPING = " '\u00a0\u202f\u2019";
     private static final Pattern GROUPED = Pattern.compile("[1-9]\\d{0,2}([.," + GROUPING + "])\\d{3}(?:\\1\\d{3})*(?:(?!\\1)[.,]\\d+)?");
     private static final double[] POWERS = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15};
@@ -60,68 +61,118 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
                 return null;
             }
         }
-        double value = point < 0 ? whole : whole / POWERS[length - point - 1]; // both are exact, so this rounds as parsing does
-        Mark mark = point < 0 ? Mark.NONE
-                : length - point == 4 && point - from <= 3 && cell.charAt(from) != '0' ? Mark.POINT_OR_THOUSANDS : Mark.POINT;
-        return length == from ? null : new NumberText(cell, mark, "", from == 1 ? -value : value);
+        double signed = from == 1 ? -(double) whole : whole;
+        if (point < 0) {
+            return length == from ? null : new NumberText(cell, Mark.NONE, "", signed);
+        }
+        double value = signed / POWERS[length - point - 1]; // both are exact, so this rounds as parsing does
+        return new NumberText(cell, onlyMark(cell, from, point), "", value);
     }
 
+    /** What the only point or comma of a number shows. The digits begin at {@code from}, and reach to the end of the text. */
+    private static Mark onlyMark(String text, int from, int at) {
+        int digitsBefore = at - from;
+        int digitsBehind = text.length() - at - 1;
+        boolean mayGroup = digitsBehind == 3 && digitsBefore >= 1 && digitsBefore <= 3 && text.charAt(from) != '0';
+        if (text.charAt(at) == '.') {
+            return mayGroup ? Mark.POINT_OR_THOUSANDS : Mark.POINT;
+        }
+        return mayGroup ? Mark.COMMA_OR_THOUSANDS : Mark.COMMA;
+    }
+
+    /** The long way: a sign, digits with marks between them, an exponent and a unit, of which only the digits are needed. */
     private static NumberText any(String cell) {
         if (cell.isEmpty() || cell.length() > LONGEST) {
             return null;
         }
         char first = cell.charAt(0);
         if (first >= '\uff0b' && first <= '\uff19') { // digits and signs of full width
-            return  parse(Normalizer.normalize(cell, Normalizer.Form.NFKC));
+            return parse(Normalizer.normalize(cell, Normalizer.Form.NFKC));
         }
-        boolean negative = first == '-' || first == '\u2212' || first == '\u2013';
+        boolean negative = MINUS_SIGNS.indexOf(first) >= 0;
         int from = negative || first == '+' ? 1 : 0;
         int end = from;
-        int marks = 0;
-        int last = -1;
-        for (; end < cell.length(); end++) {
-            char c = cell.charAt(end);
-            if (c == '.' || c == ',' || end > from && isDigit(cell, end + 1) && GROUPING.indexOf(c) >= 0) {
-                marks++;
-                last = end;
-            } else if (!isDigit(cell, end)) {
-                break;
-            }
+        while (isDigit(cell, end) || isMark(cell, from, end)) {
+            end++;
         }
         int after = afterExponent(cell, end);
         String unit = after == cell.length() ? "" : cell.substring(after).replace('\u00a0', ' ').replace('\u202f', ' ').strip();
-        if (end - from == marks || !unit.isEmpty() && !isUnit(unit)) {
-            return null;
-        }
-        NumberText plain = marks == 0 ? new NumberText(cell.substring(from, end), Mark.NONE, unit)
-                : withMarks(cell.substring(from, end), marks, last - from, unit);
+        NumberText plain = unsigned(cell.substring(from, end), unit);
         return plain == null ? null : plain.completed(negative, cell.substring(end, after));
     }
 
-    private NumberText completed(boolean negative, String exponent) {
-        if (exponent.isEmpty()) {
-            return digits.length() >= Numbers.MAX_LENGTH ? null : negative ? new NumberText('-' + digits, mark, unit) : this;
+    /** A blank or an apostrophe is a mark only inside a number and before a digit, as in 1'013. */
+    private static boolean isMark(String cell, int from, int at) {
+        if (at == cell.length()) {
+            return false;
         }
-        String all = (negative ? "-" : "") + digits + exponent;
-        Mark sure = mark == Mark.POINT_OR_THOUSANDS ? Mark.POINT : mark == Mark.COMMA_OR_THOUSANDS ? Mark.COMMA : mark;
-        return Numbers.isNumber(all) && Double.isFinite(valueOf(all)) ? new NumberText(all, sure, unit) : null;
+        char c = cell.charAt(at);
+        return isPointOrComma(c) || at > from && isDigit(cell, at + 1) && GROUPING.indexOf(c) >= 0;
     }
 
-    private static NumberText withMarks(String text, int marks, int last, String unit) {
-        char mark = text.charAt(last);
-        if (marks == 1 && (mark == '.' || mark == ',')) {
-            boolean isOpen = text.length() - last == 4 && last >= 1 && last <= 3 && text.charAt(0) != '0';
-            String digits = last == text.length() - 1 ? text.substring(0, last) : (last == 0 ? '0' + text : text).replace(',', '.');
-            return new NumberText(digits, mark == '.' ? isOpen ? Mark.POINT_OR_THOUSANDS : Mark.POINT
-                    : isOpen ? Mark.COMMA_OR_THOUSANDS : Mark.COMMA, unit);
+    private static boolean isPointOrComma(char c) {
+        return c == '.' || c == ',';
+    }
+
+    /** @param text digits and marks */
+    private static NumberText unsigned(String text, String unit) {
+        int marks = 0;
+        int last = -1;
+        for (int i = 0; i < text.length(); i++) {
+            if (!isDigit(text, i)) {
+                marks++;
+                last = i;
+            }
         }
+        if (marks == text.length() || !unit.isEmpty() && !isUnit(unit)) {
+            return null;
+        }
+        if (marks == 0) {
+            return new NumberText(text, Mark.NONE, unit);
+        }
+        if (marks == 1 && isPointOrComma(text.charAt(last))) {
+            return new NumberText(withPoint(text, last), onlyMark(text, 0, last), unit);
+        }
+        return grouped(text, last, unit);
+    }
+
+    /** Makes 21.5 of "21,5", 0.5 of ".5", and 21 of "21.". */
+    private static String withPoint(String text, int mark) {
+        if (mark == text.length() - 1) {
+            return text.substring(0, mark);
+        }
+        return (mark == 0 ? '0' + text : text).replace(',', '.');
+    }
+
+    /** As in 1 013 or 1.013,25. The last mark is the decimal one if it differs from those before it. */
+    private static NumberText grouped(String text, int last, String unit) {
         if (!GROUPED.matcher(text).matches()) {
             return null;
         }
-        boolean hasFraction = text.indexOf(mark) == last && (mark == '.' || mark == ',');
-        String whole = (hasFraction ? text.substring(0, last) : text).replaceAll("\\D", "");
-        return hasFraction ? new NumberText(whole + '.' + text.substring(last + 1), mark == '.' ? Mark.POINT : Mark.COMMA, unit)
-                : new NumberText(whole, Mark.NONE, unit);
+        char mark = text.charAt(last);
+        boolean hasFraction = text.indexOf(mark) == last && isPointOrComma(mark);
+        if (!hasFraction) {
+            return new NumberText(text.replaceAll("\\D", ""), Mark.NONE, unit);
+        }
+        String whole = text.substring(0, last).replaceAll("\\D", "");
+        return new NumberText(whole + '.' + text.substring(last + 1), mark == '.' ? Mark.POINT : Mark.COMMA, unit);
+    }
+
+    /** With its sign and its exponent; null if the record cannot take that number. */
+    private NumberText completed(boolean negative, String exponent) {
+        if (exponent.isEmpty()) {
+            if (digits.length() >= Numbers.MAX_LENGTH) {
+                return null;
+            }
+            return negative ? new NumberText('-' + digits, mark, unit) : this;
+        }
+        String all = (negative ? "-" : "") + digits + exponent;
+        Mark sure = switch (mark) { // nobody groups thousands in front of an exponent
+            case POINT_OR_THOUSANDS -> Mark.POINT;
+            case COMMA_OR_THOUSANDS -> Mark.COMMA;
+            default -> mark;
+        };
+        return Numbers.isNumber(all) && Double.isFinite(valueOf(all)) ? new NumberText(all, sure, unit) : null;
     }
 
     private static int afterExponent(String cell, int at) {

@@ -5,7 +5,7 @@ import java.time.Month;
 import java.time.Year;
 
 /**
- * A date, a time of day or both, as a cell has them.
+ * A timestamp as a cell has it: a date, a time of day or both. Whether 01/02/25 is in January or in February may still be open.
  *
  * @param first this and the next two are the numbers of the date, in the order of the cell
  * @param mark the character between them
@@ -61,12 +61,20 @@ public record Stamp(Form form, int first, int second, int third, char mark, long
     }
 
     public static int fullYear(int year) {
-        return year >= 100 ? year : year >= PIVOT ? 1900 + year : 2000 + year;
+        if (year >= 100) {
+            return year;
+        }
+        return year >= PIVOT ? 1900 + year : 2000 + year;
     }
 
     private static LocalDate day(int year, int month, int day) {
-        boolean exists = year >= FIRST_YEAR && year <= LAST_YEAR && month >= 1 && month <= 12 && day >= 1
-                && day <= Month.of(month).length(Year.isLeap(year));
-        return exists ? LocalDate.of(year, month, day) : null;
+        if (year < FIRST_YEAR || year > LAST_YEAR) {
+            return null;
+        }
+        if (month < 1 || month > 12) {
+            return null;
+        }
+        int lastDay = Month.of(month).length(Year.isLeap(year));
+        return day >= 1 && day <= lastDay ? LocalDate.of(year, month, day) : null;
     }
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,10 +31,12 @@ public final class TimeText {
     private static final Pattern NAMED = Pattern.compile("[ \\[]([A-Z][a-z]+(?:/[A-Z][A-Za-z_-]+){1,2})]?$|(?<=\\d{4}) \\(\\D{6,}\\)$");
 
     private final String text;
+    /** The numbers of the text, with where each starts and ends. The methods below name a number by its index in these arrays. */
     private final long[] numbers = new long[MOST_NUMBERS];
     private final int[] starts = new int[MOST_NUMBERS];
     private final int[] ends = new int[MOST_NUMBERS];
     private int count;
+    /** From 1 to 12 if the text has the name of a month; otherwise 0. */
     private int month;
     private boolean morning;
     private boolean afternoon;
@@ -68,11 +71,21 @@ public final class TimeText {
         if (cell.length() < "0:00".length() || cell.length() > LONGEST || cell.endsWith(",") || !hasThreeDigits(cell)) {
             return null;
         }
-        char last = cell.charAt(cell.length() - 1);
-        Matcher named = last == ']' || last == ')' || last >= 'a' && last <= 'z' ? NAMED.matcher(cell) : null;
-        TimeText time = named != null && named.find()
-                ? new TimeText(cell.substring(0, named.start()), named.group(1) == null ? "" : named.group(1)) : new TimeText(cell, "");
+        TimeText time = of(cell);
         return time.scan() ? time.stamp() : null;
+    }
+
+    /** Cuts the name of a zone off the end, as in {@code 2025-01-13T09:00[Europe/Berlin]}. */
+    private static TimeText of(String cell) {
+        char last = cell.charAt(cell.length() - 1);
+        boolean mayEndWithName = last == ']' || last == ')' || last >= 'a' && last <= 'z'; // spares most cells the slow pattern
+        if (mayEndWithName) {
+            Matcher named = NAMED.matcher(cell);
+            if (named.find()) {
+                return new TimeText(cell.substring(0, named.start()), Objects.requireNonNullElse(named.group(1), ""));
+            }
+        }
+        return new TimeText(cell, "");
     }
 
     /** From 1 to 12 for the name of a month or its beginning; otherwise 0. */
@@ -90,6 +103,7 @@ public final class TimeText {
         return digits == 3;
     }
 
+    /** Collects the numbers and the words. Returns false if the text has something that no time has. */
     private boolean scan() {
         char[] chars = text.toCharArray();
         for (int at = 0; at < chars.length;) {
@@ -110,7 +124,7 @@ public final class TimeText {
                 while (at < text.length() && Character.isLetter(text.charAt(at))) {
                     at++;
                 }
-                if (!word(text.substring(from, at))) {
+                if (!takeWord(text.substring(from, at))) {
                     return false;
                 }
             } else if (MARKS.indexOf(text.charAt(at++)) < 0) {
@@ -120,7 +134,8 @@ public final class TimeText {
         return count >= 2;
     }
 
-    private boolean word(String written) {
+    /** Notes the month, the zone or the half of the day that the word names. Returns false for a word that no time has. */
+    private boolean takeWord(String written) {
         if (written.equals("T") || written.equals("Z")) {
             zone = written.equals("Z") ? written : zone;
             return true;
@@ -148,40 +163,89 @@ public final class TimeText {
         if (digits(0) >= "yyyymmdd".length()) {
             return compact();
         }
-        int clock = 0;
-        while (clock + 1 < count && !(isJoined(clock + 1) && (before(clock + 1) == ':' || before(clock + 1) == 'h'))) {
-            clock++;
-        }
-        int dateNumbers = month == 0 ? 3 : 2;
-        if (clock + 1 == count || clock == 0 && digits(0) == 4) { // no colons, or also in the date
-            clock = Math.min(dateNumbers, count);
-        }
-        if (clock == count) {
+        int hour = indexOfHour();
+        if (hour == count) {
             return date(0, 1, count, Stamp.NO_CLOCK);
         }
-        int end = clock + 1;
-        while (end < count && end < clock + 3 && digits(end) <= 2 && isClockPart(end, clock)) {
-            end++;
-        }
-        boolean hasFraction = end == clock + 3 && end < count && isJoined(end) && ".,:".indexOf(before(end)) >= 0;
-        long nanos = end == clock + 1 && !morning && !afternoon ? Stamp.NO_CLOCK
-                : clock(numbers[clock], end > clock + 1 ? numbers[clock + 1] : 0, end > clock + 2 ? numbers[clock + 2] : 0);
-        if (nanos == Stamp.NO_CLOCK || digits(clock) > 2) {
+        int end = endOfClock(hour);
+        long nanos = clockBetween(hour, end);
+        if (nanos == Stamp.NO_CLOCK) {
             return null;
         }
-        nanos += hasFraction ? fraction(end++) : 0;
-        end = offset(end);
-        if (clock == 0) {
-            return end == count ? month == 0 ? new Stamp(Stamp.Form.NO_DATE, 0, 0, 0, ' ', nanos, zone) : null
-                    : date(end, end + 1, count - end, nanos);
+        boolean hasSeconds = end == hour + 3;
+        if (hasSeconds && isFraction(end)) {
+            nanos += fraction(end++);
         }
-        // The year stands behind the clock in "Mon Jan 13 09:00:00 CET 2025".
-        return end == count ? date(0, 1, clock, nanos) : clock == 1 && end + 1 == count && month > 0 ? date(0, end, 2, nanos) : null;
+        end = takeOffset(end);
+        return hour == 0 ? withClockFirst(end, nanos) : withDateFirst(hour, end, nanos);
     }
 
-    private boolean isClockPart(int index, int clock) {
+    /** The number with which the time of day begins; {@link #count} if there is none. */
+    private int indexOfHour() {
+        int hour = 0;
+        while (hour + 1 < count && !isMinute(hour + 1)) {
+            hour++;
+        }
+        boolean lacksColons = hour + 1 == count; // as in 2025-01-13_09-00-00
+        boolean hasColonsInDate = hour == 0 && digits(0) == 4; // as in 2025:01:13 09:00:00
+        return lacksColons || hasColonsInDate ? Math.min(numbersOfDate(), count) : hour;
+    }
+
+    /** As the second number of 9:30 or 9h30. */
+    private boolean isMinute(int index) {
+        return isJoined(index) && (before(index) == ':' || before(index) == 'h');
+    }
+
+    private int numbersOfDate() {
+        return month == 0 ? 3 : 2;
+    }
+
+    /** The number after the hour, the minute and the second, as far as the text has them. */
+    private int endOfClock(int hour) {
+        int limit = Math.min(count, hour + 3);
+        int end = hour + 1;
+        while (end < limit && digits(end) <= 2 && isClockPart(end, hour)) {
+            end++;
+        }
+        return end;
+    }
+
+    /** Minute and second follow letters, as in 9h30m15, or both follow the same mark. So the offset in 09:30-05 is no second. */
+    private boolean isClockPart(int index, int hour) {
         char mark = before(index);
-        return isJoined(index) && (Character.isLetter(mark) || ":.-_".indexOf(mark) >= 0 && mark == before(clock + 1));
+        return isJoined(index) && (Character.isLetter(mark) || ":.-_".indexOf(mark) >= 0 && mark == before(hour + 1));
+    }
+
+    private long clockBetween(int hour, int end) {
+        int parts = end - hour;
+        boolean isBareNumber = parts == 1 && !morning && !afternoon; // 9 PM is a time of day, and 9 is none
+        if (isBareNumber || digits(hour) > 2) {
+            return Stamp.NO_CLOCK;
+        }
+        long minute = parts > 1 ? numbers[hour + 1] : 0;
+        long second = parts > 2 ? numbers[hour + 2] : 0;
+        return clock(numbers[hour], minute, second);
+    }
+
+    private boolean isFraction(int index) {
+        return index < count && isJoined(index) && ".,:".indexOf(before(index)) >= 0;
+    }
+
+    /** @param end the number after the time of day and its offset, where a date may begin */
+    private Stamp withClockFirst(int end, long nanos) {
+        if (end < count) {
+            return date(end, end + 1, count - end, nanos);
+        }
+        return month == 0 ? new Stamp(Stamp.Form.NO_DATE, 0, 0, 0, ' ', nanos, zone) : null;
+    }
+
+    /** @param end the number after the time of day and its offset */
+    private Stamp withDateFirst(int hour, int end, long nanos) {
+        if (end == count) {
+            return date(0, 1, hour, nanos);
+        }
+        boolean isYearBehindClock = month > 0 && hour == 1 && end + 1 == count; // as in Mon Jan 13 09:00:00 CET 2025
+        return isYearBehindClock ? date(0, end, 2, nanos) : null;
     }
 
     /** As in 20250113T090000Z and 20250113 09:00. */
@@ -190,6 +254,9 @@ public final class TimeText {
             boolean hasMinutes = digits(0) == "yyyymmddhh".length() && count == 2 && before(1) == ':';
             return hasMinutes ? NumericTime.compact(text.replace(":", "")) : null;
         }
+        if (before(1) == '.' || before(1) == ',') {
+            return null; // a number with decimals
+        }
         int end = 2;
         long all = numbers[1];
         int length = digits(1);
@@ -197,32 +264,54 @@ public final class TimeText {
             all = all * 100 + numbers[end];
             length = 2 * end;
         }
-        long nanos = length == 4 ? clock(all / 100, all % 100, 0) : length == 6 ? clock(all / 10_000, all / 100 % 100, all % 100) : -1;
-        if (nanos < 0 || before(1) == '.' || before(1) == ',') {
+        long nanos = compactClock(all, length);
+        if (nanos == Stamp.NO_CLOCK) {
             return null;
         }
-        nanos += end < count && before(end) == '.' ? fraction(end++) : 0;
+        if (end < count && before(end) == '.') {
+            nanos += fraction(end++);
+        }
+        end = takeOffset(end);
         int date = (int) numbers[0];
-        return offset(end) == count ? Stamp.of(date / 10_000, date / 100 % 100, date % 100, nanos, zone) : null;
+        return end == count ? Stamp.of(date / 10_000, date / 100 % 100, date % 100, nanos, zone) : null;
     }
 
+    /** Four digits are {@code hhmm}, and six are {@code hhmmss}. */
+    private long compactClock(long all, int length) {
+        return switch (length) {
+            case 4 -> clock(all / 100, all % 100, 0);
+            case 6 -> clock(all / 10_000, all / 100 % 100, all % 100);
+            default -> Stamp.NO_CLOCK;
+        };
+    }
+
+    /** The nanosecond of the day; {@link Stamp#NO_CLOCK} if there is no such time. 13:00 PM passes, and 13:00 AM does not. */
     private long clock(long hour, long minute, long second) {
-        boolean isHalfDay = (morning || afternoon) && hour <= 12;
-        long hours = isHalfDay ? hour % 12 + (afternoon ? 12 : 0) : hour;
-        boolean exists = minute < 60 && second < 60 && (hours < 24 || hours == 24 && minute + second == 0) && !(morning && hour > 12);
-        return exists ? ((hours * 60 + minute) * 60 + second) * Stamp.SECOND : Stamp.NO_CLOCK;
+        if (minute >= 60 || second >= 60 || morning && hour > 12) {
+            return Stamp.NO_CLOCK;
+        }
+        long hours = hour;
+        if ((morning || afternoon) && hour <= 12) {
+            hours = hour % 12 + (afternoon ? 12 : 0);
+        }
+        boolean isEndOfDay = hours == 24 && minute + second == 0;
+        return hours < 24 || isEndOfDay ? ((hours * 60 + minute) * 60 + second) * Stamp.SECOND : Stamp.NO_CLOCK;
     }
 
+    /** The decimals of a second, as nanoseconds. */
     private long fraction(int index) {
         long nanos = numbers[index];
-        for (int length = digits(index); length != 9; length += length < 9 ? 1 : -1) {
-            nanos = length < 9 ? nanos * 10 : nanos / 10;
+        for (int length = digits(index); length < 9; length++) {
+            nanos *= 10;
+        }
+        for (int length = digits(index); length > 9; length--) {
+            nanos /= 10;
         }
         return nanos;
     }
 
-    /** Takes an offset that begins at that number, and returns the number after it. */
-    private int offset(int index) {
+    /** Makes the zone of an offset that begins at that number, if one does, and returns the number after it. */
+    private int takeOffset(int index) {
         if (index == count || "+-\u2212".indexOf(before(index)) < 0 || digits(index) > 4) {
             return index;
         }
@@ -233,22 +322,53 @@ public final class TimeText {
 
     /** @param size how many numbers the date has; the first two are at {@code one} and {@code two} */
     private Stamp date(int one, int two, int size, long nanos) {
-        if (size != (month == 0 ? 3 : 2) || digits(one) > 4 || digits(one) == 3 || digits(two) > 4) {
+        if (size != numbersOfDate() || digits(one) > 4 || digits(one) == 3 || digits(two) > 4) {
             return null;
         }
+        return month > 0 ? dateWithMonthName(one, two, nanos) : dateOfThreeNumbers(one, two, nanos);
+    }
+
+    /** As in 2025 Jan 13, 13 Jan 2025 and Jan 13, 25. */
+    private Stamp dateWithMonthName(int one, int two, long nanos) {
         int first = (int) numbers[one];
         int second = (int) numbers[two];
-        if (month > 0) {
-            return digits(one) == 4 ? Stamp.of(first, month, second, nanos, zone)
-                    : digits(two) % 2 == 0 ? Stamp.of(Stamp.fullYear(second), month, first, nanos, zone) : null;
+        if (digits(one) == 4) {
+            return Stamp.of(first, month, second, nanos, zone);
         }
-        int last = digits(two + 1);
+        boolean endsWithYear = digits(two) == 2 || digits(two) == 4;
+        return endsWithYear ? Stamp.of(Stamp.fullYear(second), month, first, nanos, zone) : null;
+    }
+
+    private Stamp dateOfThreeNumbers(int one, int two, long nanos) {
+        boolean hasClock = nanos != Stamp.NO_CLOCK;
         char mark = text.charAt(ends[one]);
-        boolean isJoined = Character.isLetter(mark) || mark == text.charAt(ends[two]) && mark != ',' && (mark != ' ' || nanos >= 0);
-        Stamp.Form form = digits(one) == 4 ? last <= 2 ? Stamp.Form.CERTAIN : null
-                : last == 4 ? Stamp.Form.YEAR_LAST : last == 2 || last == 1 && digits(one) == 2 && nanos >= 0 ? Stamp.Form.SHORT : null;
-        return form == null || !isJoined || digits(two) > 2 ? null
-                : new Stamp(form, first, second, (int) numbers[two + 1], mark, nanos, zone);
+        Stamp.Form form = form(digits(one), digits(two + 1), hasClock);
+        if (form == null || digits(two) > 2 || !areMarksOfDate(mark, text.charAt(ends[two]), hasClock)) {
+            return null;
+        }
+        return new Stamp(form, (int) numbers[one], (int) numbers[two], (int) numbers[two + 1], mark, nanos, zone);
+    }
+
+    /** Null if no date has so many digits in its first and its last number. */
+    private static Stamp.Form form(int firstDigits, int lastDigits, boolean hasClock) {
+        if (firstDigits == 4) {
+            return lastDigits <= 2 ? Stamp.Form.CERTAIN : null;
+        }
+        return switch (lastDigits) {
+            case 4 -> Stamp.Form.YEAR_LAST;
+            case 2 -> Stamp.Form.SHORT;
+            case 1 -> firstDigits == 2 && hasClock ? Stamp.Form.SHORT : null; // 25.1.3 alone may be the version of a program
+            default -> null;
+        };
+    }
+
+    /** Commas make a list of numbers, and so do blanks unless a time of day stands beside them. Chinese dates have letters as marks. */
+    private static boolean areMarksOfDate(char first, char second, boolean hasClock) {
+        if (Character.isLetter(first)) {
+            return true;
+        }
+        boolean isList = first == ',' || first == ' ' && !hasClock;
+        return first == second && !isList;
     }
 
     private int digits(int index) {

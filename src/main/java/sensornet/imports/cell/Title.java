@@ -49,8 +49,12 @@ public record Title(String text, List<String> words) {
         return text.contains(" ") ? this : of(text.substring(text.lastIndexOf('.') + 1));
     }
 
+    /** Whether its column holds dates or times. "Time zone" and "Date format" do not, but "Date and time (zone UTC)" does. */
     public boolean namesTime() {
-        return has(TIME) && (!has(ABOUT_TIME) || words.size() > 2 && !is(ZONE_OF_PLACE)) || words.equals(List.of("data"));
+        if (!has(TIME)) {
+            return words.equals(List.of("data")); // the date in Italian and Portuguese, but only if it stands alone
+        }
+        return !has(ABOUT_TIME) || words.size() > 2 && !is(ZONE_OF_PLACE);
     }
 
     @Internal

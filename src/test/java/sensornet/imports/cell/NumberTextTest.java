@@ -1,0 +1,51 @@
+package sensornet.imports.cell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import sensornet.imports.cell.NumberText.Mark;
+
+class NumberTextTest {
+    private static void assertReads(String cell, String digits, Mark mark) {
+        NumberText number = NumberText.parse(cell);
+        assertEquals(List.of(digits, mark, Double.valueOf(digits)), List.of(number.digits(), number.mark(), number.value()), cell);
+    }
+
+    @Test
+    void aFreezerKeepsItsSignInEverySpelling() {
+        assertReads("-18.5", "-18.5", Mark.POINT);
+        assertReads("-18,5", "-18.5", Mark.COMMA);
+        assertReads("\u221218.5", "-18.5", Mark.POINT);
+        assertReads("\u201318 \u00b0C", "-18", Mark.NONE);
+        assertReads("\uff0d\uff11\uff18", "-18", Mark.NONE);
+        assertReads("-1.85e1", "-1.85e1", Mark.POINT);
+    }
+
+    @Test
+    void aMarkMayGroupThousandsOnlyBetweenUpToThreeDigitsAndThree() {
+        assertReads("1.013", "1.013", Mark.POINT_OR_THOUSANDS);
+        assertReads("101,325", "101.325", Mark.COMMA_OR_THOUSANDS);
+        assertReads("1013.250", "1013.250", Mark.POINT);
+        assertReads("0.013", "0.013", Mark.POINT);
+        assertReads(",013", "0.013", Mark.COMMA);
+        assertReads("1.013e3", "1.013e3", Mark.POINT);
+        assertReads("1,013e3", "1.013e3", Mark.COMMA);
+    }
+
+    @Test
+    void groupsOfThousandsAreJoined() {
+        assertReads("1 013", "1013", Mark.NONE);
+        assertReads("1,013,250", "1013250", Mark.NONE);
+        assertReads("1.013,25", "1013.25", Mark.COMMA);
+        assertReads("1'013.25", "1013.25", Mark.POINT);
+    }
+
+    @Test
+    void whatTheRecordCannotTakeIsNoNumber() {
+        for (String cell : List.of("-", ".", "1.2.3", "1e999", "1".repeat(40), "1".repeat(60))) {
+            assertNull(NumberText.parse(cell), cell);
+        }
+    }
+}
