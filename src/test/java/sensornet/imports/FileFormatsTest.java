@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,6 +128,43 @@ class FileFormatsTest {
         assertRefused(Files.writeString(file, "PK\3\4 and no more"), "damaged");
         assertRefused(Files.writeString(file, ""), "no table");
         assertRefused(directory, "directory");
+    }
+
+    @Test
+    void wideEncodingsAreKnownByTheirMarkOrTheirZeros() throws Exception {
+        String text = "time,temp\n2025-01-01T00:00Z,1\n";
+        for (String name : List.of("UTF-16LE", "UTF-16BE", "UTF-16", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM", "X-UTF-32BE-BOM")) {
+            Path file = Files.write(directory.resolve("s.txt"), text.getBytes(Charset.forName(name)));
+            assertEquals(List.of("s|2025-01-01T00:00:00Z|1||"), Imported.of(file, List.of()).lines(), name);
+        }
+    }
+
+    @Test
+    void bracesAndBackslashesInJsonTextsAreNoStructure() throws Exception {
+        assertEquals(List.of("s|2025-01-01T00:00:00Z|1||"), lines("""
+                {"folder": "c:\\\\", "title": "a \\", {",
+                 "feeds": [{"time": "2025-01-01T00:00Z", "note": "} \\" { \\\\", "temp": 1}]}
+                """));
+    }
+
+    @Test
+    void aWorkbookHasTheEndOfADayAndTimesThatAFormulaAddedUp() throws Exception {
+        Path file = directory.resolve("lab.xlsx");
+        try (OutputStream out = Files.newOutputStream(file); Workbook book = new Workbook(out, "test", "1.0")) {
+            Worksheet sheet = book.newWorksheet("Sheet");
+            sheet.value(0, 0, "Date");
+            sheet.value(0, 1, "Time");
+            sheet.value(0, 2, "Temp");
+            List<Double> days = List.of(0.24999998, 0.50000002, 1.0);
+            for (int row = 1; row <= days.size(); row++) {
+                sheet.value(row, 0, "2025-03-04");
+                sheet.value(row, 1, days.get(row - 1));
+                sheet.style(row, 1).format("h:mm").set();
+                sheet.value(row, 2, row);
+            }
+        }
+        assertEquals(List.of("lab|2025-03-04T06:00:00Z|1||", "lab|2025-03-04T12:00:00Z|2||", "lab|2025-03-05T00:00:00Z|3||"),
+                Imported.of(file, List.of("--time-zone=UTC")).lines());
     }
 
     private List<String> lines(String text) throws Exception {

@@ -33,11 +33,18 @@ final class CellKinds {
         return isNumber(cell) || TimeText.parse(cell) != null;
     }
 
-    /** Quicker for the usual cell, and true for a few more. */
+    /** As {@link #isValue}, but quicker for the usual cell, and true for a few more. */
     static boolean mayBeValue(String cell) {
-        int last = cell.length() - 1;
-        return last > 0 && Character.isDigit(cell.charAt(0)) && (Character.isDigit(cell.charAt(last)) || cell.charAt(last) == 'Z')
-                || isValue(cell);
+        return hasEndsOfValue(cell) || isValue(cell);
+    }
+
+    /** As 21.5 and 2025-01-13T09:00Z have them. */
+    private static boolean hasEndsOfValue(String cell) {
+        if (cell.length() < 2) {
+            return false;
+        }
+        char last = cell.charAt(cell.length() - 1);
+        return Character.isDigit(cell.charAt(0)) && (Character.isDigit(last) || last == 'Z');
     }
 
     static int values(TextRecord record) {

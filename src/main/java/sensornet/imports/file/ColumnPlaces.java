@@ -22,10 +22,12 @@ record ColumnPlaces(List<Placed> columns) {
     static Optional<ColumnPlaces> of(TextRecord header, TextRecord row) {
         List<Placed> words = PlacedCells.of(header);
         List<Placed> cells = PlacedCells.of(row);
-        List<Placed> phrases = phrases(words);
-        if (words.isEmpty() || cells.size() != row.width() || Math.max(words.size(), cells.size()) > WIDEST
-                || phrases.size() == 1 && phrases(cells).size() == 1) {
+        if (words.isEmpty() || cells.size() != row.width() || Math.max(words.size(), cells.size()) > WIDEST) {
             return Optional.empty();
+        }
+        List<Placed> phrases = phrases(words);
+        if (phrases.size() == 1 && phrases(cells).size() == 1) {
+            return Optional.empty(); // single blanks everywhere: nothing is laid out
         }
         return inOrder(phrases, cells).or(() -> words.size() == cells.size() ? inOrder(words, cells) : byPlace(words, phrases, cells))
                 .map(ColumnPlaces::new);
@@ -73,6 +75,7 @@ record ColumnPlaces(List<Placed> columns) {
         return next == titles.size() ? Optional.of(columns) : Optional.empty();
     }
 
+    /** Gives each word of the header to the cell that stands below it. */
     private static Optional<List<Placed>> byPlace(List<Placed> words, List<Placed> phrases, List<Placed> cells) {
         List<String> titles = new ArrayList<>(Collections.nCopies(cells.size(), ""));
         List<Placed> columns = new ArrayList<>();
@@ -84,23 +87,37 @@ record ColumnPlaces(List<Placed> columns) {
             }
             for (Placed word : words.stream().filter(each -> each.overlap(phrase) > 0).toList()) {
                 int at = cells.indexOf(below.get(nearest(below, word)));
-                if (below.size() > 1 && word.overlap(cells.get(at)) <= 0 && CellKinds.isNumber(cells.get(at).text())
-                        && word.from() > below.get(0).from() && word.to() < below.get(below.size() - 1).to()) {
+                if (isInGap(word, cells.get(at), below) && CellKinds.isNumber(cells.get(at).text())) {
                     return Optional.empty(); // it may belong to either neighbour
                 }
                 titles.set(at, (titles.get(at) + ' ' + word.text()).strip());
             }
         }
         for (int i = 0; i < cells.size(); i++) {
-            boolean isTime = isClockOfDate(cells, i) || isClockOfDate(cells, i + 1);
-            if (titles.get(i).isEmpty() && !isTime && i > 0) {
-                return Optional.empty();
+            String title = titles.get(i).isEmpty() ? impliedTitle(cells, i) : titles.get(i);
+            if (title.isEmpty() && i > 0) {
+                return Optional.empty(); // only the number of the row goes without a title
             }
-            String missing = isClockOfDate(cells, i) ? HeaderLines.TIME_OF_DAY : isTime ? "date" : "";
-            columns.add(titled(cells.get(i), titles.get(i).isEmpty() ? missing : titles.get(i)));
+            columns.add(titled(cells.get(i), title));
         }
         columns.sort(Comparator.comparingInt(Placed::from));
         return Optional.of(columns);
+    }
+
+    /** Whether the word stands between two of the cells below its phrase, and not even above the nearest one. */
+    private static boolean isInGap(Placed word, Placed nearest, List<Placed> below) {
+        if (below.size() < 2 || word.overlap(nearest) > 0) {
+            return false;
+        }
+        return word.from() > below.get(0).from() && word.to() < below.get(below.size() - 1).to();
+    }
+
+    /** A date and its time of day need no word above them. Empty for any other cell. */
+    private static String impliedTitle(List<Placed> cells, int i) {
+        if (isClockOfDate(cells, i)) {
+            return HeaderLines.TIME_OF_DAY;
+        }
+        return isClockOfDate(cells, i + 1) ? "date" : "";
     }
 
     private static boolean isClockOfDate(List<Placed> cells, int i) {

@@ -55,7 +55,7 @@ final class DelimitedText {
         for (String line = next(lines); line != null; line = next(lines)) {
             rest.add(line);
             size += line.length();
-            if (hasOddQuotes(line) && !(opening.matcher(line).find() && !line.startsWith("\"") && !line.endsWith("\""))) {
+            if (closesQuote(line)) {
                 return rest;
             }
             if (rest.size() == MOST_LINES || size > FileLimits.LINE) {
@@ -66,6 +66,14 @@ final class DelimitedText {
             ahead.addFirst(rest.get(i));
         }
         return List.of();
+    }
+
+    /** A quote that opens a cell in the middle of the line is another stray one, and closes nothing. */
+    private boolean closesQuote(String line) {
+        if (!hasOddQuotes(line)) {
+            return false;
+        }
+        return line.startsWith("\"") || line.endsWith("\"") || !opening.matcher(line).find();
     }
 
     private static boolean hasOddQuotes(String line) {
@@ -95,7 +103,9 @@ final class DelimitedText {
             int from = to + 1;
             if (from == quote) {
                 to = line.indexOf('"', from + 1) + 1;
-                if (to == 0 || (to < line.length() ? line.charAt(to) != separator : from == 0)) {
+                boolean endsCell = to > 0 && (to == line.length() || line.charAt(to) == separator);
+                boolean isWholeLine = from == 0 && to == line.length();
+                if (!endsCell || isWholeLine) {
                     return null;
                 }
                 cells.add(line.substring(from + 1, to - 1));

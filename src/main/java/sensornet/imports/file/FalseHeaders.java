@@ -34,34 +34,62 @@ final class FalseHeaders {
     /** Such as "waiting for the clock", alone in its line or repeated. A header that each start repeats names a time. */
     static boolean isMessage(List<TextRecord> lines, int index) {
         TextRecord line = lines.get(index);
-        return line.width() == 1 && Character.isLetter(line.cell(0).charAt(0)) && !UnitText.isUnit(line.cell(0))
-                && ZoneNames.find(line.cell(0)).isEmpty() || neighbours(lines, index).anyMatch(other -> other.cells().equals(line.cells()))
-                && line.cells().stream().map(Title::of).noneMatch(title -> title.namesTime() && title.words().size() < 3);
+        if (line.width() == 1 && isProse(line.cell(0))) {
+            return true;
+        }
+        boolean isRepeated = neighbours(lines, index).anyMatch(other -> other.cells().equals(line.cells()));
+        return isRepeated && line.cells().stream().map(Title::of).noneMatch(title -> title.namesTime() && title.words().size() < 3);
+    }
+
+    /** A unit or a zone that stands alone below the titles belongs to the header. */
+    private static boolean isProse(String cell) {
+        return Character.isLetter(cell.charAt(0)) && !UnitText.isUnit(cell) && ZoneNames.find(cell).isEmpty();
     }
 
     private static Stream<TextRecord> neighbours(List<TextRecord> lines, int index) {
         return IntStream.of(index - 1, index + 1).filter(i -> i >= 0 && i < lines.size()).mapToObj(lines::get);
     }
 
-    /** @param namesTime whether it has a title of time above a value, which is believed unless it has values itself */
+    /**
+     * Whether the line is a setting of the logger, such as "High alarm,8.0,on".
+     *
+     * @param namesTime whether it has a title of time above a value, which is believed unless it has values itself
+     */
     static boolean isSetting(List<TextRecord> lines, int index, TextRecord row, boolean namesTime) {
         TextRecord line = lines.get(index);
-        boolean hasValues = CellKinds.valuesAmongTitles(line) > 0;
-        if (line.cells().stream().filter(cell -> cell.contains("=")).count() * 2 > line.width()
-                || Title.of(line.cell(0)).is(TIME_SETTING) && CellKinds.isValue(row.cell(0))) {
+        boolean isMostlyAssignments = line.cells().stream().filter(cell -> cell.contains("=")).count() * 2 > line.width();
+        if (isMostlyAssignments || Title.of(line.cell(0)).is(TIME_SETTING) && CellKinds.isValue(row.cell(0))) {
             return true;
         }
-        if (namesTime && !hasValues) {
-            return false;
+        boolean hasValues = CellKinds.valuesAmongTitles(line) > 0;
+        if (namesTime) {
+            return hasValues && isOneOfSeveral(lines, index);
         }
-        boolean isOneOfSeveral = neighbours(lines, index)
-                .anyMatch(other -> !key(line).isEmpty() && key(other).equals(key(line)) && !other.cells().equals(line.cells()));
-        // The number of a setting follows its key. One that follows the title of a measurement is a title too.
-        boolean beginsAsHeader = line.cells().stream().takeWhile(cell -> !CellKinds.isValue(cell)).skip(1)
-                .mapToInt(cell -> TitleMeaning.hasUnit(cell) ? 2 : TitleMeaning.of(cell, "").isNamed() ? 1 : 0).sum() > 1;
-        return isOneOfSeveral || !namesTime && (hasValues && !beginsAsHeader
-                || IntStream.range(0, row.width()).anyMatch(i -> CellKinds.isTime(row.cell(i))
-                        && (Title.of(line.cell(i)).is(SETTING) || line.width() >= row.width() && isNoTitleOfTime(line.cell(i)))));
+        if (hasValues && !beginsAsHeader(line)) {
+            return true;
+        }
+        return isOneOfSeveral(lines, index) || hasSettingAboveTime(line, row);
+    }
+
+    /** As "Channel 1,fridge" next to "Channel 2,freezer". */
+    private static boolean isOneOfSeveral(List<TextRecord> lines, int index) {
+        TextRecord line = lines.get(index);
+        String key = key(line);
+        return !key.isEmpty() && neighbours(lines, index).anyMatch(other -> key(other).equals(key) && !other.cells().equals(line.cells()));
+    }
+
+    /** The number of a setting follows its key. One that follows a title with a unit, or two names of quantities, is a title too. */
+    private static boolean beginsAsHeader(TextRecord line) {
+        List<String> between = line.cells().stream().takeWhile(cell -> !CellKinds.isValue(cell)).skip(1).toList();
+        return between.stream().anyMatch(TitleMeaning::hasUnit)
+                || between.stream().filter(cell -> TitleMeaning.of(cell, "").isNamed()).count() > 1;
+    }
+
+    /** Whether a cell that stands above a time of the row cannot be the title of that time. */
+    private static boolean hasSettingAboveTime(TextRecord line, TextRecord row) {
+        boolean isAsWide = line.width() >= row.width();
+        return IntStream.range(0, row.width()).filter(i -> CellKinds.isTime(row.cell(i))).mapToObj(line::cell)
+                .anyMatch(cell -> Title.of(cell).is(SETTING) || isAsWide && isNoTitleOfTime(cell));
     }
 
     private static String key(TextRecord line) {

@@ -28,16 +28,33 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
     private static final Pattern FACTOR = Pattern.compile("(?:0[.,]0*1|1/10+|tenths(?: of)?) ?| ?[x*/\u00d7] ?10+");
     private static final Pattern RULE = Pattern.compile("[-=_*#]*");
 
+    /** What the line just above the titles is. */
+    private enum UpperLine {
+        /** An ordinary remark, which is no part of the header. */
+        REMARK,
+        UNITS,
+        /** Such as "Inside" above "Temp". */
+        FIRST_HALVES
+    }
+
     /** Null if none of the lines is a header for that row. */
     static HeaderLines above(List<TextRecord> lines, TextRecord row) {
         int end = row.cells().stream().anyMatch(CellKinds::isTime) ? beforeRows(lines, 0, row) : lines.size();
         int chosen = choose(lines.subList(0, end), row);
-        if (end < lines.size() && (chosen < 0 || CellKinds.values(lines.get(chosen)) > 0 || lines.get(chosen).width() < row.width() - 1
-                || !namesTime(lines.get(chosen), row) && end == lines.size() - 1 && namesTime(lines.get(end), row))) {
+        if (end < lines.size() && (chosen < 0 || !isHeaderOfRest(lines.get(chosen), lines.subList(end, lines.size()), row))) {
             end = lines.size(); // the numbers are titles, such as depths
             chosen = choose(lines, row);
         }
         return chosen < 0 ? null : of(lines.subList(0, end), chosen, row);
+    }
+
+    /** Whether the lines with numbers between it and the row are rows that lack their time. If not, one of them may be the header. */
+    private static boolean isHeaderOfRest(TextRecord header, List<TextRecord> rest, TextRecord row) {
+        if (CellKinds.values(header) > 0 || header.width() < row.width() - 1) {
+            return false;
+        }
+        boolean isRestTitled = rest.size() == 1 && namesTime(rest.get(0), row);
+        return namesTime(header, row) || !isRestTitled;
     }
 
     /** The header that the user has named; null if that line is not among these. */
@@ -46,6 +63,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         return chosen < 0 ? null : of(lines.subList(0, beforeRows(lines, chosen + 1, row)), chosen, row);
     }
 
+    /** The index at which the rows without a time and the messages begin that stand just above the row. */
     private static int beforeRows(List<TextRecord> lines, int least, TextRecord row) {
         int end = lines.size();
         while (end > least && (FalseHeaders.isLikeRow(lines.get(end - 1), row) || FalseHeaders.isMessage(lines, end - 1))) {
@@ -54,6 +72,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         return end;
     }
 
+    /** The index of the line with the titles; -1 if there is none. */
     private static int choose(List<TextRecord> lines, TextRecord row) {
         int chosen = -1;
         for (int i = lines.size() - 1; i >= Math.max(0, lines.size() - 1 - MOST_BELOW); i--) {
@@ -74,27 +93,43 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         List<String> titles = new ArrayList<>(places.map(ColumnPlaces::titles).orElse(header.cells()));
         titles.set(0, titles.get(0).replaceFirst("^(?:#|//) ?(?=.)", ""));
         lines.subList(chosen + 1, lines.size()).forEach(below -> addUnits(titles, spread.apply(below)));
-        boolean hasUpper = chosen > 0 && lines.get(chosen - 1).line() == header.line() - 1
-                && addUpper(titles, spread.apply(lines.get(chosen - 1)));
+        int from = chosen;
+        if (chosen > 0 && lines.get(chosen - 1).line() == header.line() - 1) {
+            TextRecord upper = spread.apply(lines.get(chosen - 1));
+            UpperLine kind = kindOf(upper, titles.size());
+            if (kind == UpperLine.UNITS) {
+                addUnits(titles, withoutLabel(upper));
+            } else if (kind == UpperLine.FIRST_HALVES) {
+                addFirstHalves(titles, upper);
+            }
+            from = kind == UpperLine.REMARK ? chosen : chosen - 1;
+        }
         align(titles, spread.apply(row));
         titles.addAll(Collections.nCopies(header.written() - header.width(), ""));
-        return new HeaderLines(titles, hasUpper ? chosen - 1 : chosen, header.line(), lines.size(), places);
+        return new HeaderLines(titles, from, header.line(), lines.size(), places);
     }
 
+    /** Whether it is a line of dashes or the like. */
     private static boolean isRule(TextRecord line) {
         return line.cells().stream().allMatch(cell -> RULE.matcher(cell).matches());
     }
 
+    /** Whether the line has the words and the width to be the header of that row. */
     private static boolean fits(TextRecord line, TextRecord row) {
         int filled = CellKinds.filled(line);
         int values = CellKinds.valuesAmongTitles(line);
-        if (values == filled || isRule(line)
-                || line.width() < Math.min(2, row.width())
-                || line.cell(0).endsWith(":") || line.cells().stream().anyMatch(CellKinds::isDate)) {
+        int words = filled - values;
+        if (words == 0 || isRule(line) || line.width() < Math.min(2, row.width())) {
             return false;
         }
-        return namesTime(line, row) && (values < filled - 1 || line.width() >= row.width())
-                || 2 * values < filled && line.width() >= row.width() - 1 && 2 * filled >= CellKinds.filled(row);
+        if (line.cell(0).endsWith(":") || line.cells().stream().anyMatch(CellKinds::isDate)) {
+            return false; // a remark, such as "Start:,2025-01-13"
+        }
+        if (namesTime(line, row) && (words > 1 || line.width() >= row.width())) {
+            return true;
+        }
+        boolean isAboutAsWide = line.width() >= row.width() - 1 && 2 * filled >= CellKinds.filled(row);
+        return words > values && isAboutAsWide;
     }
 
     /** Whether a title of time stands above a value, or beside it if the rows begin with a number that has no title. */
@@ -107,6 +142,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         return false;
     }
 
+    /** Of two lines that both fit, whether the upper one has the titles, and the lower one only adds to them. */
     private static boolean isAboveItsUnits(TextRecord upper, TextRecord lower) {
         if (upper.written() < lower.width() || upper.cells().equals(lower.cells())) {
             return false;
@@ -115,9 +151,13 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         boolean isUnits = units > 0 && 2 * units >= CellKinds.filled(lower) - 1;
         boolean upperIsTimed = upper.cells().stream().anyMatch(cell -> Title.of(cell).namesTime());
         boolean lowerIsTimed = lower.cells().stream().anyMatch(cell -> Title.of(cell).namesTime() && !cell.matches("(?i).*yy.*"));
-        return lowerIsTimed ? upperIsTimed && isUnits && upper.width() == lower.width() : upperIsTimed || isUnits;
+        if (lowerIsTimed) {
+            return upperIsTimed && isUnits && upper.width() == lower.width();
+        }
+        return upperIsTimed || isUnits;
     }
 
+    /** Smp, Avg, TS and RN are what Campbell's loggers write below their titles, and are no units. */
     private static void addUnits(List<String> titles, TextRecord below) {
         boolean isUnits = below.cells().stream().map(cell -> FACTOR.matcher(cell).replaceAll("")).anyMatch(UnitText::isUnit)
                 && below.cells().stream().noneMatch(cell -> cell.equals("Smp") || cell.equals("Avg"));
@@ -134,21 +174,29 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         }
     }
 
-    /** False if the line is an ordinary remark. */
-    private static boolean addUpper(List<String> titles, TextRecord upper) {
-        boolean isLabelled = UNITS_LABEL.matcher(upper.cell(0)).matches();
-        if (!upper.cell(0).isEmpty() && !(isLabelled && upper.width() == titles.size()) || upper.width() > titles.size()) {
-            return false;
+    private static UpperLine kindOf(TextRecord upper, int titles) {
+        if (UNITS_LABEL.matcher(upper.cell(0)).matches()) {
+            return upper.width() == titles ? UpperLine.UNITS : UpperLine.REMARK;
         }
-        if (upper.cells().stream().skip(1).allMatch(cell -> cell.isEmpty() || UnitText.isUnit(cell)) || isLabelled) {
-            List<String> units = new ArrayList<>(upper.cells());
-            units.set(0, "");
-            addUnits(titles, new TextRecord(upper.line(), units));
-            return true;
+        if (!upper.cell(0).isEmpty() || upper.width() > titles) {
+            return UpperLine.REMARK;
+        }
+        if (upper.cells().stream().allMatch(cell -> cell.isEmpty() || UnitText.isUnit(cell))) {
+            return UpperLine.UNITS;
         }
         if (CellKinds.filled(upper) < 2 || upper.cells().stream().anyMatch(cell -> cell.endsWith(":") || CellKinds.isDate(cell))) {
-            return false;
+            return UpperLine.REMARK;
         }
+        return UpperLine.FIRST_HALVES;
+    }
+
+    private static TextRecord withoutLabel(TextRecord units) {
+        List<String> cells = new ArrayList<>(units.cells());
+        cells.set(0, "");
+        return new TextRecord(units.line(), cells);
+    }
+
+    private static void addFirstHalves(List<String> titles, TextRecord upper) {
         // Few words above titles that repeat are merged cells, each over a group of columns.
         boolean isGroups = 2 * CellKinds.filled(upper) <= titles.size() && titles.stream().distinct().count() < titles.size();
         String word = "";
@@ -156,7 +204,6 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
             word = isGroups && upper.cell(i).isEmpty() ? word : upper.cell(i);
             titles.set(i, (word + ' ' + titles.get(i)).strip());
         }
-        return true;
     }
 
     /** For titles such as "Temp, °C" between commas and without quotes. */
@@ -174,22 +221,30 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         if (titles.stream().skip(2).filter(UnitText::isUnit).count() == titles.size() - row.width()) {
             joinUnits(titles);
         }
-        boolean lacksTitle = titles.size() < row.width();
         for (int i = 0; i < titles.size(); i++) {
-            if (!Title.of(titles.get(i)).namesTime()) {
-                continue;
+            if (Title.of(titles.get(i)).namesTime()) {
+                alignTime(titles, i, row);
+                return;
             }
-            String next = i + 1 < titles.size() ? titles.get(i + 1) : "";
-            boolean isClockTitled = Title.of(next).namesTime();
+        }
+    }
+
+    /** @param column that of the first title of time */
+    private static void alignTime(List<String> titles, int column, TextRecord row) {
+        String next = column + 1 < titles.size() ? titles.get(column + 1) : "";
+        if (Title.of(next).namesTime()) {
+            return; // date and time of day have a title each
+        }
+        boolean lacksTitle = titles.size() < row.width();
+        if (CellKinds.isDate(row.cell(column))) {
             // An empty last column makes the counts agree, but a time of day belongs to a title such as "Time", and to no quantity.
-            boolean isSplit = Title.of(titles.get(i)).namesClock() || TitleMeaning.of(next, "").quantity() != null
+            boolean isSplit = Title.of(titles.get(column)).namesClock() || TitleMeaning.of(next, "").quantity() != null
                     || TitleMeaning.hasUnit(next);
-            if (CellKinds.isDate(row.cell(i)) && CellKinds.isClock(row.cell(i + 1)) && !isClockTitled && (lacksTitle || isSplit)) {
-                titles.add(i + 1, TIME_OF_DAY);
-            } else if (lacksTitle && !CellKinds.isDate(row.cell(i)) && CellKinds.isDate(row.cell(i + 1)) && !isClockTitled) {
-                titles.add(0, "");
+            if (CellKinds.isClock(row.cell(column + 1)) && (lacksTitle || isSplit)) {
+                titles.add(column + 1, TIME_OF_DAY);
             }
-            return;
+        } else if (lacksTitle && CellKinds.isDate(row.cell(column + 1))) {
+            titles.add(0, ""); // for the number of the row
         }
     }
 }

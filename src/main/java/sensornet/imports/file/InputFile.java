@@ -58,7 +58,7 @@ public final class InputFile implements Closeable {
         if (path != null && Files.isDirectory(path)) {
             throw new UnreadableFile("it is a directory: name the files in it");
         }
-        long size = copy != null ? copy.end() : path != null && Files.isRegularFile(path) ? Files.size(path) : copy();
+        long size = measure();
         FileLimits.checkSize(size, size);
         String magic;
         try (InputStream in = bytes()) {
@@ -81,6 +81,14 @@ public final class InputFile implements Closeable {
         }
         TextFile text = isPacked ? unpacked(size) : new TextFile(this::bytes);
         return List.of(separator.isPresent() ? TextFormat.separated(text, separator.get()) : TextFormat.open(text, this::scratch));
+    }
+
+    /** The size in bytes. A pipe has none, so it is copied first. */
+    private long measure() throws IOException {
+        if (copy != null) {
+            return copy.end();
+        }
+        return path != null && Files.isRegularFile(path) ? Files.size(path) : copy();
     }
 
     private TextFile unpacked(long size) throws IOException {

@@ -23,8 +23,6 @@ final class JsonRows {
     private final CellFile rows;
     /** The start of the text around the list. */
     private final StringBuilder around = new StringBuilder();
-    private TextFile.Cursor cursor;
-    private long line = 1;
 
     JsonRows(TextFile text, CellFile rows) {
         this.text = text;
@@ -54,15 +52,14 @@ final class JsonRows {
         }
         boolean isList = !isLines && (head.startsWith("[") || wrapsList());
         try (TextFile.Cursor all = text.open()) {
-            cursor = all;
-            line = 1;
             if (isLines) {
+                long line = 1;
                 for (String each = all.next(); each != null; each = all.next(), line++) {
                     String object = each.strip();
                     add(line, object.endsWith(",") ? object.substring(0, object.length() - 1) : object);
                 }
             } else {
-                objects(isList);
+                addObjects(new Pass(all), isList);
             }
         }
         Map<String, String> said = new HashMap<>();
@@ -79,40 +76,25 @@ final class JsonRows {
     /** Whether the file is one object with a list of objects in it. */
     private boolean wrapsList() throws IOException {
         try (TextFile.Cursor start = text.open()) {
-            cursor = start;
-            int c = next();
-            while (c >= 0 && c != '{') {
-                c = next();
+            Pass pass = new Pass(start);
+            pass.skipToObject();
+            String first = pass.object();
+            if (first == null) {
+                return true; // too long for one reading
             }
-            String first = object();
-            for (c = first == null ? -1 : next(); c >= 0; c = next()) {
-                if (c == '{') {
-                    return false;
-                }
-            }
-            return first == null || LIST_OF_OBJECTS.matcher(first).find();
+            boolean hasSecond = pass.skipToObject();
+            return !hasSecond && LIST_OF_OBJECTS.matcher(first).find();
         }
     }
 
-    private int next() throws IOException {
-        int c = cursor.read();
-        line += c == '\n' ? 1 : 0;
-        return c;
-    }
-
     /** @param inList whether only the elements of lists count, and not the objects around them */
-    private void objects(boolean inList) throws IOException {
-        int before = ' ';
+    private void addObjects(Pass pass, boolean inList) throws IOException {
+        int before = ' '; // the last character that was no blank
         boolean quoted = false;
-        for (int c = next(); c >= 0; c = next()) {
-            if (!quoted && c == '{' && (!inList || before == '[' || before == ',')) {
-                long first = line;
-                String object = object();
-                if (object == null) {
-                    throw new UnreadableFile("the JSON object in line " + first + " is longer than " + FileLimits.LINE
-                            + " characters: export one object for each reading");
-                }
-                add(first, text.decode(object));
+        for (int c = pass.next(); c >= 0; c = pass.next()) {
+            boolean mayBeginRow = !inList || before == '[' || before == ',';
+            if (c == '{' && !quoted && mayBeginRow) {
+                addObject(pass);
                 before = '}';
                 continue;
             }
@@ -120,28 +102,22 @@ final class JsonRows {
                 around.append((char) c);
             }
             quoted ^= c == '"' && before != '\\';
-            before = c == '\\' && before == '\\' ? '/' : Character.isWhitespace(c) ? before : c;
+            if (c == '\\' && before == '\\') {
+                before = '/'; // a backslash that is escaped itself escapes nothing
+            } else if (!Character.isWhitespace(c)) {
+                before = c;
+            }
         }
     }
 
-    /** The object whose first brace was just read, or what there is of it at the end of the file; null if it is too long. */
-    private String object() throws IOException {
-        StringBuilder object = new StringBuilder("{");
-        boolean quoted = false;
-        boolean escaped = false;
-        for (int depth = 1; depth > 0;) {
-            int c = next();
-            if (c < 0) {
-                break;
-            }
-            if (object.append((char) c).length() > FileLimits.LINE) {
-                return null;
-            }
-            quoted ^= c == '"' && !escaped;
-            escaped = quoted && c == '\\' && !escaped;
-            depth += quoted ? 0 : c == '{' ? 1 : c == '}' ? -1 : 0;
+    private void addObject(Pass pass) throws IOException {
+        long first = pass.line;
+        String object = pass.object();
+        if (object == null) {
+            throw new UnreadableFile("the JSON object in line " + first + " is longer than " + FileLimits.LINE
+                    + " characters: export one object for each reading");
         }
-        return object.toString();
+        add(first, text.decode(object));
     }
 
     /** Text that is no object becomes a row without cells, so that it is counted. */
@@ -163,6 +139,56 @@ final class JsonRows {
             object.forEach((name, inner) -> flatten(path.isEmpty() ? name.toString() : path + '.' + name, inner, into));
         } else if (value != null && !path.isEmpty()) {
             into.put(path, value instanceof List ? "a list" : value.toString());
+        }
+    }
+
+    /** One pass over the characters of the file, which knows its line. */
+    private static final class Pass {
+        private final TextFile.Cursor cursor;
+        private long line = 1;
+
+        Pass(TextFile.Cursor cursor) {
+            this.cursor = cursor;
+        }
+
+        /** -1 at the end. */
+        int next() throws IOException {
+            int c = cursor.read();
+            line += c == '\n' ? 1 : 0;
+            return c;
+        }
+
+        /** Reads up to the next opening brace, and that too. Returns false if none comes. */
+        boolean skipToObject() throws IOException {
+            int c = next();
+            while (c >= 0 && c != '{') {
+                c = next();
+            }
+            return c >= 0;
+        }
+
+        /** The object whose first brace was just read, or what there is of it at the end of the file; null if it is too long. */
+        String object() throws IOException {
+            StringBuilder object = new StringBuilder("{");
+            boolean quoted = false;
+            boolean escaped = false;
+            for (int depth = 1; depth > 0;) {
+                int c = next();
+                if (c < 0) {
+                    break;
+                }
+                if (object.append((char) c).length() > FileLimits.LINE) {
+                    return null;
+                }
+                quoted ^= c == '"' && !escaped;
+                escaped = quoted && c == '\\' && !escaped;
+                if (!quoted && c == '{') {
+                    depth++;
+                } else if (!quoted && c == '}') {
+                    depth--;
+                }
+            }
+            return object.toString();
         }
     }
 }

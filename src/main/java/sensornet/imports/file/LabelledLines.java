@@ -24,6 +24,7 @@ final class LabelledLines {
     private LabelledLines() {
     }
 
+    /** Whether at least half of the lines with digits name their values, and some value is no time. */
     static boolean fit(List<String> sample) {
         List<Map<String, String>> labelled = sample.stream().map(LabelledLines::values).filter(values -> !values.isEmpty()).toList();
         return labelled.stream().flatMap(values -> values.values().stream()).anyMatch(cell -> TimeText.parse(cell) == null)
@@ -56,16 +57,10 @@ final class LabelledLines {
 
     /** Empty for any other line. */
     private static Map<String, String> values(String line) {
-        Map<String, String> values = new LinkedHashMap<>();
         if (line.startsWith(PAYLOAD)) {
-            List<String> fields = List.of(line.substring(PAYLOAD.length()).split("\\|", -1));
-            for (int i = 0; i < fields.size(); i++) {
-                int equals = fields.get(i).indexOf(Payload.EQUALS);
-                values.put(i >= Payload.FIELDS ? fields.get(i).substring(0, Math.max(0, equals))
-                        : QuantityNames.COLUMNS.get(i <= Payload.TIME ? 2 - i : i + 1), fields.get(i).substring(equals + 1));
-            }
-            return values;
+            return valuesOfPayload(line);
         }
+        Map<String, String> values = new LinkedHashMap<>();
         Matcher time = LEADING_TIME.matcher(line);
         boolean hasTime = time.lookingAt() && TimeText.parse(time.group(1)) != null;
         if (hasTime) {
@@ -75,6 +70,28 @@ final class LabelledLines {
         Map<String, String> fields = LabelledFields.of(rest.strip());
         values.putAll(fields);
         return fields.isEmpty() && (hasTime || !rest.isBlank()) ? Map.of() : values;
+    }
+
+    /** The first fields have their names by their places, and the further ones are {@code name=value}. */
+    private static Map<String, String> valuesOfPayload(String line) {
+        Map<String, String> values = new LinkedHashMap<>();
+        List<String> fields = List.of(line.substring(PAYLOAD.length()).split("\\|", -1));
+        for (int i = 0; i < fields.size(); i++) {
+            String field = fields.get(i);
+            int equals = field.indexOf(Payload.EQUALS);
+            String name = i < Payload.FIELDS ? columnOf(i) : field.substring(0, Math.max(0, equals));
+            values.put(name, field.substring(equals + 1));
+        }
+        return values;
+    }
+
+    /** Our CSV files begin with a sequence number, which a payload lacks, and have the time before the sensor. */
+    private static String columnOf(int field) {
+        return QuantityNames.COLUMNS.get(switch (field) {
+            case Payload.TIME -> 1;
+            case Payload.SENSOR -> 2;
+            default -> field + 1;
+        });
     }
 
     /** Takes out {@code Date: 01.03.2025} and {@code Time: 12:00:00}, wherever they stand. */

@@ -27,17 +27,34 @@ final class TableFinder {
             "(?i).*:|(?:min(?:imum)?|max(?:imum)?|avg|average|mean|total|sum(?:me)?|mittel(?:wert)?|highest|lowest|mkt"
             + "|start(?:ed)?|stop(?:ped)?|end|first|last|export(?:ed)?|created|printed)\\b.*");
 
+    /**
+     * How a table would begin at a row.
+     *
+     * @param header null if the table has none
+     * @param anchor as in {@link TableHead}
+     * @param hasTitleOfTime whether the title of that column names a time
+     */
+    private record Start(HeaderLines header, int anchor, boolean hasTitleOfTime) {
+        List<String> titles() {
+            return header == null ? List.of() : header.titles();
+        }
+    }
+
+    /** Whether a table begins only at a row with a time; otherwise at any row of numbers. */
     private final boolean timed;
     private final Sheet.Visitor visitor;
     /** The lines since the last row. */
     private final List<TextRecord> pending = new ArrayList<>();
     /** The first lines of the file, while no table with a header has begun. */
     private final List<TextRecord> preamble = new ArrayList<>();
+    /** By their titles and their settings. */
     private final Map<List<List<String>>, TableHead> tables = new HashMap<>();
     private final long headerLine;
     private TableHead current;
     private Optional<ColumnPlaces> places = Optional.empty();
+    /** The remarks that name a unit or a zone for the current table. */
     private List<String> currentSettings = List.of();
+    /** Whether the first row of the current table has a value in its first cell. */
     private boolean beginsWithValue;
     /** Whether the table has a title of time. Anything less may be a block of remarks that looks like a table. */
     private boolean isSure;
@@ -59,7 +76,12 @@ final class TableFinder {
             return;
         }
         boolean continues = current != null && CellKinds.mayBeValue(record.cell(current.anchor())) && !isSummary(record);
-        if (!(continues && pending.isEmpty()) && CellKinds.values(record) > 0 && begin(record, continues) || continues) {
+        boolean isNextRow = continues && pending.isEmpty(); // as nearly all are: no header can stand above it
+        Start start = isNextRow ? null : startAt(record, continues);
+        if (start != null) {
+            begin(start, record);
+        }
+        if (start != null || continues) {
             pending.forEach(visitor::other);
             pending.clear();
             visitor.row(current, places.isPresent() ? places.get().spread(record) : record);
@@ -69,9 +91,13 @@ final class TableFinder {
             }
             pending.add(record);
         }
-        if (preamble.size() < MOST_LINES && !isSure) {
+        if (collectsPreamble()) {
             preamble.add(record);
         }
+    }
+
+    private boolean collectsPreamble() {
+        return !isSure && preamble.size() < MOST_LINES;
     }
 
     /** Hundreds of rows without a time must not push out the header above them. */
@@ -79,58 +105,114 @@ final class TableFinder {
         return FalseHeaders.isLikeRow(pending.get(MOST_LINES - 1), next) ? MOST_LINES - 1 : 0;
     }
 
+    /** Such as "Maximum,2025-01-13 09:00,8.5", with a word in the first column, where the rows have their running number. */
     private boolean isSummary(TextRecord record) {
-        return beginsWithValue && current.anchor() > 0 && !record.cell(0).isEmpty() && !Character.isDigit(record.cell(0).charAt(0))
-                && SUMMARY.matcher(record.cell(0)).matches();
+        if (!beginsWithValue || current.anchor() == 0) {
+            return false;
+        }
+        String first = record.cell(0);
+        return !first.isEmpty() && !Character.isDigit(first.charAt(0)) && SUMMARY.matcher(first).matches();
     }
 
-    /** Begins a table at this record, if it is the first row of one. */
-    private boolean begin(TextRecord row, boolean continues) throws UnreadableFile {
-        if (row.cell(0).endsWith(":") || row.cell(0).startsWith("#") || current == null && row.line() > LATEST_START
-                || row.line() <= headerLine || headerLine > 0 && current != null) {
-            return false;
+    /**
+     * Null unless this record is the first row of a table.
+     *
+     * @param continues whether it could also be a row of the current table
+     */
+    private Start startAt(TextRecord row, boolean continues) {
+        boolean isRemark = row.cell(0).endsWith(":") || row.cell(0).startsWith("#");
+        if (isRemark || !mayBeginIn(row.line()) || CellKinds.values(row) == 0) {
+            return null;
         }
         HeaderLines header = headerLine == ANY_LINE ? HeaderLines.above(pending, row) : HeaderLines.at(headerLine, pending, row);
         List<String> titles = header == null ? List.of() : header.titles();
         int anchor = timed ? timeColumn(titles, row) : numberColumn(row);
         if (anchor < 0) {
+            return null;
+        }
+        boolean hasTitleOfTime = anchor < titles.size() && Title.of(titles.get(anchor)).namesTime();
+        if (timed && !hasTitleOfTime && CellKinds.values(row) < 2) {
+            return null; // a date alone, such as that of the export
+        }
+        Start start = new Start(header, anchor, hasTitleOfTime);
+        return current == null || endsCurrentTable(start, continues) ? start : null;
+    }
+
+    /** If the user has named the line of the header, the file has one table, and that begins below the line. */
+    private boolean mayBeginIn(long line) {
+        if (line <= headerLine) {
             return false;
         }
-        boolean isNamed = anchor < titles.size() && Title.of(titles.get(anchor)).namesTime();
-        boolean isNew = current == null || header != null && (isNamed || !current.hasTitles() || titles.size() != current.titles().size()
-                && !continues || titles.get(0).equals(current.title(0))) || !current.hasTitles() && !continues;
-        if (!isNew || continues && isSure && !isFurtherHeader(titles) || timed && !isNamed && CellKinds.values(row) < 2) {
+        boolean isHeaderGiven = headerLine > 0;
+        return current == null ? line <= LATEST_START : !isHeaderGiven;
+    }
+
+    /** False if the lines since the last row only interrupt the current table. */
+    private boolean endsCurrentTable(Start next, boolean continues) {
+        List<String> titles = next.titles();
+        if (continues && isSure && !isFurtherHeader(titles)) {
             return false;
+        }
+        if (next.header() == null) {
+            return !current.hasTitles() && !continues;
+        }
+        if (next.hasTitleOfTime() || !current.hasTitles()) {
+            return true;
+        }
+        boolean beginsAlike = titles.get(0).equals(current.title(0));
+        boolean hasOtherShape = !continues && titles.size() != current.titles().size();
+        return beginsAlike || hasOtherShape;
+    }
+
+    /** Between rows of one shape, "time lost,19.5,70" is no header. One shares a title with the header before, or names a column. */
+    private boolean isFurtherHeader(List<String> titles) {
+        if (titles.stream().anyMatch(title -> !title.isEmpty() && current.titles().contains(title))) {
+            return true;
+        }
+        return titles.stream().noneMatch(CellKinds::isNumber) && titles.stream().anyMatch(TableFinder::namesColumn);
+    }
+
+    private static boolean namesColumn(String text) {
+        Title title = Title.of(text);
+        boolean isWordForTime = title.namesTime() && title.words().size() == 1;
+        return isWordForTime || TitleMeaning.hasUnit(text) || TitleMeaning.of(text, "").isNamed();
+    }
+
+    /** Makes the table of this first row the current one, and takes its header out of the pending lines. */
+    private void begin(Start start, TextRecord row) throws UnreadableFile {
+        HeaderLines header = start.header();
+        boolean isFirst = current == null || collectsPreamble();
+        List<String> own = header == null ? remarks(pending) : remarksAround(header, isFirst);
+        List<String> settings = own.stream().filter(TableFinder::isSetting).toList();
+        // A unit or a zone that was said above an earlier table holds until a later one has its own.
+        boolean inheritsSettings = !isFirst && settings.isEmpty() && !currentSettings.isEmpty();
+        List<String> inForce = inheritsSettings ? current.remarks() : own;
+        if (!inheritsSettings) {
+            currentSettings = settings;
         }
         long line = header == null ? 0 : header.line();
-        List<TextRecord> above = header == null ? List.copyOf(pending) : List.copyOf(pending.subList(0, header.from()));
-        boolean isFirst = current == null || !isSure && preamble.size() < MOST_LINES;
-        List<String> remarks = remarks(isFirst && header != null ? preamble.stream().filter(each -> each.line() < line).toList() : above);
-        if (header != null && header.to() < pending.size()) {
-            remarks.addAll(remarks(List.of(pending.get(header.to())))); // it may be a row of factors
-        }
-        List<String> settings = remarks.stream().filter(TableFinder::isSetting).toList();
-        currentSettings = settings.isEmpty() && !isFirst ? currentSettings : settings;
-        List<String> inForce = settings.isEmpty() && !currentSettings.isEmpty() ? current.remarks() : remarks;
-        current = tables.computeIfAbsent(List.of(titles, currentSettings), key -> new TableHead(titles, inForce, line, anchor));
+        current = tables.computeIfAbsent(List.of(start.titles(), currentSettings),
+                key -> new TableHead(start.titles(), inForce, line, start.anchor()));
         if (tables.size() > MOST_TABLES) {
             throw new UnreadableFile("it has more than " + MOST_TABLES + " different headers: split it");
         }
-        isSure = isNamed;
+        isSure = start.hasTitleOfTime();
         beginsWithValue = CellKinds.isValue(row.cell(0));
         places = header == null ? Optional.empty() : header.places();
         if (header != null) {
             pending.subList(header.from(), header.to()).clear();
         }
-        return true;
     }
 
-    /** Between rows of one shape, "time lost,19.5,70" is none: a header shares a title with the one before, or names a quantity. */
-    private boolean isFurtherHeader(List<String> titles) {
-        return titles.stream().anyMatch(title -> !title.isEmpty() && current.titles().contains(title))
-                || titles.stream().noneMatch(CellKinds::isNumber)
-                && titles.stream().anyMatch(title -> Title.of(title).namesTime() && Title.of(title).words().size() == 1
-                        || TitleMeaning.hasUnit(title) || TitleMeaning.of(title, "").isNamed());
+    /** The first table gets all lines above its header, also those that looked like a table. A later one gets those since the last row. */
+    private List<String> remarksAround(HeaderLines header, boolean isFirst) {
+        List<TextRecord> above = isFirst ? preamble.stream().filter(each -> each.line() < header.line()).toList()
+                : pending.subList(0, header.from());
+        List<String> remarks = remarks(above);
+        if (header.to() < pending.size()) {
+            remarks.addAll(remarks(List.of(pending.get(header.to())))); // it may be a row of factors
+        }
+        return remarks;
     }
 
     /** Whether the remark may change what the rows below it mean. */
@@ -159,6 +241,7 @@ final class TableFinder {
         return -1;
     }
 
+    /** The first column with a value; -1 if the row begins with a word, and at most half of its cells are values. */
     private static int numberColumn(TextRecord row) {
         int first = 0;
         while (!CellKinds.isValue(row.cell(first))) {
@@ -172,9 +255,8 @@ final class TableFinder {
         List<String> remarks = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             TextRecord line = lines.get(i);
-            TextRecord next = i + 1 < lines.size() ? lines.get(i + 1) : null;
-            if (next != null && line.width() > 2 && next.width() == line.width() && CellKinds.values(line) == 0
-                    && CellKinds.filled(line) == line.width() && CellKinds.values(next) > 0 && !line.cell(0).endsWith(":")) {
+            if (i + 1 < lines.size() && areNamesAboveValues(line, lines.get(i + 1))) {
+                TextRecord next = lines.get(i + 1);
                 for (int column = 0; column < line.width() && remarks.size() < FileLimits.COLUMNS; column++) {
                     remarks.add(line.cell(column) + ": " + next.cell(column));
                 }
@@ -185,5 +267,14 @@ final class TableFinder {
         }
         remarks.replaceAll(remark -> remark.substring(0, Math.min(remark.length(), LONGEST_REMARK)));
         return remarks;
+    }
+
+    /** Such as "Model,Serial,Interval" above "RC-5,1234,60". */
+    private static boolean areNamesAboveValues(TextRecord upper, TextRecord lower) {
+        if (upper.width() <= 2 || lower.width() != upper.width() || upper.cell(0).endsWith(":")) {
+            return false;
+        }
+        boolean hasOnlyNames = CellKinds.values(upper) == 0 && CellKinds.filled(upper) == upper.width();
+        return hasOnlyNames && CellKinds.values(lower) > 0;
     }
 }

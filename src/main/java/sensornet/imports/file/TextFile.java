@@ -48,31 +48,42 @@ final class TextFile {
 
     private static Charset charsetOf(byte[] head) throws UnreadableFile {
         String text = new String(head, StandardCharsets.ISO_8859_1);
-        int[] zeros = new int[2];
-        int controls = 0;
-        for (int i = 0; i < head.length; i++) {
-            zeros[i % 2] += head[i] == 0 ? 1 : 0;
-            controls += head[i] > 0 && head[i] < '\t' ? 1 : 0;
-        }
         if (text.startsWith("\u00ff\u00fe\0\0") || text.startsWith("\0\0\u00fe\u00ff")) {
             return Charset.forName("UTF-32");
         }
-        if (text.startsWith("\u00ff\u00fe") || zeros[1] > head.length / 4 && zeros[0] <= head.length / 32) {
+        // Without a byte order mark, UTF-16 shows in its Latin letters and digits: every second byte is zero.
+        int evenZeros = zerosInEverySecondByte(head, 0);
+        int oddZeros = zerosInEverySecondByte(head, 1);
+        int many = head.length / 4;
+        int few = head.length / 32;
+        if (text.startsWith("\u00ff\u00fe") || oddZeros > many && evenZeros <= few) {
             return StandardCharsets.UTF_16LE;
         }
-        if (text.startsWith("\u00fe\u00ff") || zeros[0] > head.length / 4 && zeros[1] <= head.length / 32) {
+        if (text.startsWith("\u00fe\u00ff") || evenZeros > many && oddZeros <= few) {
             return StandardCharsets.UTF_16BE;
         }
-        if (controls > 2 || head.length > 0 && zeros[0] + zeros[1] == head.length) {
+        long controls = text.chars().filter(c -> c > 0 && c < '\t').count();
+        boolean hasOnlyZeros = head.length > 0 && evenZeros + oddZeros == head.length;
+        if (controls > 2 || hasOnlyZeros) {
             throw new UnreadableFile("it is no text: export it as CSV or XLSX with the logger's own program");
         }
         return StandardCharsets.ISO_8859_1;
     }
 
+    private static int zerosInEverySecondByte(byte[] head, int first) {
+        int zeros = 0;
+        for (int i = first; i < head.length; i += 2) {
+            zeros += head[i] == 0 ? 1 : 0;
+        }
+        return zeros;
+    }
+
     /** Final only when all lines were read. */
     String encoding() {
-        return !charset.equals(StandardCharsets.ISO_8859_1) ? charset.name().replaceAll("[LB]E$", "")
-                : sawWindows ? "Windows-1252" : "UTF-8";
+        if (charset.equals(StandardCharsets.ISO_8859_1)) {
+            return sawWindows ? "Windows-1252" : "UTF-8";
+        }
+        return charset.name().replaceAll("[LB]E$", "");
     }
 
     Cursor open() throws IOException {

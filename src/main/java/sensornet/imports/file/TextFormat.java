@@ -37,7 +37,10 @@ final class TextFormat {
             }
             best = blanks.score() >= SURE || best.score() == 0 ? blanks : best;
         }
-        return separated(text, (best.score() > 0 ? best : best(sample, SEPARATORS + DelimitedText.BLANKS, false)).separator());
+        if (best.score() == 0) { // no table with times, so one of numbers alone has to do
+            best = best(sample, SEPARATORS + DelimitedText.BLANKS, false);
+        }
+        return separated(text, best.separator());
     }
 
     static Sheet separated(TextFile text, char separator) {
@@ -67,20 +70,36 @@ final class TextFormat {
     }
 
     private static long score(List<String> sample, char separator, boolean timed) throws IOException {
-        long[] valuesAndBonus = new long[2];
-        TableHead[] last = new TableHead[1];
+        Score score = new Score(separator);
         Iterator<String> lines = sample.iterator();
-        new TableFinder(timed, TableFinder.ANY_LINE, (table, row) -> {
-            long foreign = row.cells().stream().filter(cell -> cell.indexOf(';') >= 0 || cell.indexOf('\t') >= 0).count();
-            valuesAndBonus[0] += Math.max(0, CellKinds.values(row) - foreign);
+        new TableFinder(timed, TableFinder.ANY_LINE, score)
+                .walk(sink -> new DelimitedText(separator).read(() -> lines.hasNext() ? lines.next() : null, sink));
+        return score.values + (score.hasTitleOfTime ? SURE : 0);
+    }
+
+    /** Counts what one separator makes of the rows of the sample. */
+    private static final class Score implements Sheet.Visitor {
+        private final char separator;
+        private long values;
+        private boolean hasTitleOfTime;
+        private TableHead last;
+
+        Score(char separator) {
+            this.separator = separator;
+        }
+
+        @Override
+        public void row(TableHead table, TextRecord row) {
+            long withOtherSeparator = row.cells().stream().filter(cell -> cell.indexOf(';') >= 0 || cell.indexOf('\t') >= 0).count();
+            values += Math.max(0, CellKinds.values(row) - withOtherSeparator);
             if (separator == DelimitedText.BLANKS && CellKinds.values(row) < 2 && row.cell(row.width() - 1).contains(",")) {
                 return; // only the blank between date and time has split it
             }
-            if (table != last[0] && row.width() <= table.titles().size() && Title.of(table.title(table.anchor())).namesTime()) {
-                valuesAndBonus[1] = SURE;
+            boolean isFirstRow = table != last;
+            if (isFirstRow && row.width() <= table.titles().size() && Title.of(table.title(table.anchor())).namesTime()) {
+                hasTitleOfTime = true;
             }
-            last[0] = table;
-        }).walk(sink -> new DelimitedText(separator).read(() -> lines.hasNext() ? lines.next() : null, sink));
-        return valuesAndBonus[0] + valuesAndBonus[1];
+            last = table;
+        }
     }
 }

@@ -51,11 +51,14 @@ public record TextRecord(long line, List<String> cells) {
             return cell;
         }
         String text = (cell.indexOf('\u00a0') < 0 ? cell : cell.replace('\u00a0', ' ')).strip();
-        if (text.length() < 2 || text.charAt(0) != '=' && text.charAt(0) != '\'') {
-            return text;
+        if (text.startsWith("=\"")) {
+            return text.substring(2).replace("\"", "").strip();
         }
-        return text.startsWith("=\"") ? text.substring(2).replace("\"", "").strip()
-                : text.charAt(0) == '\'' ? text.substring(1, text.length() - (text.endsWith("'") ? 1 : 0)).strip() : text;
+        if (text.length() >= 2 && text.charAt(0) == '\'') {
+            int end = text.endsWith("'") ? text.length() - 1 : text.length();
+            return text.substring(1, end).strip();
+        }
+        return text;
     }
 
     private static boolean isDigit(char c) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -41,6 +42,10 @@ final class XlsxFile {
     private static final MathContext SHOWN = new MathContext(15);
     private static final int DAYS_1904 = 1462;
     private static final double LAST_DAY = 2_958_465;
+    /** The ids of the number formats that are built into spreadsheets. A workbook need not spell these out. */
+    private static final Set<Integer> DATE_FORMATS = Set.of(14, 15, 16, 17, 22);
+    private static final Set<Integer> CLOCK_FORMATS = Set.of(18, 19, 20, 21, 22, 45, 46, 47);
+    private static final Set<Integer> PERCENT_FORMATS = Set.of(9, 10);
 
     /** What a number format makes of a number. */
     private record Style(boolean date, boolean clock, boolean percent, String unit) {
@@ -48,9 +53,10 @@ final class XlsxFile {
             String code = format.replaceAll("\"[^\"]*\"|\\\\.|\\[[^]]*]|(?i)general", "").toLowerCase(Locale.ROOT);
             String literal = format.replaceAll(";.*|[#0.,\"\\\\ ]|\\[[^]]*]|(?i)general", "");
             boolean isAsianDate = id >= 27 && id <= 36 || id >= 50 && id <= 58;
-            return new Style(id >= 14 && id <= 17 || id == 22 || isAsianDate || code.matches(".*[yd].*"),
-                    id >= 18 && id <= 22 || id >= 45 && id <= 47 || code.matches(".*[hs].*"), id == 9 || id == 10 || code.contains("%"),
-                    UnitText.isUnit(literal) ? ' ' + literal : "");
+            boolean date = DATE_FORMATS.contains(id) || isAsianDate || code.matches(".*[yd].*");
+            boolean clock = CLOCK_FORMATS.contains(id) || code.matches(".*[hs].*");
+            boolean percent = PERCENT_FORMATS.contains(id) || code.contains("%");
+            return new Style(date, clock, percent, UnitText.isUnit(literal) ? ' ' + literal : "");
         }
     }
 
@@ -177,13 +183,31 @@ final class XlsxFile {
         Style style = styles.computeIfAbsent(Objects.requireNonNullElse(cell.getDataFormatId(), 0),
                 id -> Style.of(id, Objects.requireNonNullElse(cell.getDataFormatString(), "")));
         double days = number.doubleValue();
-        if ((style.date() || style.clock()) && days >= 0 && days <= LAST_DAY) {
-            LocalDateTime time = NumericTime.ofSerial(days + (from1904 ? DAYS_1904 : 0), 1);
-            LocalDateTime second = NumericTime.ofSerial(days + (from1904 ? DAYS_1904 : 0), 1000);
-            time = !isOwn && (time.getNano() <= 5_000_000 || time.getNano() >= 995_000_000) ? second : time; // added up by a formula
-            return days < 1 ? time.toLocalTime().toString() : days == 1 ? "24:00"
-                    : !style.clock() && days % 1 == 0 ? time.toLocalDate().toString() : time.toString();
+        boolean isTime = (style.date() || style.clock()) && days >= 0 && days <= LAST_DAY;
+        return isTime ? timeText(days, style) : numberText(number, style);
+    }
+
+    /** A spreadsheet counts days, so 0.5 is noon without a date. */
+    private String timeText(double days, Style style) {
+        if (days == 1) {
+            return "24:00";
         }
+        LocalDateTime time = time(days + (from1904 ? DAYS_1904 : 0));
+        if (days < 1) {
+            return time.toLocalTime().toString();
+        }
+        boolean isDateOnly = !style.clock() && days % 1 == 0;
+        return isDateOnly ? time.toLocalDate().toString() : time.toString();
+    }
+
+    /** Times that a formula has added up miss the second by a little, and are rounded to it. */
+    private LocalDateTime time(double days) {
+        LocalDateTime exact = NumericTime.ofSerial(days, 1);
+        boolean isNearSecond = exact.getNano() <= 5_000_000 || exact.getNano() >= 995_000_000;
+        return isNearSecond && !isOwn ? NumericTime.ofSerial(days, 1000) : exact;
+    }
+
+    private static String numberText(BigDecimal number, Style style) {
         BigDecimal shown = number.scale() <= 0 ? number : number.round(SHOWN).stripTrailingZeros();
         shown = style.percent() ? shown.scaleByPowerOfTen(2) : shown;
         String digits = Math.abs(shown.scale()) > SHOWN.getPrecision() ? shown.toString() : shown.toPlainString();

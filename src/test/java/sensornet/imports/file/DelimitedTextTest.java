@@ -27,4 +27,22 @@ class DelimitedTextTest {
             assertEquals(List.of(cells), read, line);
         }
     }
+
+    private static List<List<String>> cells(String text) throws IOException {
+        Iterator<String> lines = text.lines().iterator();
+        List<List<String>> read = new ArrayList<>();
+        new DelimitedText(',').read(() -> lines.hasNext() ? lines.next() : null, record -> read.add(record.cells()));
+        return read;
+    }
+
+    @Test
+    void whatKeepsASpreadsheetFromConvertingACellIsRemoved() throws IOException {
+        assertEquals(List.of(List.of("007", "007", "007", "'", "=7")), cells("'007,'007',\"=\"\"007\"\"\",',=7"));
+    }
+
+    @Test
+    void twoStrayQuotesDoNotJoinTheirLines() throws IOException {
+        assertEquals(List.of(List.of("1", "a"), List.of("2", "b"), List.of("3", "c")), cells("1,\"a\n2,b\n3,\"c"));
+        assertEquals(List.of(List.of("1", "a b c", "2")), cells("1,\"a\nb\nc\",2"));
+    }
 }
