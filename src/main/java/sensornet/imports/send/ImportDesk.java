@@ -22,8 +22,8 @@ import sensornet.submit.Submitted;
 import sensornet.submit.Submitter;
 
 /**
- * The peer's side of an import. It keeps no state of an import, so each request may be repeated. Answers are JSON, and say
- * {@code "done":false} if the group did not answer in time. Any thread.
+ * Answers the requests that {@code peer import} sends to a running peer. It keeps no state of an import, so each request may be
+ * repeated. Answers are JSON, and say {@code "done":false} if the group did not answer in time. Any thread.
  */
 public final class ImportDesk {
     public static final String CHECK = "/import/check";

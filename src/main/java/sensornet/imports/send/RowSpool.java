@@ -20,8 +20,9 @@ import sensornet.imports.cell.Stamp;
 import sensornet.imports.file.ScratchFile;
 
 /**
- * The rows of all files, sorted by sensor and time with an external merge sort. Sorted, repeats are neighbours, and the peer can compare
- * a batch with one short stretch of one file, whatever order the rows had. Not thread-safe.
+ * Collects the rows of all files, on disk if they are many, and gives them back sorted by sensor and time (an external merge sort).
+ * Sorted, repeats are neighbours, and the peer can compare a batch with one short stretch of one file, whatever order the rows had.
+ * Not thread-safe.
  */
 public final class RowSpool implements Closeable {
     private static final long MEMORY = 16 << 20;
@@ -171,10 +172,10 @@ public final class RowSpool implements Closeable {
                 first = row;
                 seen = seen.isEmpty() ? seen : new HashSet<>();
                 reader.row(row);
-            } else if (!row.values.equals(first.values) && isNew(row, first, seen)) {
-                reader.row(row);
-            } else {
+            } else if (row.values.equals(first.values)) {
                 reader.repeat(row);
+            } else {
+                giveFurtherRow(row, first, seen, reader);
             }
         }
     }
@@ -191,11 +192,20 @@ public final class RowSpool implements Closeable {
         return others.remove();
     }
 
-    private static boolean isNew(Entry row, Entry first, Set<String> seen) {
+    /**
+     * For a row with the sensor and the time of {@code first}, but other digits. It is still a repeat if only 4.0 stands for 4.
+     *
+     * @param seen the contents of the rows of that time so far. It is filled only here, since most times have one row
+     */
+    private static void giveFurtherRow(Entry row, Entry first, Set<String> seen, Reader reader) throws IOException {
         if (seen.isEmpty()) {
             seen.add(first.content());
         }
-        return seen.add(row.content());
+        if (seen.add(row.content())) {
+            reader.row(row);
+        } else {
+            reader.repeat(row);
+        }
     }
 
     @Override

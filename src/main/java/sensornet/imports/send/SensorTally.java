@@ -1,6 +1,6 @@
 package sensornet.imports.send;
 
-/** What an import has for one sensor. Not thread-safe. */
+/** Counts the rows that an import has for one sensor: the new ones, the known ones and the repeats. Not thread-safe. */
 public final class SensorTally {
     private long first = Long.MAX_VALUE;
     private long last = Long.MIN_VALUE;

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import sensornet.json.JsonReader;
 import sensornet.submit.KnownReadings.Match;
 
-/** The command's side of an import: first {@link #compare}, then {@link #send}. Not thread-safe. */
+/** Sends the rows of {@code peer import} to a running peer: first {@link #compare}, then {@link #send}. Not thread-safe. */
 public final class Transfer {
     /** The peer waits 25 s each time, and a group needs 20 s by default to give up a member that hangs. */
     private static final int ATTEMPTS = 3;
@@ -42,7 +42,7 @@ public final class Transfer {
     private final SortedMap<String, SensorTally> sensors = new TreeMap<>();
     /** By the place of a row among those that are no repeats. */
     private final BitSet known = new BitSet();
-    /** Of the names that look like an id, and are none. */
+    /** The ids of sensors by the names that people gave them, unless the name is also an id in the record. */
     private final Map<String, String> idsByName = new HashMap<>();
     private long keepForMs;
     private long expiring;

@@ -14,7 +14,7 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.LogbookFullException;
 import sensornet.logbook.Roster;
 
-/** Decides when this host folds and restores {@link OldImports}. Any thread. */
+/** Decides when this host tidies the logbook's old imports, and when it brings one back: see {@link OldImports}. Any thread. */
 final class ImportUpkeep implements Logbook.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ImportUpkeep.class);
 

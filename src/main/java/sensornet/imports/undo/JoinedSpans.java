@@ -36,8 +36,12 @@ final class JoinedSpans {
     }
 
     static Stream<ImportSpan> without(ImportSpan span, ImportSpan gone) {
-        return !overlap(span, gone) ? Stream.of(span) : Stream.of(new ImportSpan(span.sensor(), span.from(), gone.from() - 1),
-                new ImportSpan(span.sensor(), gone.to() + 1, span.to())).filter(rest -> rest.from() <= rest.to());
+        if (!overlap(span, gone)) {
+            return Stream.of(span);
+        }
+        ImportSpan before = new ImportSpan(span.sensor(), span.from(), gone.from() - 1);
+        ImportSpan after = new ImportSpan(span.sensor(), gone.to() + 1, span.to());
+        return Stream.of(before, after).filter(rest -> rest.from() <= rest.to());
     }
 
     /** Joins each span to the one before, if they overlap or it is one of {@code afterClosedGap}. */

@@ -11,7 +11,10 @@ import sensornet.internal.series.RowMask;
 import sensornet.internal.series.UndoneImports;
 import sensornet.store.JournalFollower;
 
-/** Looks up in the journal who took a row. It serves one pass and keeps nothing for later, so a merge has nothing to invalidate. */
+/**
+ * Hides the rows of imports that were undone. The journal tells which peer took a row and with which counter, and so whether the row
+ * is of such an import. A mask serves one pass over the rows and keeps nothing for later, so a merge has nothing to invalidate.
+ */
 final class JournalMask implements RowMask {
     /** The rows of an import stand together, so those that follow are looked up at once. */
     private static final int WINDOW = 512;

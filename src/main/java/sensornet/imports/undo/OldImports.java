@@ -1,5 +1,6 @@
 package sensornet.imports.undo;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -111,12 +112,19 @@ public final class OldImports {
 
     /** As {@link PastImport#toUndo}. For an old import it reads the file, since a fold that was cut short may have left only a part. */
     Undo undo(String id) {
-        boolean isWhole = id.equals("last") || recentIds(eventsInUse()).contains(id) || folded().findAny().isEmpty();
-        List<LogbookEvent> events = isWhole ? PastImport.eventsInForce(logbook) : read(id::equalsIgnoreCase);
+        boolean isInForce = id.equals("last") || recentIds(eventsInUse()).contains(id) || folded().findAny().isEmpty();
+        List<LogbookEvent> events = isInForce ? PastImport.eventsInForce(logbook) : read(id::equalsIgnoreCase);
         PastImport past = PastImport.toUndo(PastImport.of(events, logbook), id);
-        Stream<Edit> restored = isWhole ? Stream.empty() : events.stream().map(OldImports::restoring);
-        return new Undo(past, past.undone().isPresent() ? List.of() : Stream.of(restored, Stream.of(past.undoing()),
-                isWhole ? Stream.<Edit>empty() : unfold(past).stream()).flatMap(edits -> edits).toList());
+        if (past.undone().isPresent()) {
+            return new Undo(past, List.of());
+        }
+        if (isInForce) {
+            return new Undo(past, List.of(past.undoing()));
+        }
+        List<Edit> edits = new ArrayList<>(events.stream().map(OldImports::restoring).toList());
+        edits.add(past.undoing());
+        edits.addAll(unfold(past));
+        return new Undo(past, List.copyOf(edits));
     }
 
     /** Restores the imports that one host has undone while another folded them. It reads the file only if there are any. */

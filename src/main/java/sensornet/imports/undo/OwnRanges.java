@@ -10,7 +10,7 @@ import sensornet.protocol.PeerProtocol;
 
 /** Writes this peer's {@link CounterRange}s, of which at most one is open. Not thread-safe; throws if the logbook is full. */
 final class OwnRanges {
-    /** After this the range still spreads, and a member that hangs holds up the rows as well. */
+    /** The wait for all members to have a range. It reaches them later too, and a member that hangs holds up the rows anyway. */
     private static final long CONFIRM_SECONDS = 3;
 
     private final PeerProtocol protocol;

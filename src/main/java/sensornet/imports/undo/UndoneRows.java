@@ -43,7 +43,7 @@ public final class UndoneRows implements Logbook.Listener {
         onChange = task;
     }
 
-    /** For who has just changed the logbook: listeners are told a moment later. */
+    /** Whoever has just changed the logbook calls this, since the logbook tells its listeners only a moment later. */
     void changed() {
         synchronized (this) {
             undone = null;
