@@ -220,7 +220,11 @@ final class DeviceRoutes {
         if (head == null || !INFLUX_WRITES.contains(head.path())) {
             return DeviceAnswer.text(why.status(), why.getMessage());
         }
-        String code = why.status() == 401 ? "unauthorized" : why.status() == 503 ? "unavailable" : "invalid";
+        String code = switch (why.status()) {
+            case 401 -> "unauthorized";
+            case 503 -> "unavailable";
+            default -> "invalid";
+        };
         return DeviceAnswer.json(why.status(), new JsonWriter().beginObject().member("error", why.getMessage()).member("code", code)
                 .member("message", why.getMessage()).endObject().toString());
     }

@@ -26,17 +26,32 @@ final class JsonList {
             } else if (inString || c == '"') {
                 inString ^= c == '"';
                 lines.append(c);
-            } else if (depth == 0 && c != '{' && c != ',' && c > ' ') {
+            } else if (depth == 0 && !mayStandBetweenObjects(c)) {
                 throw broken();
+            } else if (depth == 0 && c == ',') {
+                lines.append('\n');
             } else {
-                depth += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
-                lines.append(c == ',' && depth == 0 ? '\n' : c < ' ' ? ' ' : c);
+                depth += changeOfDepth(c);
+                lines.append(c < ' ' ? ' ' : c); // an object has to stay in one line
             }
         }
         if (depth != 0 || inString || !list.endsWith("]")) {
             throw broken();
         }
         return lines.toString();
+    }
+
+    /** A blank, a comma, or the brace that opens the next object. */
+    private static boolean mayStandBetweenObjects(char c) {
+        return c <= ' ' || c == ',' || c == '{';
+    }
+
+    private static int changeOfDepth(char c) {
+        return switch (c) {
+            case '{', '[' -> 1;
+            case '}', ']' -> -1;
+            default -> 0;
+        };
     }
 
     private static Rejection broken() {

@@ -42,7 +42,7 @@ final class LatestTimes {
         this.tail = tail;
     }
 
-    /** Call it when the record has all that was submitted, before {@link #isNew}. */
+    /** Call it when the record has all that was submitted, before {@link #claim}. */
     void catchUp() throws IOException {
         boolean isWhole = tail.readNew(ROWS_FOR_A_LOOK * (spans.size() + 1), own, row -> {
             EmptySpan span = spans.get(row.sensor());
@@ -57,11 +57,11 @@ final class LatestTimes {
     }
 
     /**
-     * True if no reading has that time; false if one may have it. From now on the time counts as taken.
+     * Marks that time of the sensor as taken. Returns true if no reading had it, and false if one may have it.
      *
      * @param latest the greatest time of the request
      */
-    boolean isNew(String sensor, long time, long latest) throws IOException {
+    boolean claim(String sensor, long time, long latest) throws IOException {
         EmptySpan span = spans.get(sensor);
         if (span == null || time >= span.before) {
             EmptySpan found = new EmptySpan(time - 1, latest + REACH_MS);
@@ -74,7 +74,7 @@ final class LatestTimes {
         return isNew;
     }
 
-    /** So many readings that have passed {@link #isNew} are now rows. */
+    /** So many readings that have passed {@link #claim} are now rows. */
     void recorded(int count) {
         own += count;
     }

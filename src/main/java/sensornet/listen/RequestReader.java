@@ -146,8 +146,14 @@ final class RequestReader {
         }
         InputStream framed = new FramedBody(length);
         IntConsumer growing = length > SMALL_BODY ? bytes -> { } : reserve;
-        byte[] body = isPacked && length != 0 ? unpacked(framed, growing)
-                : length < 0 ? all(framed, growing) : exactly(framed, (int) length);
+        byte[] body;
+        if (isPacked && length != 0) {
+            body = unpacked(framed, growing);
+        } else if (length < 0) {
+            body = all(framed, growing);
+        } else {
+            body = exactly(framed, (int) length);
+        }
         checkNothingFollows(head);
         hasUnreadBody = false;
         return body;

@@ -29,16 +29,19 @@ record ThingsUplink(String sensor, String json, String normalized) {
      * @param named the id in the path, or null. One webhook serves all devices of an application, so it is only a prefix
      */
     static ThingsUplink parse(String named, String text) {
-        if (text.length() > MAX_LENGTH || !text.contains("\"end_device_ids\"") || !(tree(text) instanceof Map<?, ?> message)
-                || !(message.get("end_device_ids") instanceof Map<?, ?> ids) || !(ids.get("device_id") instanceof String device)) {
+        if (text.length() > MAX_LENGTH || !text.contains("\"end_device_ids\"")) {
+            return null;
+        }
+        Map<?, ?> message = objectOrEmpty(tree(text));
+        if (!(objectOrEmpty(message.get("end_device_ids")).get("device_id") instanceof String device)) {
             return null;
         }
         String sensor = named == null || named.equals(device) ? device : named + '-' + device;
         if (!SensorIds.isValid(sensor)) {
             throw new Rejection(400, "the id in the path and the device_id together must be " + SensorIds.RULE);
         }
-        Map<?, ?> uplink = message.get(message.containsKey("uplink_normalized") ? "uplink_normalized" : "uplink_message")
-                instanceof Map<?, ?> given ? given : Map.of();
+        String kind = message.containsKey("uplink_normalized") ? "uplink_normalized" : "uplink_message";
+        Map<?, ?> uplink = objectOrEmpty(message.get(kind));
         Object received = uplink.containsKey("received_at") ? uplink.get("received_at") : message.get("received_at");
         String decoded = lines(uplink.get("decoded_payload"), received);
         String normalized = lines(uplink.get("normalized_payload"), received);
@@ -46,6 +49,10 @@ record ThingsUplink(String sensor, String json, String normalized) {
             throw new Rejection(400, "the uplink of " + sensor + " has no decoded_payload: give the device a payload formatter");
         }
         return decoded == null ? new ThingsUplink(sensor, normalized, null) : new ThingsUplink(sensor, decoded, normalized);
+    }
+
+    private static Map<?, ?> objectOrEmpty(Object json) {
+        return json instanceof Map<?, ?> object ? object : Map.of();
     }
 
     /** Null if it has no object. */
@@ -80,7 +87,9 @@ record ThingsUplink(String sensor, String json, String normalized) {
             list.forEach(item -> items.add(written(item)));
             return items.toString();
         }
-        return value instanceof String text ? new JsonWriter().value(text).toString()
-                : value instanceof Literal literal ? literal.text() : String.valueOf(value);
+        if (value instanceof String text) {
+            return new JsonWriter().value(text).toString();
+        }
+        return value instanceof Literal literal ? literal.text() : String.valueOf(value);
     }
 }

@@ -44,6 +44,7 @@ final class UploadQueue implements AutoCloseable {
     private static final Duration ROUND_PATIENCE = Duration.ofHours(1);
     private static final long IDLE_SECONDS = 2;
 
+    /** An upload that waits, and the means to tell its sender how it ended. */
     private static final class Ticket {
         private final Upload upload;
         private final ListenSettings port;
@@ -117,7 +118,7 @@ final class UploadQueue implements AutoCloseable {
     private final BlockingQueue<Ticket> waiting = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(MAX_BYTES);
     /** An upload that waits for room takes memory as well, so only one may. */
-    private final Semaphore doorstep = new Semaphore(1);
+    private final Semaphore waitingForRoom = new Semaphore(1);
     private final RateLimitedLog trouble = new RateLimitedLog(LOG);
     private final Thread thread;
 
@@ -165,13 +166,13 @@ final class UploadQueue implements AutoCloseable {
         if (room.tryAcquire(ticket.weight)) {
             return true;
         }
-        if (!doorstep.tryAcquire()) {
+        if (!waitingForRoom.tryAcquire()) {
             return false;
         }
         try {
             return room.tryAcquire(ticket.weight, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } finally {
-            doorstep.release();
+            waitingForRoom.release();
         }
     }
 
@@ -231,31 +232,56 @@ final class UploadQueue implements AutoCloseable {
         SharedBatch fresh = new SharedBatch(false);
         SharedBatch doubtful = new SharedBatch(true);
         for (Ticket ticket : round) {
-            Upload upload = ticket.upload;
-            int size = ticket.isAbandoned ? 0 : upload.size();
-            boolean hasDoubt = false; // it lasts to the end of the upload, so that its readings keep their order
-            BitSet repeats = null;
-            for (int i = 0; i < size; i++) {
-                boolean hasOwnTime = upload.ownTime(i) != Upload.NO_OWN_TIME;
-                hasDoubt |= hasOwnTime && !times.isNew(upload.sensor(i), upload.ownTime(i), upload.latest());
-                repeats = hasDoubt && repeats == null ? recalibrated.in(upload) : repeats;
-                if ((repeats == null || !repeats.get(i)) && (hasOwnTime || !isCancelled(ticket, i))) {
-                    (hasOwnTime && hasDoubt ? doubtful : fresh).add(ticket, i);
-                }
-                if (fresh.length + doubtful.length > BATCH_BYTES) {
-                    fresh.submit();
-                    doubtful.submit();
-                }
+            if (!ticket.isAbandoned) {
+                addReadings(ticket, fresh, doubtful);
             }
         }
         fresh.submit();
         doubtful.submit();
     }
 
+    /**
+     * Adds the readings of an upload to the batches, and submits those whenever they are full.
+     *
+     * @param fresh for readings that are surely no repeats
+     * @param doubtful for those that have to be compared with the record first
+     */
+    private void addReadings(Ticket ticket, SharedBatch fresh, SharedBatch doubtful) throws IOException, InterruptedException {
+        Upload upload = ticket.upload;
+        boolean hasDoubt = false; // it lasts to the end of the upload, so that its readings keep their order
+        BitSet repeats = null;
+        for (int i = 0; i < upload.size(); i++) {
+            if (upload.ownTime(i) == Upload.NO_OWN_TIME) {
+                addUnlessAnotherHostHasIt(ticket, i, fresh);
+            } else {
+                boolean isNew = times.claim(upload.sensor(i), upload.ownTime(i), upload.latest());
+                if (!isNew && !hasDoubt) {
+                    hasDoubt = true;
+                    repeats = recalibrated.in(upload);
+                }
+                if (!hasDoubt) {
+                    fresh.add(ticket, i);
+                } else if (!repeats.get(i)) {
+                    doubtful.add(ticket, i);
+                }
+            }
+            if (fresh.length + doubtful.length > BATCH_BYTES) {
+                fresh.submit();
+                doubtful.submit();
+            }
+        }
+    }
+
     /** Not for a reading with its own time: that is compared with the record, and equal values at another time are news. */
-    private boolean isCancelled(Ticket ticket, int index) {
-        return ticket.isShared && ticket.port.isShared(ticket.upload.sensor(index))
-                && sharing.cancels(ticket.upload.payload(index), ticket.arrived, ticket.port.dedup(ticket.upload.sensor(index)));
+    private void addUnlessAnotherHostHasIt(Ticket ticket, int index, SharedBatch batch) {
+        if (ticket.isShared && ticket.port.isShared(ticket.upload.sensor(index))) {
+            Duration dedup = ticket.port.dedup(ticket.upload.sensor(index));
+            boolean isRecorded = sharing.cancels(ticket.upload.payload(index), ticket.arrived, dedup); // this uses the other row up
+            if (isRecorded) {
+                return;
+            }
+        }
+        batch.add(ticket, index);
     }
 
     private static void require(boolean isConfirmed) throws IOException {

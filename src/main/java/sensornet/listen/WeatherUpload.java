@@ -27,8 +27,13 @@ final class WeatherUpload {
         }
 
         String of(String text) {
-            return this == NONE ? text : !NUMBER.matcher(text).matches() ? "nan"
-                    : new BigDecimal(text).add(added).multiply(factor).setScale(2, RoundingMode.HALF_EVEN).toPlainString();
+            if (this == NONE) {
+                return text;
+            }
+            if (!NUMBER.matcher(text).matches()) {
+                return "nan";
+            }
+            return new BigDecimal(text).add(added).multiply(factor).setScale(2, RoundingMode.HALF_EVEN).toPlainString();
         }
     }
 
@@ -67,6 +72,8 @@ final class WeatherUpload {
             as("(pm\\d+(?:_24h)?)_co2", "-co2", "$1_ug_m3"), as("co2_batt", "-co2", BATTERY),
             as("lightning", "-lightning", "distance_km"), as("lightning_num", "-lightning", "strikes"),
             as("wh57batt", "-lightning", BATTERY));
+    /** A form with one of these fields comes from a weather station. */
+    private static final List<String> TYPICAL_FIELDS = List.of("PASSKEY", "stationtype", "dateutc", "tempinf", "baromabsin", "baromin");
     /** About the station and the upload. */
     private static final Pattern NO_MEASUREMENT = Pattern.compile("id|passkey|password|token|mac|model|stationtype|softwaretype|dateutc"
             + "|action|realtime|rtfreq|freq|runtime|heap|interval|lightning_time|.*_ver");
@@ -79,17 +86,22 @@ final class WeatherUpload {
     /** @param named the id in the path, or null */
     WeatherUpload(String named, String own, Map<String, String> given) {
         given.forEach((name, value) -> fields.put(name.toLowerCase(Locale.ROOT), value));
+        station = named != null ? named : stationOf(fields, own);
+    }
+
+    /** @param own the id for a station that says nothing of itself */
+    private static String stationOf(Map<String, String> fields, String own) {
         String id = fields.getOrDefault("id", "");
-        String passkey = fields.getOrDefault("passkey", "");
+        if (!id.isEmpty()) {
+            return SensorIds.safe(id);
+        }
         // The passkey tells two stations apart, and may be the token: the id has only a short checksum of it.
-        station = named != null ? named : !id.isEmpty() ? SensorIds.safe(id)
-                : passkey.isEmpty() ? own : "ecowitt-" + Checksum.of(passkey).substring(0, 4);
+        String passkey = fields.getOrDefault("passkey", "");
+        return passkey.isEmpty() ? own : "ecowitt-" + Checksum.of(passkey).substring(0, 4);
     }
 
     static boolean is(Map<String, String> fields) {
-        return fields.containsKey("PASSKEY") || fields.containsKey("stationtype") || fields.containsKey("dateutc")
-                || fields.getOrDefault("action", "").equals("updateraw") || fields.containsKey("tempinf")
-                || fields.containsKey("baromabsin") || fields.containsKey("baromin");
+        return TYPICAL_FIELDS.stream().anyMatch(fields::containsKey) || fields.getOrDefault("action", "").equals("updateraw");
     }
 
     private static Translation as(String name, String channel, String quantity) {

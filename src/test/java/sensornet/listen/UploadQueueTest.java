@@ -63,6 +63,15 @@ class UploadQueueTest {
     }
 
     @Test
+    void anInfluxClientIsToldInItsOwnWordsThatTheGroupIsAway() throws IOException {
+        rig.serve(DeviceServer.Bounds.USUAL, SHORT);
+        rig.record.stall(true);
+        String answer = rig.post("/api/v2/write", "fridge temp=4");
+        assertStatus(503, answer);
+        assertTrue(answer.contains("\"code\":\"unavailable\""), answer);
+    }
+
+    @Test
     void aStallKeepsWhatNobodyWillSendAgain() throws IOException {
         rig.serve(DeviceServer.Bounds.USUAL, SHORT);
         rig.record.stall(true);
@@ -147,11 +156,11 @@ class UploadQueueTest {
         LatestTimes times = new LatestTimes(new NotedLooks(looks), ListenerRig.tail(rig.record));
         for (int second = 1; second < 10; second++) {
             times.catchUp();
-            assertTrue(times.isNew("a", second * 1_000L, second * 1_000L));
+            assertTrue(times.claim("a", second * 1_000L, second * 1_000L));
         }
         rig.record.tryPut("DATA|a|1970-01-01T00:00:10Z|1||".getBytes(StandardCharsets.US_ASCII), 1);
         times.catchUp();
-        assertEquals(List.of(false, true), List.of(times.isNew("a", 10_000, 11_000), times.isNew("a", 11_000, 11_000)));
+        assertEquals(List.of(false, true), List.of(times.claim("a", 10_000, 11_000), times.claim("a", 11_000, 11_000)));
         assertEquals(List.of("a"), looks);
     }
 
