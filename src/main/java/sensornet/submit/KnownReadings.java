@@ -83,9 +83,12 @@ public final class KnownReadings {
         // For each time that has several readings, their places by content.
         Map<Long, Map<String, Integer>> crowded = new HashMap<>();
         for (int i = 0; i < times.length; i++) {
-            if ((i > 0 && times[i - 1] == times[i] || i + 1 < times.length && times[i + 1] == times[i]) && crowded
-                    .computeIfAbsent(times[i], time -> new HashMap<>()).putIfAbsent(content(batch.reading(places[i])), places[i]) != null) {
-                matches[places[i]] = Match.KNOWN;
+            if (sharesItsTime(times, i)) {
+                Map<String, Integer> byContent = crowded.computeIfAbsent(times[i], time -> new HashMap<>());
+                Integer earlier = byContent.putIfAbsent(content(batch.reading(places[i])), places[i]);
+                if (earlier != null) {
+                    matches[places[i]] = Match.KNOWN;
+                }
             }
         }
         Set<Long> shared = new HashSet<>();
@@ -106,17 +109,31 @@ public final class KnownReadings {
                 .forEach(place -> matches[place] = Match.SAME_TIME);
     }
 
-    private boolean isSame(CommittedReading one, CommittedReading other) {
-        return one.timestamp().equals(other.timestamp()) && one.values().equals(other.values()) || content(one).equals(content(other))
-                || fromFiles && isCopy(one, other);
+    private static boolean sharesItsTime(long[] sorted, int i) {
+        return i > 0 && sorted[i - 1] == sorted[i] || i + 1 < sorted.length && sorted[i + 1] == sorted[i];
     }
 
-    /** For two of one millisecond. The row may have states that the record lacks: release 0.3.0 did not read them from words. */
+    private boolean isSame(CommittedReading one, CommittedReading other) {
+        boolean isWrittenAlike = one.timestamp().equals(other.timestamp()) && one.values().equals(other.values());
+        if (isWrittenAlike || content(one).equals(content(other))) {
+            return true;
+        }
+        return fromFiles && isCopy(one, other);
+    }
+
+    /** Whether the row is what a spreadsheet has left of the recorded reading. Both are of one millisecond. */
     private static boolean isCopy(CommittedReading row, CommittedReading recorded) {
-        return row.timestamp().length() <= MILLIS_END + 1 && recorded.values().stream()
-                .allMatch(value -> Math.abs(row.number(value.quantity()) - value.number()) <= ROUNDING * Math.abs(value.number()))
-                && row.values().stream().allMatch(value -> !recorded.digits(value.quantity()).isEmpty()
-                        || value.digits().matches("[01]") && ColumnMeaning.of(value.quantity()).unit() == UnitOfMeasure.NONE);
+        if (row.timestamp().length() > MILLIS_END + 1) {
+            return false; // a spreadsheet keeps nothing below milliseconds
+        }
+        boolean hasRecordedValues = recorded.values().stream()
+                .allMatch(value -> Math.abs(row.number(value.quantity()) - value.number()) <= ROUNDING * Math.abs(value.number()));
+        return hasRecordedValues && row.values().stream().allMatch(value -> !recorded.digits(value.quantity()).isEmpty() || isState(value));
+    }
+
+    /** Such as a door that is open. A row may have states that the record lacks: release 0.3.0 did not read them from words. */
+    private static boolean isState(Value value) {
+        return value.digits().matches("[01]") && ColumnMeaning.of(value.quantity()).unit() == UnitOfMeasure.NONE;
     }
 
     /** Equal for equal readings of one sensor and millisecond, however their digits are written. */

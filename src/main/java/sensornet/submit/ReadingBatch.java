@@ -40,13 +40,24 @@ public final class ReadingBatch {
     }
 
     private void check(Payload payload, int end, int index) {
-        String fault = end < 0 ? payload.fault()
-                : end < payloads.length && payloads[end] != Payload.SEPARATOR ? "a blank in a payload"
-                : !Times.exists(payloads, payload.from(Payload.TIME), payload.to(Payload.TIME)) ? "a time that does not exist"
-                : payload.isEmpty() ? "no value" : null;
+        String fault = fault(payload, end);
         if (fault != null) {
             throw new IllegalArgumentException("reading " + (index + 1) + ": " + fault);
         }
+    }
+
+    /** Null if the payload that was just read up to {@code end} is a reading. */
+    private String fault(Payload payload, int end) {
+        if (end < 0) {
+            return payload.fault();
+        }
+        if (end < payloads.length && payloads[end] != Payload.SEPARATOR) {
+            return "a blank in a payload";
+        }
+        if (!Times.exists(payloads, payload.from(Payload.TIME), payload.to(Payload.TIME))) {
+            return "a time that does not exist";
+        }
+        return payload.isEmpty() ? "no value" : null;
     }
 
     /**
