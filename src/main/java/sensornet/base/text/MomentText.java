@@ -56,9 +56,11 @@ public final class MomentText {
         String iso = text.replaceFirst("(:\\d.*) (\\d\\d:?\\d\\d)$", "$1+$2").replace(' ', 'T')
                 .replaceFirst("(T.*[+-]\\d\\d)(\\d\\d)$", "$1:$2"); // as date +%z writes it
         try {
-            return Optional.of(iso.matches("\\d{4}-\\d\\d-\\d\\d") ? LocalDate.parse(iso).atStartOfDay(zone).toInstant()
-                    : iso.matches(".*([Zz]|[+-]\\d\\d(:?\\d\\d)?)") && iso.indexOf('T') > 0 ? OffsetDateTime.parse(iso).toInstant()
-                    : LocalDateTime.parse(iso).atZone(zone).toInstant());
+            if (iso.matches("\\d{4}-\\d\\d-\\d\\d")) {
+                return Optional.of(LocalDate.parse(iso).atStartOfDay(zone).toInstant());
+            }
+            boolean hasOffset = iso.indexOf('T') > 0 && iso.matches(".*([Zz]|[+-]\\d\\d(:?\\d\\d)?)");
+            return Optional.of(hasOffset ? OffsetDateTime.parse(iso).toInstant() : LocalDateTime.parse(iso).atZone(zone).toInstant());
         } catch (DateTimeException e) {
             return Optional.empty();
         }

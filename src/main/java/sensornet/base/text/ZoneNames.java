@@ -32,7 +32,7 @@ public final class ZoneNames {
     private static final Pattern LONG_NAME = Pattern.compile("((?:[A-Z][a-z]+ ){1,2})(Standard|Daylight|Summer) Time");
     private static final Map<String, Integer> STANDARD_HOURS = Map.ofEntries(Map.entry("Eastern", -5), Map.entry("Central", -6),
             Map.entry("Mountain", -7), Map.entry("Pacific", -8), Map.entry("Alaska", -9), Map.entry("Atlantic", -4),
-                    Map.entry("British", 0),
+            Map.entry("British", 0),
             Map.entry("Western European", 0), Map.entry("Central European", 1), Map.entry("Eastern European", 2), Map.entry("China", 8),
             Map.entry("Japan", 9), Map.entry("Australian Eastern", 10), Map.entry("New Zealand", 12));
     private static final String SIGNED = "([-+\u2212]) ?(\\d\\d?)(?::?([0-5]\\d)|\\.(0+|50*))?(?![\\d.])";
@@ -72,13 +72,21 @@ public final class ZoneNames {
         }
         List<ZoneId> named = new ArrayList<>(OFFSETS.getOrDefault(text, List.of()));
         for (Matcher word = WORD.matcher(text); named.isEmpty() && word.find();) {
-            String name = word.group(1) != null ? word.group(1) : word.group(3).toUpperCase(Locale.ROOT);
-            String region = word.group(2) == null ? null : BY_SUMMER_TIME.getOrDefault(name, BY_SUMMER_TIME.get(word.group(2)));
-            if (word.group(1) != null || word.start() > 0 && text.charAt(word.start() - 1) == '_' && word.end() == text.length()) {
-                named.addAll(region != null ? List.of(ZoneId.of(region)) : OFFSETS.getOrDefault(name, List.of()));
-            }
+            named.addAll(abbreviated(word, text));
         }
         return named.isEmpty() && UTC.matcher(text).find() ? List.of(ZoneOffset.UTC) : named;
+    }
+
+    /** The zones that a match of {@link #WORD} stands for. Small letters count only at the end of a name such as {@code time_cet}. */
+    private static List<ZoneId> abbreviated(Matcher word, String text) {
+        String capitals = word.group(1);
+        if (capitals == null) {
+            boolean isSuffix = text.endsWith('_' + word.group()) && word.end() == text.length();
+            return isSuffix ? OFFSETS.getOrDefault(word.group().toUpperCase(Locale.ROOT), List.of()) : List.of();
+        }
+        String afterSlash = word.group(2);
+        String region = afterSlash == null ? null : BY_SUMMER_TIME.getOrDefault(capitals, BY_SUMMER_TIME.get(afterSlash));
+        return region != null ? List.of(ZoneId.of(region)) : OFFSETS.getOrDefault(capitals, List.of());
     }
 
     /** Null if the text has none. */
@@ -87,8 +95,14 @@ public final class ZoneNames {
         if (!found.find() || Integer.parseInt(found.group(2)) > 14) {
             return null;
         }
-        int minutes = found.group(3) != null ? Integer.parseInt(found.group(3)) : found.group().contains(".5") ? 30 : 0;
-        return ZoneOffset.ofTotalSeconds((found.group(1).equals("+") ? 60 : -60) * (Integer.parseInt(found.group(2)) * 60 + minutes));
+        int minutes = 0;
+        if (found.group(3) != null) {
+            minutes = Integer.parseInt(found.group(3));
+        } else if (found.group().contains(".5")) { // as in UTC+5.5
+            minutes = 30;
+        }
+        int seconds = (Integer.parseInt(found.group(2)) * 60 + minutes) * 60;
+        return ZoneOffset.ofTotalSeconds(found.group(1).equals("+") ? seconds : -seconds);
     }
 
     /** A zone that the user gives: a region, an offset, or an abbreviation with one meaning. Empty for all else. */

@@ -1,0 +1,22 @@
+package sensornet.base.text;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.ZoneId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ZoneNamesTest {
+    @Test
+    void anOffsetHasItsMinutesAsMinutesOrAsHalfAnHour() {
+        assertEquals(List.of(ZoneId.of("-03:30")), ZoneNames.find("Time (UTC-03:30)"));
+        assertEquals(List.of(ZoneId.of("+05:30")), ZoneNames.find("Time (UTC+5.5)"));
+    }
+
+    @Test
+    void smallLettersNameAZoneOnlyAtTheEndOfAName() {
+        assertEquals(List.of(ZoneId.of("+01:00")), ZoneNames.find("time_cet"));
+        assertEquals(List.of(), ZoneNames.find("wall west"));
+        assertEquals(List.of(), ZoneNames.find("wall_west_1"));
+    }
+}
