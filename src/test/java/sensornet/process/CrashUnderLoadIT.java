@@ -88,7 +88,7 @@ class CrashUnderLoadIT {
         assertEquals(1, said.size(), () -> peer.id() + " says once what was torn: " + peer.log());
         assertTrue(said.get(0).contains(" WARN "), said.get(0));
         try (Stream<Path> files = Files.list(peer.dataDir().resolve(peer.id()))) {
-            List<Path> kept = files.filter(f -> said.get(0).contains(" " + f.getFileName() + ";")).toList();
+            List<Path> kept = files.filter(f -> (said.get(0) + ";").contains(" " + f.getFileName() + ";")).toList();
             assertEquals(1, kept.size(), () -> "what was cut off is kept beside: " + said.get(0));
             assertTrue(Files.size(kept.get(0)) > 0);
         }

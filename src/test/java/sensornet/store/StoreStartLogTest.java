@@ -85,8 +85,8 @@ class StoreStartLogTest {
     void anUnfinishedLastLineIsCalledTorn() throws IOException {
         String whole = record().text("journal");
         put("journal", whole + "half");
-        assertEquals(List.of("memory: the journal was torn at byte " + whole.length() + ": 4 bytes from there on were moved to damaged-1; "
-                + "it now ends at sequence 5"), start(true, Journal.class));
+        assertEquals(List.of("memory: some files were incomplete, as after a power cut: the journal was torn at byte " + whole.length()
+                + ", and 4 bytes were moved to damaged-1"), start(true, CsvCheck.class));
     }
 
     /** A power cut does not do that: somebody should look at the disk. */

@@ -25,8 +25,8 @@ import sensornet.store.log.Journal;
  *
  * <p>After a crash it is normal that a file does not end at the commit mark: the mark may lag behind the rows, and the
  * rows behind the mark. It is also normal that a file lacks its newest columns, or still has columns whose rows were cut.
- * So a row is compared in the layout of the file's own header. Any other difference means that somebody, or a power cut,
- * changed the file.
+ * So a row is compared in the layout of the file's own header. After a power cut a file may also end in a torn line, in zeros, or
+ * in rows that the journal has not under these numbers. Any other difference means that somebody, or the disk, changed the file.
  */
 public final class CsvCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CsvCheck.class);
@@ -41,7 +41,7 @@ public final class CsvCheck {
         final String file;
         /** The further columns that the file has. */
         final SensorColumns columns;
-        /** The file's length, 0 if it is missing or empty. */
+        /** The file's length without what a power cut leaves at its end; 0 if it is missing or empty. */
         long actual;
         /** Of what the file should hold, as far as it is long enough. */
         final CRC32C crc = new CRC32C();
@@ -58,6 +58,8 @@ public final class CsvCheck {
         long seqAtActual;
         /** Whether more is wrong with it than its end. */
         boolean rebuild;
+        /** Whether something stands behind {@link #whole}. */
+        boolean hasRest;
 
         /** @param front what is known of the file, or null */
         Sensor(String file, long actual, List<String> columns, CsvNote.Front front) {
@@ -90,6 +92,10 @@ public final class CsvCheck {
         boolean isBehind() {
             return seqAtActual < lastWanted;
         }
+
+        boolean isTornOrMissing() {
+            return !rebuild && (hasRest || actual == 0 && isBehind());
+        }
     }
 
     private final Disk disk;
@@ -99,8 +105,8 @@ public final class CsvCheck {
     private final BytesKey probe = new BytesKey();
     /** Sorted by name. */
     private final List<Sensor> existing = new ArrayList<>();
-    private final List<String> changed = new ArrayList<>();
-    private final List<String> missing = new ArrayList<>();
+    /** What this start has done about incomplete files. All of it goes into one log line. */
+    private final List<String> mended = new ArrayList<>();
 
     public CsvCheck(Disk disk, Journal journal, CsvFiles csv) {
         this.disk = disk;
@@ -110,22 +116,20 @@ public final class CsvCheck {
 
     public void run() throws IOException {
         setCopiesAside(disk);
-        csv.trim().complete(journal.before(), journal.last());
+        csv.trim().complete(journal.before(), journal.sameNumbersUpTo());
         long known = csv.note().open(journal);
         findFiles();
         journal.forEachReading(known + 1, journal.last(), new Expected());
+        mended.addAll(journal.mended());
         compareFiles();
         cutFiles();
         List<Sensor> incomplete = sensors.values().stream().filter(Sensor::isBehind).toList();
         if (!incomplete.isEmpty()) {
-            for (Sensor s : incomplete) {
-                if (s.actual == 0 && !s.rebuild) {
-                    missing.add(s.file);
-                }
-            }
             write(incomplete);
         }
-        report();
+        if (!mended.isEmpty()) {
+            LOG.warn("{}: some files were incomplete, as after a power cut: {}", disk, String.join("; ", mended));
+        }
     }
 
     /**
@@ -168,8 +172,8 @@ public final class CsvCheck {
                 try (DiskFile file = disk.open(name).salvaged()) {
                     CsvHeader header = CsvHeader.read(file);
                     BytesKey sensor = BytesKey.of(CsvName.sensor(name));
-                    Sensor s = new Sensor(name, file.size(), header == null ? List.of() : header.further(),
-                            csv.note().front(sensor));
+                    Sensor s = new Sensor(name, CsvTail.endOfRows(file, header, journal.sameNumbersUpTo()),
+                            header == null ? List.of() : header.further(), csv.note().front(sensor));
                     sensors.put(sensor, s);
                     existing.add(s);
                 }
@@ -212,18 +216,21 @@ public final class CsvCheck {
     /** Finds out what is right of each file, and saves the rows that only the files have. */
     private void compareFiles() throws IOException {
         byte[] block = new byte[256 * 1024];
-        Orphans orphans = new Orphans(disk, journal.last());
+        Orphans orphans = new Orphans(disk, journal.sameNumbersUpTo());
         for (Sensor s : existing) {
             try (DiskFile file = disk.open(s.file).salvaged()) {
-                s.rebuild = s.crc.getValue() != crc(file, s.known, Math.min(s.length, s.actual), block) || !isInOrder(s)
-                        || s.length < s.actual && WrongLines.of(disk, s.file, s.length, journal.last()).hasOwn();
-                if (s.rebuild || s.whole < s.actual) {
-                    changed.add(s.file);
+                s.rebuild = s.crc.getValue() != crc(file, s.known, Math.min(s.length, s.actual), block) || !isInOrder(s) || s.length < s.actual;
+                s.hasRest = s.whole < file.size();
+                if (s.rebuild || s.hasRest) {
                     orphans.takeFrom(s.file, file);
                 }
             }
         }
-        orphans.finish();
+        orphans.finish(mended::add);
+        List<String> incomplete = sensors.values().stream().filter(Sensor::isTornOrMissing).map(s -> s.file).sorted().toList();
+        if (!incomplete.isEmpty()) {
+            mended.add(incomplete.size() + " CSV files were made to match the journal: " + some(incomplete));
+        }
     }
 
     /** Leaves of each file only right rows up to the mark. So the rest can be appended, which takes no room for a second copy. */
@@ -241,10 +248,11 @@ public final class CsvCheck {
                 s.seqAtActual = 0;
                 continue;
             }
-            if (s.actual > Math.min(s.whole, s.wanted)) {
+            if (disk.length(s.file) > Math.min(s.whole, s.wanted)) {
                 // A torn row, or the mark lagged behind the rows. They are written again when the group commits.
                 try (DiskFile file = disk.open(s.file)) {
                     file.truncate(Math.min(s.whole, s.wanted));
+                    file.force(); // if rows with their old numbers came back, the next start would take them once more
                 }
             }
             if (commonColumns(s) < s.columns.size()) {
@@ -307,17 +315,6 @@ public final class CsvCheck {
             csv.changeWidths(CsvFiles.PIECE);
         }
         csv.close();
-    }
-
-    private void report() {
-        if (!missing.isEmpty()) {
-            LOG.info("{}: {} CSV files were missing and were made from the journal: {}", disk, missing.size(),
-                    some(missing.stream().sorted().toList()));
-        }
-        if (!changed.isEmpty()) {
-            LOG.warn("{}: {} CSV files were not what the journal says and were made anew from it: {}", disk,
-                    changed.size(), some(changed));
-        }
     }
 
     static String some(List<String> names) {

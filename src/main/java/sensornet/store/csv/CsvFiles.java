@@ -400,10 +400,10 @@ public final class CsvFiles implements Journal.ReadingSink {
         if (!existed || isWatching() && keeps && !hasItsLength) {
             return; // the watch has said all there is to say
         }
-        WrongLines lines = disk.exists(aside) && disk.isUsable(aside) ? WrongLines.of(disk, aside, 0, 0) : new WrongLines(false, false, true);
-        boolean drops = disk.isUsable(aside) && (!keeps || lines.hasZeros() && !isWatching()); // else each power cut would leave a copy
+        boolean isEdited = disk.exists(aside) && disk.isUsable(aside) && WrongLines.areEdited(disk, aside);
+        boolean drops = disk.isUsable(aside) && !keeps;
         String fate = drops ? "deleted" : "kept as " + aside;
-        if (hasItsLength && !lines.isEdited()) {
+        if (hasItsLength && !isEdited) {
             LOG.warn("{}: {} is damaged: it does not hold what was written. It is rebuilt from the journal, and the damaged file is "
                     + "{}. Unless a program has edited it, replace this disk or card", disk, name, fate);
             damage.accept("found a damaged CSV file, and rebuilds it from its journal");

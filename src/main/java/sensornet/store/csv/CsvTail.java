@@ -15,7 +15,7 @@ public final class CsvTail {
     }
 
     /**
-     * Removes the rows above {@code to}; deletes the file if no row is left. Stops at anything that is not a row.
+     * Removes the rows above {@code to}; deletes the file if no row is left. Stops at any whole line that is not a row.
      *
      * @return how many further columns the file has; -1 if it was deleted
      */
@@ -27,9 +27,9 @@ public final class CsvTail {
         try (DiskFile file = disk.open(name)) {
             size = file.size();
             CsvHeader found = CsvHeader.read(file);
-            header = found == null ? CsvHeader.line(List.of()).length : found.length();
+            header = length(found);
             width = found == null ? 0 : found.further().size();
-            keep = keep(file, size, header, to);
+            keep = endOfRows(file, found, to);
             if (keep < size && keep > header) {
                 file.truncate(keep);
             }
@@ -41,9 +41,14 @@ public final class CsvTail {
         return width;
     }
 
-    /** Where the rows above {@code to} start, at the end of the file. */
-    private static long keep(DiskFile file, long size, long header, long to) throws IOException {
-        long keep = size;
+    private static long length(CsvHeader header) {
+        return header == null ? CsvHeader.line(List.of()).length : header.length();
+    }
+
+    /** Where the file ends without its last rows above {@code to}, and without a last line that a power cut has made unreadable. */
+    static long endOfRows(DiskFile file, CsvHeader found, long to) throws IOException {
+        long header = length(found);
+        long keep = file.size();
         while (keep > header) {
             long start = Math.max(header, keep - BLOCK);
             byte[] block = read(file, start, (int) (keep - start));
@@ -57,7 +62,8 @@ public final class CsvTail {
                     break;
                 }
                 long seq = CsvLine.sequence(block, from, end);
-                if (seq < 0 || seq <= to) {
+                boolean isUnreadable = block[end - 1] == 0 || block[end - 1] != '\n' && seq < 0;
+                if (seq <= to && !isUnreadable) {
                     return start + end;
                 }
                 end = from;

@@ -1,8 +1,8 @@
 package sensornet.store.csv;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Internal;
@@ -13,13 +13,13 @@ import sensornet.store.DiskFile;
 import sensornet.store.file.LineScanner;
 import sensornet.store.file.SideFile;
 
-/** Saves CSV rows that the journal lacks in a separate file, which is forced before the CSV file is made anew. */
+/** Saves CSV rows that the journal may lack in a separate file, which is forced before the CSV file is made anew. */
 public final class Orphans {
     private static final Logger LOG = LoggerFactory.getLogger(Orphans.class);
     private static final String NAME = "orphaned-rows-";
     private final Disk disk;
     private final long trimmed;
-    private final List<String> files = new ArrayList<>();
+    private String lastFile;
     private SideFile aside;
     private String name;
     private long rows;
@@ -52,8 +52,8 @@ public final class Orphans {
             name = SideFile.nextName(disk, NAME);
             aside = new SideFile(disk, name);
         }
-        if (files.isEmpty() || !files.get(files.size() - 1).equals(file)) {
-            files.add(file);
+        if (!file.equals(lastFile)) {
+            lastFile = file;
             byte[] names = CsvHeader.line(header == null ? List.of() : header.further()); // so that --sensor stdin can read the rows
             aside.buffer().put(names, 0, names.length);
         }
@@ -62,10 +62,13 @@ public final class Orphans {
     }
 
     public void finish() throws IOException {
+        finish(what -> LOG.warn("{}: {}", disk, what));
+    }
+
+    void finish(Consumer<String> log) throws IOException {
         if (aside != null) {
             aside.finish();
-            LOG.warn("{}: {} CSV rows that the journal lacks were moved to {}, out of {} (--sensor stdin can record them again;"
-                    + " look first whether the CSV files get them back)", disk, rows, name, CsvCheck.some(files));
+            log.accept(rows + " CSV rows behind number " + trimmed + " were saved in " + name);
         }
     }
 }

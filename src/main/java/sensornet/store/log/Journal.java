@@ -1,8 +1,10 @@
 package sensornet.store.log;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -58,6 +60,8 @@ public final class Journal {
     private boolean triedRepair;
     private boolean toldPastRepair;
     private boolean hadTornEnd;
+    private OptionalLong unmoved = OptionalLong.empty();
+    private final List<String> mended = new ArrayList<>();
     private Consumer<String> damage = what -> { };
     /** Where this round of checks goes on in the growing file; -1 if it is through. */
     private long checked = -1;
@@ -116,12 +120,27 @@ public final class Journal {
             adopt(past.dropped()); // the rows keep their numbers
         }
         long before = last();
-        if (TailRepair.run(disk, file, numbers, hadTornEnd)) {
+        boolean wasLost = !hasRecords;
+        unmoved = TailRepair.run(disk, file, numbers, hadTornEnd);
+        if (unmoved.isPresent()) {
             readAgain();
-            LOG.warn("{}: the journal ended at sequence {}, and has got {} further readings back from the CSV files", disk, before,
-                    last() - before);
-            damage.accept("repaired the end of its journal");
+            mended.add("the journal has got " + (last() - before) + " further readings back from the CSV files");
+            if (wasLost || TailRepair.isMoreThanAPowerCut(this, before)) {
+                damage.accept("repaired the end of its journal");
+            }
         }
+    }
+
+    /** At a start, a row of the CSV files with a higher number is either not in the journal, or there under another number. */
+    @Internal
+    public long sameNumbersUpTo() {
+        return unmoved.orElse(last());
+    }
+
+    /** What the start has done about an incomplete end, in words for the log. */
+    @Internal
+    public List<String> mended() {
+        return List.copyOf(mended);
     }
 
     /** See {@link sensornet.journal.Recovered#proven}. */
@@ -275,7 +294,7 @@ public final class Journal {
         boolean tailOnly = true;
         if (dropsTorn && at > 0 && !scanner.complete && scanner.nextOffset() >= file.size()) {
             file.truncate(at);
-            LOG.warn("{}: the last line of the journal was torn and is dropped; it now ends at sequence {}", disk, last());
+            mended.add("the last line of the journal was torn and is dropped");
             return true;
         }
         while (scanner.next()) {
@@ -296,9 +315,11 @@ public final class Journal {
         if (at == 0) {
             numbers.reset();
         }
-        LOG.warn("{}: the journal was {} at byte {}: {} bytes from there on were moved to {}; it now ends at sequence {}",
-                disk, tailOnly ? "torn" : "damaged", at, bytes, aside, last());
-        if (!tailOnly) {
+        if (tailOnly) {
+            mended.add("the journal was torn at byte " + at + ", and " + bytes + " bytes were moved to " + aside);
+        } else {
+            LOG.warn("{}: the journal was damaged at byte {}: {} bytes from there on were moved to {}; it now ends at sequence {}",
+                    disk, at, bytes, aside, last());
             disk.delete(NAME + SideFile.TEMP);
             tellCut();
         }

@@ -1,9 +1,13 @@
 package sensornet.store.log;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.OptionalLong;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.ViewId;
@@ -22,24 +26,27 @@ final class TailRepair {
     private long next;
     /** Whether the number before that has a row. */
     private boolean followsRow;
+    /** The last number before the first gap. */
+    private long unmoved;
 
     private TailRepair(Disk disk, long next, boolean followsRow) {
         rows = new CsvPayloads(disk);
         this.next = next;
+        this.unmoved = next - 1;
         this.followsRow = followsRow;
     }
 
     /**
-     * Gives the journal's name to a longer file. False if there are no such rows.
+     * Gives the journal's name to a longer file, and returns the last number that has not moved. Empty if there are no such rows.
      *
      * @param wasTorn the journal has lost its last lines, so even a single row can be believed
      */
-    static boolean run(Disk disk, DiskFile growing, JournalNumbers numbers, boolean wasTorn) throws IOException {
+    static OptionalLong run(Disk disk, DiskFile growing, JournalNumbers numbers, boolean wasTorn) throws IOException {
         long last = numbers.last();
         TailRepair tail = new TailRepair(disk, last + 1, wasTorn || last == 0);
         byte[][] found = tail.nextRows();
         if (found.length == 0 || hasForeignRows(disk, last)) {
-            return false;
+            return OptionalLong.empty();
         }
         Identity leader = Refill.standIn(last + 1, numbers.hash() + numbers.views().tag().leader().incarnation(), found);
         try (SideFile file = new SideFile(disk, Journal.NAME)) {
@@ -62,7 +69,15 @@ final class TailRepair {
             JournalLine.commit(file.buffer(), last);
             file.finish();
         }
-        return true;
+        return OptionalLong.of(tail.unmoved);
+    }
+
+    /** Whether a sensor's readings behind {@code last} span more than an hour. Each goes by its own clock, since clocks may differ. */
+    static boolean isMoreThanAPowerCut(Journal journal, long last) throws IOException {
+        Map<String, LongSummaryStatistics> times = new HashMap<>();
+        journal.forEachReading(last + 1, journal.last(),
+                (seq, row) -> times.computeIfAbsent(row.sensor(), sensor -> new LongSummaryStatistics()).accept(row.time()));
+        return times.values().stream().anyMatch(each -> each.getMax() - each.getMin() > Duration.ofHours(1).toMillis());
     }
 
     /** Somebody has put a file of another record there if it shares numbers with this one's. One such number may only be damaged. */
@@ -86,6 +101,7 @@ final class TailRepair {
                 boolean precedesRow = i + 1 < found.length ? found[i + 1] != null : rows.following() == behind;
                 if (found[i] != null && (followsRow || precedesRow)) {
                     believed.add(found[i]);
+                    unmoved += next + i == unmoved + 1 ? 1 : 0;
                 }
                 followsRow = found[i] != null;
             }

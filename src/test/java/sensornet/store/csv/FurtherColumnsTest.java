@@ -111,7 +111,7 @@ class FurtherColumnsTest {
             log.list.clear();
             f.reopen();
             assertEquals(StoreFixture.expectedCsv(f.payloads(1 << 20), f.recovered.log().committed()), f.actualCsv());
-            log.list.removeIf(e -> e.getMessage().contains("the journal was {}"));
+            log.list.removeIf(e -> e.getFormattedMessage().matches(".*power cut: the journal was torn[^;]*"));
             assertQuiet();
             assertFalse(f.disk.list().stream().anyMatch(name -> name.endsWith(".tmp")));
         }
@@ -212,7 +212,7 @@ class FurtherColumnsTest {
                 .getBytes(StandardCharsets.UTF_8));
         f.reopen();
         assertFiles();
-        assertTrue(log.list.toString().contains("1 CSV files were not what the journal says"), log.list.toString());
+        assertTrue(log.list.toString().contains("s1.csv is damaged"), log.list.toString());
     }
 
     @Test

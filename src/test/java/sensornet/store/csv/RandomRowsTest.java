@@ -99,9 +99,9 @@ class RandomRowsTest {
     }
 
     private static List<String> changedAtStart(StoreFixture f) throws IOException {
-        try (LogLines log = new LogLines(CsvCheck.class)) {
+        try (LogLines verdicts = new LogLines(CsvFiles.class); LogLines mended = new LogLines(CsvCheck.class)) {
             f.reopen();
-            return log.all().stream().filter(line -> line.contains("not what the journal says")).toList();
+            return Stream.concat(verdicts.all().stream(), mended.all().stream()).toList();
         }
     }
 
