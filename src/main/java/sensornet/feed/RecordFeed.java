@@ -187,7 +187,10 @@ public final class RecordFeed implements AutoCloseable {
 
     private long idleMillis() {
         synchronized (passing) {
-            return replay == null || told < delivered() || skipping ? 0 : dispatcher.isUnsure() ? PAUSE_MS : Long.MAX_VALUE;
+            if (replay == null || told < delivered() || skipping) {
+                return 0;
+            }
+            return dispatcher.isUnsure() ? PAUSE_MS : Long.MAX_VALUE;
         }
     }
 
@@ -197,8 +200,10 @@ public final class RecordFeed implements AutoCloseable {
             long began = System.nanoTime();
             try {
                 boolean moved = advance();
-                return skipping ? Math.max(LEAST_SKIP_REST_MS, Math.min(MOST_SKIP_REST_MS, SKIP_REST * millisSince(began)))
-                        : moved ? REST_MS : PAUSE_MS;
+                if (skipping) {
+                    return Math.max(LEAST_SKIP_REST_MS, Math.min(MOST_SKIP_REST_MS, SKIP_REST * millisSince(began)));
+                }
+                return moved ? REST_MS : PAUSE_MS;
             } catch (NoSuchFileException e) {
                 LOG.debug("the feed waits for the journal: {}", e.toString());
                 release();

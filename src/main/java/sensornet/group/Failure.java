@@ -42,8 +42,10 @@ public record Failure(Kind kind, long silentMs, String text) {
                 return known;
             }
         }
-        return text.matches("silent for \\d{1,9}ms") ? silent(Long.parseLong(text.replaceAll("\\D", "")))
-                : text.startsWith("commits nothing") ? stuck(text) : new Failure(Kind.OTHER, 0, text);
+        if (text.matches("silent for \\d{1,9}ms")) {
+            return silent(Long.parseLong(text.replaceAll("\\D", "")));
+        }
+        return text.startsWith("commits nothing") ? stuck(text) : new Failure(Kind.OTHER, 0, text);
     }
 
     @Override

@@ -26,8 +26,16 @@ public record PhaseReason(Kind kind, String leader, String text) {
 
     /** For the public methods of release 0.2.0, which take the text of the log. The protocol does not use it. */
     public static PhaseReason ofText(String text) {
-        return text.equals(START.text) ? START : text.startsWith("to admit") ? new PhaseReason(Kind.ADMISSION, "", text)
-                : text.startsWith("offer of ") ? new PhaseReason(Kind.OFFER, text.replaceAll("^offer of |/.*", ""), text) : other(text);
+        if (text.equals(START.text)) {
+            return START;
+        }
+        if (text.startsWith("to admit")) {
+            return new PhaseReason(Kind.ADMISSION, "", text);
+        }
+        if (text.startsWith("offer of ")) {
+            return new PhaseReason(Kind.OFFER, text.replaceAll("^offer of |/.*", ""), text);
+        }
+        return other(text);
     }
 
     @Override

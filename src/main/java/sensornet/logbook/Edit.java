@@ -71,7 +71,10 @@ public record Edit(Action action, String kind, String key, Map<String, String> f
         boolean fine = !name.isEmpty() && name.length() <= MAX_NAME;
         for (int i = 0; fine && i < name.length(); i++) { // no regular expression: a start checks every event
             char c = name.charAt(i);
-            fine = c >= 'a' && c <= 'z' || i > 0 && (c >= '0' && c <= '9' || c == '_' || c == '.' || c == '-');
+            boolean isLetter = c >= 'a' && c <= 'z';
+            boolean isDigit = c >= '0' && c <= '9';
+            boolean isSeparator = c == '_' || c == '.' || c == '-';
+            fine = i == 0 ? isLetter : isLetter || isDigit || isSeparator;
         }
         if (!fine) {
             throw new IllegalArgumentException("a kind or field of the logbook is named with 1-32 of a-z 0-9 _ . -");

@@ -58,7 +58,8 @@ sealed interface DnsPacket {
                 boolean isOurs = readName(in).equalsIgnoreCase(name);
                 int type = in.getChar();
                 in.getChar();
-                if (isOurs && asked instanceof Other && (type == TYPE_A || type == TYPE_AAAA || type == TYPE_ANY)) {
+                boolean asksForAddress = type == TYPE_A || type == TYPE_AAAA || type == TYPE_ANY;
+                if (isOurs && asksForAddress && asked instanceof Other) {
                     asked = new Question(id, type);
                 }
             }

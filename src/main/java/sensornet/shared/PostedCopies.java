@@ -68,13 +68,20 @@ public final class PostedCopies {
         for (int i = 0; i < newest.size(); i++) {
             Row row = newest.get(i);
             long before = Math.max(NEXT_POST_MS, i == newest.size() - 1 ? dedupMs : 0);
-            if (key.equals(row.key) && arrived - row.committed <= before && row.committed - arrived <= NEXT_POST_MS + hold(self)
-                    && (row.isPunctual || Math.abs(copy.millis() - row.millis) <= before + LAST_TURN * STEP_MS)) {
+            if (key.equals(row.key) && isOfSameTime(row, copy, arrived, before)) {
                 newest.set(i, new Row(null, row.committed, row.millis, false));
                 return true;
             }
         }
         return false;
+    }
+
+    /** @param before for so many milliseconds after its commit, a row stands for a copy that arrives */
+    private boolean isOfSameTime(Row row, SeenRow copy, long arrived, long before) {
+        if (arrived - row.committed > before || row.committed - arrived > NEXT_POST_MS + hold(self)) {
+            return false;
+        }
+        return row.isPunctual || Math.abs(copy.millis() - row.millis) <= before + LAST_TURN * STEP_MS;
     }
 
     private long hold(String host) {

@@ -148,7 +148,8 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
     /** The arrival's kind is no help here: it assumes one clock for each sensor. */
     @Override
     public void reading(CommittedReading reading, Arrival arrival) {
-        if (receivers.isEmpty() && pollers.isEmpty() && !listens || !isLive || arrival.kind() == Arrival.Kind.IMPORTED) {
+        boolean sharesSensors = !receivers.isEmpty() || !pollers.isEmpty() || listens;
+        if (!sharesSensors || !isLive || arrival.kind() == Arrival.Kind.IMPORTED) {
             return;
         }
         long now = now();

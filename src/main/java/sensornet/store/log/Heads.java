@@ -25,21 +25,19 @@ final class Heads {
     record Head(Base base, JournalNumbers known, long begin) {
     }
 
+    /**
+     * What the sound lines of a damaged growing file say, up to its first sound run.
+     *
+     * @param begin as in {@link Head}
+     * @param first the first entry of that run; 0 if there is none
+     */
+    private record Remains(long begin, long first, List<ViewMark> views) {
+    }
+
     /** The latest place before the first sound run at which that file can begin. Null if what comes before it is damaged too. */
     static Head ofGrowing(Disk disk, DiskFile text) throws IOException {
-        JournalLine line = new JournalLine();
-        long begin = 0;
-        long first = 0;
-        List<ViewMark> named = new ArrayList<>();
-        for (LineScanner lines = new LineScanner(text, 0); first == 0 && lines.next(); ) {
-            if (line.parse(lines.buf, lines.from, lines.to)) {
-                begin = line.kind == JournalLine.BASE ? lines.nextOffset() : begin;
-                first = line.kind == JournalLine.ENTRIES ? line.first : 0;
-                if (line.kind == JournalLine.VIEW) {
-                    named.add(line.toMark(line.toIdentity()));
-                }
-            }
-        }
+        Remains remains = remainsOf(text);
+        long first = remains.first();
         Base base = new BaseFile(disk).read();
         base = base != null && base.seq() < first ? base : null;
         JournalNumbers known = new JournalNumbers(1);
@@ -54,8 +52,31 @@ final class Heads {
                 }
             }
         }
-        named.forEach(known.views()::add);
-        return first == 0 || base == null && (begin > 0 || last > 0) ? null : new Head(base, known, begin);
+        remains.views().forEach(known.views()::add);
+        boolean needsBase = remains.begin() > 0 || last > 0;
+        if (first == 0 || needsBase && base == null) {
+            return null;
+        }
+        return new Head(base, known, remains.begin());
+    }
+
+    private static Remains remainsOf(DiskFile text) throws IOException {
+        JournalLine line = new JournalLine();
+        long begin = 0;
+        List<ViewMark> views = new ArrayList<>();
+        for (LineScanner lines = new LineScanner(text, 0); lines.next(); ) {
+            if (!line.parse(lines.buf, lines.from, lines.to)) {
+                continue;
+            }
+            if (line.kind == JournalLine.BASE) {
+                begin = lines.nextOffset();
+            } else if (line.kind == JournalLine.VIEW) {
+                views.add(line.toMark(line.toIdentity()));
+            } else if (line.kind == JournalLine.ENTRIES && line.first != 0) {
+                return new Remains(begin, line.first, views);
+            }
+        }
+        return new Remains(begin, 0, views);
     }
 
     /** What comes before the sealed file that begins there: its head says that, or else the file before it. Null if neither can be read. */

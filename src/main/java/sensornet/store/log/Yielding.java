@@ -37,6 +37,11 @@ final class Yielding {
             this.isStandIn = isStandIn;
             this.payload = payload;
         }
+
+        /** Whether this was taken from a CSV row with the same sensor and time. Its values may differ, since the row may be damaged. */
+        boolean isUnprovenCopyOf(String proven) {
+            return isStandIn && front(payload).equals(front(proven));
+        }
     }
 
     private final TreeMap<Long, Kept> byNumber = new TreeMap<>();
@@ -112,7 +117,7 @@ final class Yielding {
         Deque<Kept> equal = byPayload.get(payload);
         Kept kept = equal == null ? null : equal.stream().filter(each -> isStandIn || each.isStandIn).findFirst().orElse(null);
         Kept inPlace = byNumber.get(seq);
-        if (kept == null && !isStandIn && inPlace != null && inPlace.isStandIn && front(inPlace.payload).equals(front(payload))) {
+        if (kept == null && !isStandIn && inPlace != null && inPlace.isUnprovenCopyOf(payload)) {
             kept = inPlace; // its row was damaged too, and this entry has the true value
         }
         if (kept != null && byPayload.get(kept.payload).remove(kept)) {
