@@ -65,18 +65,30 @@ final class LogbookLines {
                 }
             }
         } while (fill());
-        type = to - from == buffer.length || to > from && hasLostItsEnd() ? Type.DAMAGED : Type.TORN;
-        return to > from;
+        if (to == from) {
+            type = Type.TORN;
+            return false;
+        }
+        if (to - from == buffer.length) {
+            type = Type.DAMAGED;
+        } else {
+            checkUnfinished();
+        }
+        return true;
     }
 
-    /** Whether an unfinished last line may once have been whole: only its line feed is wrong, or it ends in a sector of zeros. */
-    private boolean hasLostItsEnd() {
+    /**
+     * A last line without a line feed is torn, unless it may once have been whole: only its line feed is wrong, or it ends in a sector of
+     * zeros. Then it is damaged.
+     */
+    private void checkUnfinished() {
         int zeros = to;
         while (zeros > from && buffer[zeros - 1] == 0) {
             zeros--;
         }
         check();
-        return zeros == to ? type != Type.DAMAGED : (base + zeros) % SECTOR == 0;
+        boolean mayHaveBeenWhole = zeros == to ? type != Type.DAMAGED : (base + zeros) % SECTOR == 0;
+        type = mayHaveBeenWhole ? Type.DAMAGED : Type.TORN;
     }
 
     private boolean fill() throws IOException {
