@@ -75,7 +75,7 @@
   </Match>
   <!-- Package-private, and its subclasses are final. -->
   <Match>
-    <Or><Class name="sensornet.store.log.Refill"/><Class name="sensornet.store.log.ProvenRefill"/></Or>
+    <Or><Class name="sensornet.store.log.HoleRepair"/><Class name="sensornet.store.log.ProvenRepair"/></Or>
     <Bug pattern="CT_CONSTRUCTOR_THROW"/>
   </Match>
   <!-- Guarded by the monitor of GroupView; only ms is for others, and volatile. -->

@@ -19,8 +19,9 @@ import sensornet.store.file.ChangedByOthers;
 import sensornet.store.file.SideFile;
 
 /**
- * The store's disk, which keeps the {@link WrittenFiles} in step with the CSV files. Whatever the store does to a file passes here, so no
- * wider column, expiry or merge looks like damage. What the store reads is checked too: a copy of damaged rows would get right checksums.
+ * The store's disk, which keeps the checksums of the CSV files ({@link WrittenFiles}) up to date. Every change that the store makes
+ * passes here, so a new column, an expiry or a merge is not mistaken for damage. What the store reads is checked too: otherwise it could
+ * copy damaged rows into a new file, and give them valid checksums.
  */
 @Internal
 public final class CheckedDisk implements Disk, AutoCloseable {

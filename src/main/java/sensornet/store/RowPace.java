@@ -1,8 +1,9 @@
 package sensornet.store;
 
 /**
- * In a flood, lets committed rows wait for those that are about to follow: a write to a CSV file costs as much as making dozens of rows.
- * Otherwise no row waits. Not thread-safe; times are monotonic nanoseconds.
+ * Decides when committed rows are written to the CSV files. Normally that is at once. While thousands of readings wait for their commit,
+ * rows are collected for up to 100 ms, because one write costs as much as making dozens of rows. Not thread-safe; times are monotonic
+ * nanoseconds.
  */
 final class RowPace {
     /** Only a flood has so many entries that wait for their commit. */

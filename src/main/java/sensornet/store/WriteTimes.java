@@ -2,7 +2,10 @@ package sensornet.store;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Whether writes of one kind are slow as a rule. A single stall, which every SD card and every paused process has, does not count. */
+/**
+ * Tells whether a disk is slow: at least four of its last eight writes of one kind took a second or more. A single stall does not count,
+ * since every SD card and every paused process has one now and then.
+ */
 final class WriteTimes {
     private static final long SLOW_NANOS = 1_000_000_000L;
     /** Of the last eight. */

@@ -14,7 +14,10 @@ import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.LineScanner;
 
-/** Makes readings of the rows of the CSV files again. A row has every field of its payload as it was, so the bytes are the same. */
+/**
+ * Turns rows of the CSV files back into readings, for a repair of the journal. A row has every field of its reading exactly as it was
+ * written, so the result is the same byte for byte.
+ */
 final class CsvPayloads {
     /** So many readings are in memory at a time. */
     static final int WINDOW = 8_192;

@@ -19,8 +19,12 @@ import sensornet.store.file.SideFile;
 import sensornet.store.log.Heads.Head;
 import sensornet.store.log.Holes.Hole;
 
-/** Writes a damaged growing file anew, at a start. What it cannot repair it leaves as it is, and the journal then ends there. */
-final class GrowingRepair extends Refill {
+/**
+ * Repairs the journal's growing file at a start. No hash of its end is known then, so only a hole of a single line can be proven, by that
+ * line's checksum. The readings of other holes get a made-up (stand-in) origin. From the first hole that the CSV files cannot fill, the
+ * file is copied as it is, and the journal ends there.
+ */
+final class GrowingRepair extends HoleRepair {
     enum Result {
         NOT_REPAIRED,
         /** Each hole was one line, which its checksum proves. */

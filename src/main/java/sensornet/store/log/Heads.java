@@ -10,7 +10,11 @@ import sensornet.store.DiskFile;
 import sensornet.store.file.LineScanner;
 import sensornet.store.log.SealedFiles.Part;
 
-/** Works out from the sealed files what a damaged {@link JournalHead} has said. */
+/**
+ * Reconstructs the first lines of a journal file when they are damaged. Those lines, the {@link JournalHead}, sum up all entries before
+ * the file: their number, their running hash, and the counter of each origin. The same can be worked out by reading the sealed files that
+ * come before it.
+ */
 final class Heads {
     private Heads() {
     }
@@ -34,7 +38,10 @@ final class Heads {
     private record Remains(long begin, long first, List<ViewMark> views) {
     }
 
-    /** The latest place before the first sound run at which that file can begin. Null if what comes before it is damaged too. */
+    /**
+     * A new head for a damaged growing file. It sums up as much as the sealed files have before the file's first sound run. Null if the
+     * file has no sound run, or if what comes before it is damaged too.
+     */
     static Head ofGrowing(Disk disk, DiskFile text) throws IOException {
         Remains remains = remainsOf(text);
         long first = remains.first();

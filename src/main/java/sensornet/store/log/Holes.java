@@ -11,7 +11,10 @@ import sensornet.model.Identity;
 import sensornet.store.DiskFile;
 import sensornet.store.file.LineScanner;
 
-/** Finds the damaged stretches in the text of a journal file, and notes what the sound lines behind each one say of it. */
+/**
+ * Finds the holes of a journal file, which are its stretches of damaged or missing lines. The sound lines around a hole show what it
+ * held: if entry 40 stands before it and entry 46 behind it, it held 41 to 45.
+ */
 final class Holes {
     /** A file with more is past repair. */
     private static final int MOST = 1_000;
@@ -100,7 +103,7 @@ final class Holes {
             if (!found.isEmpty()) {
                 Hole hole = found.get(found.size() - 1);
                 hole.nextCounter.putIfAbsent(entries.run().origin(), entries.run().firstN());
-                Attribution.sensors(entries.run(), sensor -> hole.nextOrigin.putIfAbsent(sensor, entries.run().origin()));
+                OriginFinder.sensors(entries.run(), sensor -> hole.nextOrigin.putIfAbsent(sensor, entries.run().origin()));
             }
         }
     }

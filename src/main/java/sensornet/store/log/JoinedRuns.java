@@ -8,7 +8,10 @@ import sensornet.model.JournalRecord;
 import sensornet.model.Run;
 import sensornet.payload.Payload;
 
-/** Joins consecutive runs of one origin, since sending, checking and storing cost something for each run. */
+/**
+ * Joins consecutive runs of one origin into longer ones. Sending, checking and storing each cost something for every run, so a peer that
+ * catches up is faster with few long runs than with many short ones.
+ */
 final class JoinedRuns {
     private JoinedRuns() {
     }

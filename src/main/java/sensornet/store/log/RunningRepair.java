@@ -10,8 +10,11 @@ import sensornet.store.file.Bytes;
 import sensornet.store.file.LineScanner;
 import sensornet.store.file.SideFile;
 
-/** Finds and repairs damage in the growing file while the peer runs. Memory has all that the file said, apart from the readings. */
-final class RunningRepair extends ProvenRefill {
+/**
+ * Finds and repairs damage in the journal's growing file while the peer runs. The peer has the views, the counters and the running hash
+ * of that file in memory. So only the readings have to come from the CSV files, and the hash proves them.
+ */
+final class RunningRepair extends ProvenRepair {
     /** See {@link #check}. */
     static final long DAMAGED = -1;
     private final SideFile file;

@@ -12,10 +12,10 @@ import sensornet.store.file.SideFile;
 import sensornet.store.log.SealedFiles.Part;
 
 /**
- * Writes a damaged or missing sealed file anew. Each later file begins with the running hash of all before it, and the growing file has
- * all views.
+ * Rebuilds a damaged or missing sealed file. The next file begins with the running hash of all entries before it, which proves the
+ * result. The views come from the growing file, which lists them all.
  */
-final class SealedRepair extends ProvenRefill {
+final class SealedRepair extends ProvenRepair {
     /** The sealer may be in the middle of a file of its own. */
     private static final String NAME = "repaired";
     private final SealedWriter writer;

@@ -17,8 +17,9 @@ import sensornet.store.DiskFile;
 import sensornet.store.file.SideFile;
 
 /**
- * Adds the rows that the CSV files have beyond the end of the journal. Nothing proves them, so they get a stand-in origin.
- * Behind a row that is lost, the numbers move up.
+ * Appends to the journal the rows that the CSV files have beyond its end, as after a power cut. No checksum proves them, so they get a
+ * made-up (stand-in) origin. The journal has no gaps, so later rows move up if one is missing: the rows 53, 54, 56 and 57 become the
+ * entries 53 to 56.
  */
 final class TailRepair {
     private final CsvPayloads rows;
@@ -48,7 +49,7 @@ final class TailRepair {
         if (found.length == 0 || hasForeignRows(disk, last)) {
             return OptionalLong.empty();
         }
-        Identity leader = Refill.standIn(last + 1, numbers.hash() + numbers.views().tag().leader().incarnation(), found);
+        Identity leader = HoleRepair.standIn(last + 1, numbers.hash() + numbers.views().tag().leader().incarnation(), found);
         try (SideFile file = new SideFile(disk, Journal.NAME)) {
             file.copy(growing, 0);
             JournalLine.format(file.buffer(), JournalLine.THREE_QUANTITIES);
@@ -56,8 +57,8 @@ final class TailRepair {
             JournalLine.mark(file.buffer(), new ViewMark(new ViewId(numbers.views().tag().epoch() + 1, leader), last + 1));
             boolean saysFurther = numbers.further();
             for (; found.length > 0; found = tail.nextRows()) {
-                Identity standIn = Refill.standIn(last + 1, numbers.hash(), found);
-                for (Entries entries : Refill.pack(last + 1, found, payload -> standIn, new HashMap<>())) {
+                Identity standIn = HoleRepair.standIn(last + 1, numbers.hash(), found);
+                for (Entries entries : HoleRepair.pack(last + 1, found, payload -> standIn, new HashMap<>())) {
                     if (entries.run().hasFurther() && !saysFurther) {
                         JournalLine.format(file.buffer(), JournalLine.ANY_QUANTITY);
                         saysFurther = true;

@@ -18,9 +18,13 @@ import sensornet.model.JournalRecord;
 import sensornet.model.Run;
 
 /**
- * Finds the kept readings that the journal has already, where the counters cannot tell because one of the two has a stand-in origin.
+ * Keeps a reading from being recorded twice after a repair. A host that loses a merge keeps the readings that it had to cut off, and
+ * submits them again. The group normally recognizes a duplicate by its origin and counter. That fails if one of the two copies was taken
+ * from a CSV file, because it then has a made-up (stand-in) origin.
  *
- * <p>See "Damage" in docs/protocol.md.
+ * <p>So this class compares the text of the kept readings with the journal, and leaves out those that the journal has. For example, a
+ * host takes rows 53 to 60 back after a power cut, and then joins a host that has 53 to 58. Only 59 and 60 are submitted again. See
+ * "Damage" in docs/protocol.md.
  */
 final class Yielding {
     /** A reading is looked for up to so many entries away from the number that it had. The store does nothing else meanwhile. */
@@ -31,7 +35,7 @@ final class Yielding {
     private static final class Kept {
         private final boolean isStandIn;
         private final String payload;
-        private boolean yields;
+        private boolean isLeftOut;
 
         Kept(boolean isStandIn, String payload) {
             this.isStandIn = isStandIn;
@@ -40,21 +44,21 @@ final class Yielding {
 
         /** Whether this was taken from a CSV row with the same sensor and time. Its values may differ, since the row may be damaged. */
         boolean isUnprovenCopyOf(String proven) {
-            return isStandIn && front(payload).equals(front(proven));
+            return isStandIn && sensorAndTime(payload).equals(sensorAndTime(proven));
         }
     }
 
     private final TreeMap<Long, Kept> byNumber = new TreeMap<>();
     private final Map<String, Deque<Kept>> byPayload = new HashMap<>();
-    private int open;
+    private int unmatched;
 
     private Yielding() {
     }
 
     /**
-     * The runs of these entries, without the readings that yield.
+     * The runs that have to be submitted again: these entries, without the readings that the journal has already or that have expired.
      *
-     * @param journal null: none yields
+     * @param journal null if no reading is to be left out
      */
     static List<Run> rest(List<Entries> piece, Journal journal) throws IOException {
         if (journal == null || !journal.hasStandIn() && piece.stream().noneMatch(each -> each.run().origin().isStandIn())) {
@@ -62,7 +66,7 @@ final class Yielding {
         }
         Yielding search = new Yielding();
         List<List<Kept>> readings = piece.stream().map(each -> search.add(each, journal.before())).toList();
-        if (search.open > 0) { // mostly they are at their old numbers, or a little later
+        if (search.unmatched > 0) { // mostly they are at their old numbers, or a little later
             search.lookInto(journal, search.byNumber.firstKey(), search.byNumber.lastKey() + REACH);
             search.lookInto(journal, search.byNumber.firstKey() - REACH, search.byNumber.firstKey() - 1);
         }
@@ -70,7 +74,7 @@ final class Yielding {
         for (int i = 0; i < piece.size(); i++) {
             Run run = piece.get(i).run();
             for (int from = 0, to = 0; to <= run.count(); to++) {
-                if (to == run.count() || readings.get(i).get(to).yields) {
+                if (to == run.count() || readings.get(i).get(to).isLeftOut) {
                     if (to > from) {
                         rest.add(run.first(to).from(run.firstN() + from));
                     }
@@ -86,11 +90,11 @@ final class Yielding {
         List<Kept> readings = payloads(entries).map(payload -> new Kept(entries.run().origin().isStandIn(), payload)).toList();
         for (int i = 0; entries.first() > 0 && i < readings.size(); i++) { // parked readings never had a number
             Kept kept = readings.get(i);
-            kept.yields = kept.isStandIn && entries.first() + i <= expired;
-            if (!kept.yields) {
+            kept.isLeftOut = kept.isStandIn && entries.first() + i <= expired;
+            if (!kept.isLeftOut) {
                 byNumber.put(entries.first() + i, kept);
                 byPayload.computeIfAbsent(kept.payload, payload -> new ArrayDeque<>()).add(kept);
-                open++;
+                unmatched++;
             }
         }
         return readings;
@@ -98,7 +102,7 @@ final class Yielding {
 
     private void lookInto(Journal journal, long from, long to) throws IOException {
         long next = Math.max(from, journal.before() + 1);
-        while (open > 0 && next <= Math.min(journal.last(), to)) {
+        while (unmatched > 0 && next <= Math.min(journal.last(), to)) {
             ReadResult read = journal.read(new StoreOp.Read(next, 0, PIECE, null));
             for (JournalRecord record : read.records()) {
                 if (record instanceof Entries entries) {
@@ -121,13 +125,12 @@ final class Yielding {
             kept = inPlace; // its row was damaged too, and this entry has the true value
         }
         if (kept != null && byPayload.get(kept.payload).remove(kept)) {
-            kept.yields = true;
-            open--;
+            kept.isLeftOut = true;
+            unmatched--;
         }
     }
 
-    /** The sensor and the time. */
-    private static String front(String payload) {
+    private static String sensorAndTime(String payload) {
         return Stream.of(payload.split("\\|")).limit(3).collect(Collectors.joining("|"));
     }
 

@@ -14,11 +14,13 @@ import sensornet.store.log.Journal;
 import sensornet.store.retention.ClockFile.Arrival;
 
 /**
- * The time by which readings expire. It follows this host's clock, unless that leaps: young readings would look old, and a peer that is
- * alone has nobody who knows better. Then it goes on from the last trusted time, until the clock is back, a person confirms it, or the
- * peer has run with it for a day. A restart changes none of this, and nothing tells a wrong clock from a host that was off for long.
+ * The time by which readings expire. It follows this host's clock, unless that leaps. If the clock jumped a year ahead, young readings
+ * would look old, and a peer that is alone would delete them. So after a leap this counts on from the last trusted time, until the clock is
+ * back, a person confirms it, or the peer has run with it for a day. That outlasts a restart. A host that was switched off for long looks
+ * like one whose clock has leapt, and is treated the same.
  *
- * <p>It also notes now and then how far the journal went, because an entry is at least as old as its stay here, whatever its timestamp.
+ * <p>It also notes now and then which entry was the journal's last. An entry that has been here for a year is at least a year old, whatever
+ * its timestamp says.
  */
 public final class TrustedClock {
     public static final String FILE = ClockFile.NAME;

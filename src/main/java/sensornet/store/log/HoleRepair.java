@@ -19,12 +19,12 @@ import sensornet.store.file.LineScanner;
 import sensornet.store.log.Holes.Hole;
 
 /**
- * Copies the sound lines of a damaged journal file, and fills its holes from the CSV files. Every reading keeps its number, and only
- * what was damaged is replaced. A subclass writes the new file.
+ * Repairs a journal file that has damaged lines between sound ones. It copies the sound lines, and fills each damaged stretch (a hole)
+ * with the readings that the CSV files have under those numbers. Every reading keeps its number. A subclass writes the new file.
  *
  * <p>See "Damage" in docs/protocol.md.
  */
-abstract class Refill {
+abstract class HoleRepair {
     /** The highest counter of each origin that was written. */
     final Map<Identity, Long> lastOf;
 
@@ -33,7 +33,7 @@ abstract class Refill {
     private long hash;
 
     /** @param before what comes before the first entry to write; null if that is entry 1 */
-    Refill(Disk disk, Base before) {
+    HoleRepair(Disk disk, Base before) {
         rows = new CsvPayloads(disk);
         lastOf = new HashMap<>(before == null ? Map.of() : before.lastOf());
         last = before == null ? 0 : before.seq();

@@ -12,32 +12,35 @@ import sensornet.store.DiskFile;
 import sensornet.store.file.Bytes;
 import sensornet.store.log.Holes.Hole;
 
-/** A refill of a file whose views and end are known. The running hash there proves that each reading is the one that was lost. */
-abstract class ProvenRefill extends Refill {
+/**
+ * A repair whose result can be checked. The running hash at the end of the file is known from elsewhere: from the next file, or from
+ * memory. If the repaired file gives the same hash, each reading from the CSV files is the one that was lost. If not, the repair fails.
+ */
+abstract class ProvenRepair extends HoleRepair {
     private final Disk disk;
     private final ViewList views;
-    private final Attribution attribution = new Attribution();
+    private final OriginFinder origins = new OriginFinder();
     private final Bytes line = new Bytes(1_024);
 
-    ProvenRefill(Disk disk, Base before, ViewList views) throws IOException {
+    ProvenRepair(Disk disk, Base before, ViewList views) throws IOException {
         super(disk, before);
         this.disk = disk;
         this.views = views;
         for (SealedFiles.Part part : SealedFiles.among(disk.list())) {
             if (part.first() <= last() && last() <= part.last()) {
-                attribution.learn(disk, part, last());
+                origins.learn(disk, part, last());
             }
         }
     }
 
     @Override
     void onRun(Run run) {
-        attribution.learn(run);
+        origins.learn(run);
     }
 
     @Override
     List<Entries> runs(Hole hole, byte[][] payloads) {
-        return pack(last() + 1, payloads, attribution.dealing(hole, payloads, lastOf, standIn(last() + 1, hash(), payloads)), lastOf);
+        return pack(last() + 1, payloads, origins.dealing(hole, payloads, lastOf, standIn(last() + 1, hash(), payloads)), lastOf);
     }
 
     /** Writes a line, which has its line feed. */

@@ -17,10 +17,12 @@ import sensornet.store.file.LineScanner;
 import sensornet.store.log.Holes.Hole;
 
 /**
- * Deals out the readings of a {@link ProvenRefill} to their origins, which a row does not name. How many each origin gets is known, since
- * its counters leave them out; the sensors only tell which ones. So no counter is ever made up.
+ * Works out which origin took each reading that a {@link ProvenRepair} gets from the CSV files, since a row does not say so.
+ *
+ * <p>Each origin counts its readings. If its counter is 7 before a hole and goes on with 11 behind it, three readings in the hole are its
+ * own. Which three is decided by the sensors that this origin had before and behind the hole. So no counter is ever made up.
  */
-final class Attribution {
+final class OriginFinder {
     /** Which origin took the newest reading of each sensor. */
     private final Map<String, Identity> lastOrigin = new HashMap<>();
     private final Row row = new Row();
@@ -40,7 +42,7 @@ final class Attribution {
         sensors(run, sensor -> lastOrigin.put(sensor, run.origin()));
     }
 
-    /** For a hole near the beginning, only the file before tells whose the sensors were. */
+    /** Takes the runs of a sealed file. If a hole is at the beginning of a file, only the file before shows who had which sensor. */
     void learn(Disk disk, SealedFiles.Part part, long upTo) throws IOException {
         JournalLine line = new JournalLine();
         try (SealedFile file = Heads.open(disk, part)) {
@@ -50,13 +52,14 @@ final class Attribution {
                 }
             }
         } catch (SealedFile.Damage e) {
-            lastOrigin.clear(); // the counters will do
+            lastOrigin.clear(); // then the counters alone decide
         }
     }
 
     /**
-     * The origin of each of these readings, asked in their order. Of those that lack a reading, it is the one that had the sensor before
-     * the hole, or the one that has it behind, or the one that would be left with most.
+     * Returns a function that gives the origin of each of these readings, and must be called in their order. Only an origin that still
+     * lacks a reading is chosen. The first choice is the one that had the sensor before the hole, and the second the one that has it behind
+     * the hole. Otherwise it is the one that would lack most readings in the end.
      *
      * @param counters counts the readings as they are dealt out
      * @param standIn gets those that no origin lacks
