@@ -12,8 +12,8 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * The channels of one host. Each start writes them anew, so the logical clock of the event names that start, and orders the hosts
- * by how long they have been running.
+ * The channels that one host offers to send on, as it tells the group. Each start writes them anew, so the logical clock of the event names
+ * that start, and orders the hosts by how long they have been running.
  *
  * @param channels by id
  * @param proves whether it answers a test with a {@link ChannelProof}; releases before 0.5.0 do not

@@ -13,8 +13,9 @@ import sensornet.notify.delivery.Delivery.Send;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
- * When this host tries its own way to one channel, and what that and each message do to its {@link SendFault}. Only the host with the turn
- * sends, so a wrong password on another would first show in the night when that one has to take over.
+ * The connection check of one channel: this host tries daily, without a message, whether it could send. Only the host with the turn sends,
+ * so a wrong password on another would first show in the night when that one has to take over. This class says when to check, and what
+ * the result of a check or of a message does to the host's {@link SendFault}.
  */
 final class ChannelProof {
     private static final long FIRST_MS = 5_000;
@@ -51,7 +52,10 @@ final class ChannelProof {
         return "proof " + Notice.digest(test + " " + channel + " " + host);
     }
 
-    /** A test message goes first. Who has sent it has proved more than a proof can, except for the buttons. */
+    /**
+     * Once a test message is sent, the other hosts check their connections. Its sender has shown more than a check can, and so checks only
+     * if the channel has buttons.
+     */
     private static boolean owesProof(ChannelState channel, Receipt receipt, String host) {
         return receipt.status() == Receipt.Status.SENT && (!receipt.host().equals(host) || channel.traits.hasButtons());
     }
@@ -66,7 +70,8 @@ final class ChannelProof {
         for (Seen<ChannelOffer> host : channel.rota.hosts) {
             Seen<SendRecord> refusal = channel.refusal(test, host);
             Seen<DoneMark> mark = state.marks.get(key(test.alarm(), channel.spec.id(), host.host()));
-            String fault = refusal != null ? refusal.value().problem() : mark == null ? "" : mark.value().value();
+            String checked = mark == null ? "" : mark.value().value();
+            String fault = refusal == null ? checked : refusal.value().problem();
             if (!fault.isEmpty() && !host.host().equals(first.host())) {
                 receipts.add(new Receipt(channel.spec.id(), Receipt.Status.FAILED, host.host(), fault));
             } else if (fault.isEmpty() && mark == null && host.value().proves() && owesProof(channel, first, host.host())) {
@@ -87,7 +92,7 @@ final class ChannelProof {
         }
         newestFault = Math.max(newestFault, newest);
         ChannelState channel = state.channels.get(lane.spec.id());
-        if (isRunning || channel == null || !lane.isRested(channel, true, wake)) {
+        if (isRunning || channel == null || !wake.hasCome(lane.holdEndsAt(channel))) {
             return Optional.empty();
         }
         List<String> tests = state.alarms.stream().filter(alarm -> alarm.isTest() && wake.now - alarm.last().at() < ChannelState.TEST_MS
@@ -130,18 +135,23 @@ final class ChannelProof {
         return edits;
     }
 
-    /**
-     * A proved fault keeps its words: a server's own may hold a time, and each new text is an event. And a refusal that no proof sees
-     * must outlast a passing fault that one does.
-     */
-    private static boolean replaces(SendFault proved, SendFault known) {
-        return known.isProved() ? proved.isRefusal() != known.isRefusal() : !known.isRefusal() || proved.problem().equals(known.problem());
+    /** Whether the fault that a check has just found is written over the one that the logbook has. */
+    private static boolean replaces(SendFault found, SendFault known) {
+        if (known.isProved()) {
+            // The text of an earlier check stays. A server's words may hold the time of day, and each new text would be an event.
+            return found.isRefusal() != known.isRefusal();
+        }
+        // A message was refused, say as spam, which no check can see. If a timeout replaced that, the next good check would clear both.
+        return !known.isRefusal() || found.problem().equals(known.problem());
     }
 
     /** Any other request has ended. Returns what it changes: only a message or a ping says how an alarm would fare. */
     List<Edit> observe(Send send, SendResult result, long offer, long now) {
-        // The next host takes over, and the channel looks well: so look now. But after a long pause, alarms need the first request.
-        if (!result.isSent() && pauseMs == 0 && dueAt != null && result.verdict() != Verdict.FORBIDDEN && Turn.holdMs(result) < RETRY_MS) {
+        // After a failure the next host takes over, and the channel looks well: so check now.
+        boolean isFirstFailure = !result.isSent() && pauseMs == 0;
+        // But after a long pause, alarms need the first request.
+        boolean mayAskSoon = result.verdict() != Verdict.FORBIDDEN && Turn.holdMs(result) < RETRY_MS;
+        if (isFirstFailure && mayAskSoon && dueAt != null) {
             dueAt = Math.min(dueAt, now + SOON_MS);
         }
         if (send.errand() != null && !(send.errand() instanceof Errand.Tell)) {
@@ -160,7 +170,10 @@ final class ChannelProof {
         return isKnown ? List.of() : List.of(found.edit(self()));
     }
 
-    /** Removes this host's fault, and those of others that are over. The same words had the same cause, or the next try tells. */
+    /**
+     * Removes this host's fault, and those of other hosts that are over. A fault with the same text as ours is taken to have had the same
+     * cause. If that is wrong, the next try of its host writes it again.
+     */
     private List<Edit> ended(Optional<SendFault> own, Predicate<SendFault> isOver) {
         return logbook.all(SendFault.KIND).stream().filter(event -> SendFault.of(event)
                 .filter(other -> other.channel().equals(lane.spec.id())

@@ -48,7 +48,7 @@ final class ChannelState {
         return !rota.hosts.isEmpty();
     }
 
-    /** As that host has it. */
+    /** This channel as that host has configured it. */
     ChannelOffer.Entry on(Seen<ChannelOffer> host) {
         return host.value().channels().get(spec.id());
     }
@@ -64,8 +64,8 @@ final class ChannelState {
     }
 
     /**
-     * By host: those that run, and cannot send here. The last failure of the turn stands for a member of an earlier release, and for
-     * hosts that a long pause of the service keeps from trying.
+     * Why each running host cannot send here, by host; those that can are left out. A host writes its own fault. But a member of an earlier
+     * release does not, nor does a host that a long pause of the service keeps from trying: for them the last failure of the turn is taken.
      */
     Map<String, SendFault> faults() {
         Map<String, SendFault> faults = new TreeMap<>();
@@ -91,41 +91,56 @@ final class ChannelState {
         return refusal != null && refusal.value().offer() == host.clock() ? refusal : null;
     }
 
+    /** Whether one of the messages has not been refused to that host. */
+    boolean hasUnrefused(List<Due> due, Seen<ChannelOffer> host) {
+        return due.stream().anyMatch(message -> refusal(message.notice(), host) == null);
+    }
+
     /** In the order of sending. The time of an escalation or a stand-in may lie ahead. */
     List<Due> unsent(DeliveryState state, Predicate<String> hushed, long now) {
         List<Due> unsent = new ArrayList<>();
         for (AlarmMessages alarm : state.alarms) {
             Routing.Route route = state.route(alarm);
-            if (!concerns(alarm, route) || alarm.isTest() && now - alarm.last().at() >= TEST_MS) {
-                continue;
-            }
-            boolean escalates = escalates(alarm, route);
-            if (escalates && (alarm.isOver() || hushed.test(alarm.id()))) {
-                continue;
-            }
-            boolean standsIn = route.standIns().contains(this);
-            for (Seen<Notice> message : alarm.messages()) {
-                Notice notice = message.value();
-                if (!lacks(alarm, message) || notice.state() == State.REMINDER && hushed.test(notice.alarm())) {
-                    continue;
-                }
-                if (!standsIn) {
-                    unsent.add(new Due(notice, escalates ? alarm.unansweredSince() + spec.delayMs() : Math.min(now, message.since())));
-                } else if (!route.taken().contains(message.key())) {
-                    unsent.add(new Due(route.explained(notice), alarm.first().at() + route.graceMs()));
-                }
+            boolean isOldTest = alarm.isTest() && now - alarm.last().at() >= TEST_MS;
+            if (!isOldTest && concerns(alarm, route)) {
+                addUnsent(alarm, route, hushed, now, unsent);
             }
         }
         return traits.isReadByPeople() ? gathered(unsent) : unsent;
     }
 
-    /** Those that may wait for more of their trouble go with the first message that cannot. Reminders have rounds of their own. */
+    private void addUnsent(AlarmMessages alarm, Routing.Route route, Predicate<String> hushed, long now, List<Due> unsent) {
+        boolean escalates = escalates(alarm, route);
+        if (escalates && (alarm.isOver() || hushed.test(alarm.id()))) {
+            return;
+        }
+        boolean standsIn = route.standIns().contains(this);
+        for (Seen<Notice> message : alarm.messages()) {
+            Notice notice = message.value();
+            if (!lacks(alarm, message) || notice.state() == State.REMINDER && hushed.test(notice.alarm())) {
+                continue;
+            }
+            if (!standsIn) {
+                unsent.add(new Due(notice, escalates ? alarm.unansweredSince() + spec.delayMs() : Math.min(now, message.since())));
+            } else if (!route.taken().contains(message.key())) {
+                unsent.add(new Due(route.explained(notice), alarm.first().at() + route.graceMs()));
+            }
+        }
+    }
+
+    /**
+     * A notice may wait a while for others with the same cause, as when the sensors behind one receiver fall silent. All that wait go
+     * out with the first message that can wait no longer. Reminders do not count, since they have rounds of their own.
+     */
     private static List<Due> gathered(List<Due> unsent) {
         long release = unsent.stream().filter(due -> due.notice().state() != State.REMINDER)
                 .mapToLong(due -> due.at() + due.notice().waitMs()).min().orElse(Long.MIN_VALUE);
         Set<String> waiting = unsent.stream().map(Due::notice).filter(notice -> notice.waitMs() > 0).map(Notice::alarm)
                 .collect(Collectors.toSet());
-        return waiting.isEmpty() ? unsent : unsent.stream()
+        if (waiting.isEmpty()) {
+            return unsent;
+        }
+        return unsent.stream()
                 .map(due -> waiting.contains(due.notice().alarm()) ? new Due(due.notice(), Math.max(due.at(), release)) : due).toList();
     }
 
@@ -138,10 +153,13 @@ final class ChannelState {
         return !(needless && wasTold(alarm));
     }
 
-    /** Whether it has to wait for an acknowledgement. One who was told hears at once that it got worse, or a siren would pause. */
+    /** Whether the channel hears of the alarm only after its {@code after=}, and only if nobody has acknowledged by then. */
     private boolean escalates(AlarmMessages alarm, Routing.Route route) {
-        if (spec.delayMs() == 0 || alarm.isTest() || route.standIns().contains(this) || wasTold(alarm)
-                || alarm.replaces().stream().anyMatch(this::isSent)) {
+        if (spec.delayMs() == 0 || alarm.isTest() || route.standIns().contains(this)) {
+            return false;
+        }
+        // One who was told hears at once that it got worse, or a siren would pause.
+        if (wasTold(alarm) || alarm.replaces().stream().anyMatch(this::isSent)) {
             return false;
         }
         // Nobody can acknowledge a late alarm, and somebody has to hear of it.
@@ -187,8 +205,9 @@ final class ChannelState {
         String problem = errand == null ? "" : errand.problem();
         boolean broken = failsEverywhere(SendFault::isRefusal) || errand != null && errand.holdMs() >= Turn.BROKEN_HOLD_MS;
         // While a message waits, a failed try shows at once: a host may hang. And only the turn knows of a pause.
-        if (rota.isFailing() && (waiting > 0 || rota.failure().holdMs() >= Turn.BROKEN_HOLD_MS
-                || isDown && !written.keySet().containsAll(hosts))) {
+        boolean isLongPause = rota.failure().holdMs() >= Turn.BROKEN_HOLD_MS;
+        boolean onlyTurnKnows = isLongPause || isDown && !written.keySet().containsAll(hosts);
+        if (rota.isFailing() && (waiting > 0 || onlyTurnKnows)) {
             problem = rota.failure().problem();
             broken |= rota.failure().broken();
         } else if (isDown) {

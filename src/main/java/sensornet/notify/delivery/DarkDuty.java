@@ -18,7 +18,10 @@ import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
-/** {@code dark=}: keeps one scheduled message on an ntfy topic, and moves it ahead while the group records. */
+/**
+ * {@code dark=}: keeps the message "The site is dark" scheduled on an ntfy server, and puts it off again and again while the group records.
+ * After a power cut nobody puts it off, and so it goes out.
+ */
 final class DarkDuty implements Duty {
     private static final String KIND = "notify.dark";
     /** Longer than ntfy keeps a scheduled message. */
@@ -91,17 +94,29 @@ final class DarkDuty implements Duty {
             renewAt.remove(target);
             return Optional.of(new Errand.Unschedule(messages.get(0)));
         }
-        return (isOvertaken(lane, state, wake) || wake.hasCome(renewAt.getOrDefault(target, Long.MIN_VALUE))) && recording.test(wake)
-                ? Optional.of(new Errand.Renew(messages.isEmpty() ? null : messages.get(0), darkMs)) : Optional.empty();
+        notePosts(lane, state);
+        boolean isDue = isOvertaken(lane, wake) || wake.hasCome(renewAt.getOrDefault(target, Long.MIN_VALUE));
+        if (!isDue || !recording.test(wake)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Errand.Renew(messages.isEmpty() ? null : messages.get(0), darkMs));
     }
 
-    /** An app catches up on what was posted after its last message. So it never gets a scheduled one that is not the last to be posted. */
-    private boolean isOvertaken(Lane lane, DeliveryState state, Wake wake) {
+    /** Notes when any host has last sent something to the topic. */
+    private void notePosts(Lane lane, DeliveryState state) {
         String target = lane.traits.target();
         state.channels.values().stream().filter(channel -> channel.traits.target().equals(target) || channel.spec.equals(lane.spec))
                 .flatMap(channel -> Stream.concat(MemoDuty.sent(channel, state), state.records.stream().filter(record ->
                         record.value().channel().equals(channel.spec.id()) && record.value().verdict() == SendResult.Verdict.SENT)))
                 .forEach(sent -> postedAt.merge(target, sent.at(), Math::max));
+    }
+
+    /**
+     * Whether to renew early, since another message was posted after the scheduled one. An app catches up only on what was posted after
+     * its last message, so it would never get the scheduled one.
+     */
+    private boolean isOvertaken(Lane lane, Wake wake) {
+        String target = lane.traits.target();
         return hasNewPost(target) && (lane.pacing.quotaLeft >= ServiceAnswer.Quota.RESERVE
                 || wake.hasCome(followedAt.getOrDefault(target, Long.MIN_VALUE) + SPARING_MS));
     }

@@ -32,7 +32,7 @@ public final class Delivery {
     private static final long RECORDING_CHECK_MS = 1_000;
     /** With fewer alarms than this, reading the logbook at each step costs nothing worth saving. */
     private static final int MANY_ALARMS = 100;
-    /** With more, a reading is used for a millisecond for every so many. Else a burst would cost the square of its size. */
+    /** With more, what was read is reused: for 50 ms with 500 alarms. Else a burst would cost the square of its size. */
     private static final int ALARMS_PER_MS = 10;
 
     /** After a start, taps that waited on the server get this time to stop an escalation. */
@@ -99,7 +99,7 @@ public final class Delivery {
         own.forEach(spec -> lanes.put(spec.id(), new Lane(spec,
                 traits.getOrDefault(spec.id(), new ChannelTraits(spec.kind().word(), spec.id(), false, 0)))));
         errands = new ErrandPlanner(logbook, lanes.values().stream().filter(lane -> traits.containsKey(lane.spec.id())).toList(), hushed,
-                this::vouches);
+                this::mayReportAllWell);
     }
 
     /** No API. Whether an errand under way should be broken off, as when another host has its turn now. */
@@ -130,7 +130,8 @@ public final class Delivery {
         nextReadAt = state.alarms.size() < MANY_ALARMS ? Long.MIN_VALUE : now + state.alarms.size() / ALARMS_PER_MS;
         // A peer that is behind would send what the others have long sent.
         if (state.roster.caughtUp()) {
-            if (offer(wake)) {
+            boolean hasWritten = writeOffer(wake);
+            if (hasWritten) {
                 read(now, wallMs);
             }
             if (maySend.getAsBoolean()) {
@@ -163,7 +164,7 @@ public final class Delivery {
     }
 
     /** Tells the group of this host's channels, unless it knows them. Returns whether it wrote. */
-    private boolean offer(Wake wake) {
+    private boolean writeOffer(Wake wake) {
         String self = state.roster.self();
         Optional<Seen<ChannelOffer>> known = state.offers.stream().filter(o -> o.key().equals(self)).findFirst();
         boolean current = lanes.isEmpty() ? known.isEmpty() : known.isPresent() && known.get().clock() == offer;
@@ -180,7 +181,7 @@ public final class Delivery {
             offer = logbook.append("", edit).clock();
             return true;
         } catch (LogbookFullException e) {
-            wake.hasCome(nextOfferAt);
+            wake.schedule(nextOfferAt);
             return false;
         }
     }
@@ -195,31 +196,51 @@ public final class Delivery {
             lane.pacing.observe(state, channel, hushed, wake.now);
         }
         if (!isSelf(sender)) {
-            relieve(lane, channel, sender, wake);
+            takeFromOldRelease(lane, channel, sender, wake);
             channel.rota.hosts.stream().filter(this::isSelf).forEach(self -> standBy(lane, channel, self, wake));
             return Optional.empty();
         }
         lane.takeover.rest();
+        return useTurn(lane, channel, sender, wake);
+    }
+
+    /** This host has the turn: it sends what it may, or passes the turn to a host that may, or pings. */
+    private Optional<Send> useTurn(Lane lane, ChannelState channel, Seen<ChannelOffer> self, Wake wake) {
         List<Due> due = due(lane, channel, wake);
-        List<Due> eligible = lane.eligible(due, channel, sender, wake);
-        boolean held = !lane.isRested(channel, true, wake);
+        List<Due> eligible = lane.eligible(due, channel, self, wake);
+        boolean held = !wake.hasCome(lane.holdEndsAt(channel));
         if (!eligible.isEmpty() && !held) {
             return lane.begin(channel, due, eligible, () -> state.alarms.stream()
                     .filter(alarm -> !alarm.isOver() && channel.wasTold(alarm) && !hushed.test(alarm.id()))
                     .map(alarm -> alarm.last().value()), wake);
         }
-        // The service refuses this host, or makes it wait. Another may have a better token, or another destination.
-        for (Seen<ChannelOffer> other : channel.rota.after(sender.host())) {
+        Optional<Seen<ChannelOffer>> other = hostThatMaySend(lane, channel, due, held, wake);
+        if (other.isPresent()) {
+            handTurnTo(lane, channel, other.get(), wake);
+            return Optional.empty();
+        }
+        boolean pings = lane.spec.kind() == ChannelSpec.Kind.PING && wake.hasCome(lane.pauseEndsAt(channel)) && mayReportAllWell(wake);
+        return pings ? lane.begin(new Send(lane.spec, List.of()), wake.now) : Optional.empty();
+    }
+
+    /**
+     * The service refuses this host, or makes it wait. Another may have a better token, or another destination.
+     *
+     * @param held whether the service makes this host wait
+     */
+    private Optional<Seen<ChannelOffer>> hostThatMaySend(Lane lane, ChannelState channel, List<Due> due, boolean held, Wake wake) {
+        for (Seen<ChannelOffer> other : channel.rota.after(state.roster.self())) {
             String target = channel.on(other).traits().target();
-            if (due.stream().anyMatch(message -> channel.refusal(message.notice(), other) == null)
-                    && (!held || !target.isEmpty() && !target.equals(lane.traits.target()) && wake.hasCome(channel.rota.backsOffUntil()))
-                    && wake.hasCome(channel.rota.heldUntil(target))) {
-                hand(lane, channel, other, wake);
-                return Optional.empty();
+            boolean sharesHold = held && (target.isEmpty() || target.equals(lane.traits.target()));
+            if (sharesHold || !channel.hasUnrefused(due, other)) {
+                continue;
+            }
+            boolean backsOff = held && !wake.hasCome(channel.rota.backsOffUntil());
+            if (!backsOff && wake.hasCome(channel.rota.heldUntil(target))) {
+                return Optional.of(other);
             }
         }
-        boolean pings = lane.spec.kind() == ChannelSpec.Kind.PING && lane.isRested(channel, false, wake) && vouches(wake);
-        return pings ? lane.begin(new Send(lane.spec, List.of()), wake.now) : Optional.empty();
+        return Optional.empty();
     }
 
     private boolean isSelf(Seen<ChannelOffer> host) {
@@ -238,7 +259,7 @@ public final class Delivery {
      * Takes the turn from a member of release 0.3.0, while that has nothing to send. It would show every end as an all-clear, and knows
      * neither stand-ins, nor several names after {@code to}, nor a test of the ping.
      */
-    private void relieve(Lane lane, ChannelState channel, Seen<ChannelOffer> sender, Wake wake) {
+    private void takeFromOldRelease(Lane lane, ChannelState channel, Seen<ChannelOffer> sender, Wake wake) {
         if (!channel.on(sender).isOfEarlierRelease()) {
             return;
         }
@@ -248,13 +269,14 @@ public final class Delivery {
                 .anyMatch(notice -> notice.to().isEmpty() || channel.names().contains(notice.to()));
         channel.rota.after(sender.host()).stream().filter(host -> !channel.on(host).isOfEarlierRelease()).findFirst()
                 .filter(host -> isSelf(host) && !busy && (due.isEmpty() ? !ping : !lane.eligible(due, channel, host, wake).isEmpty()))
-                .ifPresent(self -> hand(lane, channel, self, wake));
+                .ifPresent(self -> handTurnTo(lane, channel, self, wake));
     }
 
     private void standBy(Lane lane, ChannelState channel, Seen<ChannelOffer> self, Wake wake) {
         List<Due> due = due(lane, channel, wake);
-        if (lane.takesOver(due, channel, self, degraded, wake) && unrecorded.isEmpty()) {
-            hand(lane, channel, self, wake);
+        long takeoverAt = lane.timeTakeover(due, channel, self, degraded, wake);
+        if (wake.hasCome(takeoverAt) && unrecorded.isEmpty()) {
+            handTurnTo(lane, channel, self, wake);
             // Hosts may differ on what can wait, and on the pauses of a channel that fails. That is no fault of the other.
             if (channel.isUrgent(due) && !channel.rota.isFailing()) {
                 append(List.of(DegradedHosts.relieved(channel.rota.sender().host(), self.host(), "a message to " + lane.spec.id())), wake);
@@ -262,13 +284,20 @@ public final class Delivery {
         }
     }
 
-    private void hand(Lane lane, ChannelState channel, Seen<ChannelOffer> host, Wake wake) {
+    private void handTurnTo(Lane lane, ChannelState channel, Seen<ChannelOffer> host, Wake wake) {
         pass(lane, channel.rota.handedTo(host, wake.now), wake);
     }
 
-    /** Whether to tell a service outside that all works. No event says that sensors are heard again, so this asks for another step. */
-    private boolean vouches(Wake wake) {
-        return state.roster.recording() && !reach.isLost() && (recording.getAsBoolean() || wake.hasCome(wake.now + RECORDING_CHECK_MS));
+    /** Whether a ping, or a renewal of {@code dark=}, may tell a service outside that all works. */
+    private boolean mayReportAllWell(Wake wake) {
+        if (!state.roster.recording() || reach.isLost()) {
+            return false;
+        }
+        boolean isRecording = recording.getAsBoolean();
+        if (!isRecording) {
+            wake.schedule(wake.now + RECORDING_CHECK_MS); // no event says that sensors are heard again
+        }
+        return isRecording;
     }
 
     /** Records how a request ended. */
@@ -348,7 +377,7 @@ public final class Delivery {
             }
             return true;
         } catch (LogbookFullException e) {
-            wake.hasCome(wake.now + FULL_MS);
+            wake.schedule(wake.now + FULL_MS);
             return false;
         }
     }

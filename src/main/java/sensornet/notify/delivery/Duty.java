@@ -9,7 +9,10 @@ import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 
-/** One kind of errand: when it is due, and what the logbook keeps of it. {@link ErrandPlanner} decides which host runs it. */
+/**
+ * Work on a channel besides sending alarms, such as listening for buttons. It says when a request is due, and what the logbook keeps of it.
+ * {@link ErrandPlanner} decides which host makes the request.
+ */
 interface Duty {
 
     /** One look at the logbook. */

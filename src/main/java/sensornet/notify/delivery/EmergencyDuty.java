@@ -14,7 +14,10 @@ import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
-/** Follows Pushover's emergencies: an acknowledgement there becomes ours, and ours ends the repeats there. */
+/**
+ * Pushover repeats a message with {@code priority=emergency} until somebody acknowledges it in the app. This class asks for that, so that
+ * it acknowledges our alarm too. And if the alarm is acknowledged here or ends, it stops the repeats.
+ */
 final class EmergencyDuty implements Duty {
     private static final String KIND = "notify.emergency";
     /** The least that Pushover allows. */
@@ -37,6 +40,10 @@ final class EmergencyDuty implements Duty {
     static Edit begun(String target, ServiceAnswer.Emergency emergency) {
         return Edit.put(KIND, target + " " + emergency.receipt(),
                 Map.of("receipt", emergency.receipt(), "alarms", String.join(" ", emergency.alarms())));
+    }
+
+    private static Edit ended(String target, ServiceAnswer.Emergency emergency) {
+        return Edit.remove(KIND, target + " " + emergency.receipt());
     }
 
     @Override
@@ -83,9 +90,13 @@ final class EmergencyDuty implements Duty {
 
     @Override
     public List<Edit> done(Lane lane, Errand errand, ServiceAnswer answer, long begunAt) {
-        ServiceAnswer.Emergency ended = errand instanceof Errand.StopRepeats stop ? stop.emergency()
-                : errand instanceof Errand.AskReceipt ask && answer == null ? ask.emergency() : null;
-        return ended == null ? List.of() : List.of(Edit.remove(KIND, lane.traits.target() + " " + ended.receipt()));
+        if (errand instanceof Errand.StopRepeats stop) {
+            return List.of(ended(lane.traits.target(), stop.emergency()));
+        }
+        if (errand instanceof Errand.AskReceipt ask && answer == null) { // it repeats no more
+            return List.of(ended(lane.traits.target(), ask.emergency()));
+        }
+        return List.of();
     }
 
     @Override

@@ -20,8 +20,9 @@ import sensornet.notify.delivery.Delivery.Send;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
- * One member's part in each {@link Duty}. A duty has a {@link Turn} of its own, which is passed on as that of a channel is: so its
- * failures delay no alarm, and it never falls to a member of release 0.3.0.
+ * Decides when this host makes the requests that are not about alarms: those of each {@link Duty}, connection checks, and questions
+ * about the quota. Hosts take turns at a duty as they do at a channel, but it has a {@link Turn} of its own. So its failures delay no
+ * alarm, and it never falls to a member of release 0.3.0.
  */
 final class ErrandPlanner {
     private static final String TURN = "notify.turn";
@@ -71,6 +72,10 @@ final class ErrandPlanner {
             this.key = key;
             this.duty = duty;
             this.lane = lane;
+        }
+
+        boolean listens() {
+            return duty instanceof ListenDuty;
         }
     }
 
@@ -148,26 +153,17 @@ final class ErrandPlanner {
     private Optional<Send> next(Job job, DeliveryState state, Wake wake) {
         if (!job.unrecorded.isEmpty()) {
             job.unrecorded = append(job.unrecorded);
-            wake.hasCome(wake.now + FULL_MS);
+            wake.schedule(wake.now + FULL_MS);
             return Optional.empty();
         }
         Rota rota = rotas.get(job.key);
-        boolean hasTurn = rota != null && rota.sender().host().equals(state.roster.self()) && rota.sender().clock() == offer;
-        boolean listens = job.duty instanceof ListenDuty;
-        if (job.running != null && listens) {
-            // A host that was behind has ignored the taps for alarms that it did not know. A new stream replays them.
-            job.isCalledOff |= !hasTurn || state.alarms.stream().filter(alarm -> !alarm.isOver()).map(AlarmMessages::first)
-                    .anyMatch(raised -> raised.at() > job.begunAt && raised.since() < raised.at());
-            if (hasTurn && rota.isFailing() && wake.hasCome(job.begunAt + OPEN_MS)) {
-                succeeded(job);
-            }
+        boolean hasTurn = rota != null && isSelf(rota.sender(), state);
+        if (job.running != null && job.listens()) {
+            watchStream(job, hasTurn, state, wake);
         }
-        boolean isReady = job.running == null && rota != null
-                && wake.hasCome(Math.max(job.notBefore, Math.max(rota.backsOffUntil(), rota.heldUntil(job.lane.traits.target()))))
-                && (listens || mayUse(job.lane, state, wake));
+        boolean isReady = job.running == null && rota != null && hasPauseEnded(job, rota, state, wake);
         if (isReady && !hasTurn) {
-            rota.hosts.stream().filter(host -> host.host().equals(state.roster.self()) && host.clock() == offer)
-                    .forEach(self -> standBy(job, rota, self, state, wake));
+            rota.hosts.stream().filter(host -> isSelf(host, state)).forEach(self -> standBy(job, rota, self, state, wake));
             return Optional.empty();
         }
         job.takeover.rest();
@@ -178,10 +174,24 @@ final class ErrandPlanner {
                 .orElse(null);
         job.begunAt = wake.now;
         job.isCalledOff = false;
-        if (listens) {
-            wake.hasCome(job.begunAt + OPEN_MS);
+        if (job.listens()) {
+            wake.schedule(job.begunAt + OPEN_MS);
         }
         return Optional.ofNullable(job.running);
+    }
+
+    private boolean isSelf(Seen<ChannelOffer> host, DeliveryState state) {
+        return host.host().equals(state.roster.self()) && host.clock() == offer;
+    }
+
+    /** The stream of taps is a request that does not end by itself. This calls it off if need be, or records that it works. */
+    private void watchStream(Job job, boolean hasTurn, DeliveryState state, Wake wake) {
+        // A host that was behind has ignored the taps for alarms that it did not know. A new stream replays them.
+        job.isCalledOff |= !hasTurn || state.alarms.stream().filter(alarm -> !alarm.isOver()).map(AlarmMessages::first)
+                .anyMatch(raised -> raised.at() > job.begunAt && raised.since() < raised.at());
+        if (hasTurn && rotas.get(job.key).isFailing() && wake.hasCome(job.begunAt + OPEN_MS)) {
+            succeeded(job);
+        }
     }
 
     private void standBy(Job job, Rota rota, Seen<ChannelOffer> self, DeliveryState state, Wake wake) {
@@ -195,11 +205,16 @@ final class ErrandPlanner {
         }
     }
 
+    private static boolean hasPauseEnded(Job job, Rota rota, DeliveryState state, Wake wake) {
+        long endsAt = Math.max(job.notBefore, Math.max(rota.backsOffUntil(), rota.heldUntil(job.lane.traits.target())));
+        return wake.hasCome(endsAt) && (job.listens() || wake.hasCome(keptForAlarmsUntil(job.lane, state)));
+    }
+
     /** After a pause that the service has asked for, a waiting alarm gets the first request. */
-    private static boolean mayUse(Lane lane, DeliveryState state, Wake wake) {
+    private static long keptForAlarmsUntil(Lane lane, DeliveryState state) {
         ChannelState channel = state.channels.get(lane.spec.id()); // null while the logbook has not taken this host's offer
         Rota alarms = channel == null ? new Rota() : channel.rota;
-        return alarms.failure().holdMs() == 0 || wake.hasCome(alarms.heldUntil(lane.traits.target()) + FULL_MS);
+        return alarms.failure().holdMs() == 0 ? Long.MIN_VALUE : alarms.heldUntil(lane.traits.target()) + FULL_MS;
     }
 
     boolean isCalledOff(Send send) {

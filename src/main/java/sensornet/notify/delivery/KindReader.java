@@ -9,7 +9,10 @@ import java.util.function.Function;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
-/** Reads the values of one kind, and remembers when it first saw each. Values that it cannot parse are left to later releases. */
+/**
+ * Reads the logbook's values of one kind, such as all turns, and remembers when it first saw each. A value that it cannot parse is skipped,
+ * since a later release may have written it.
+ */
 final class KindReader<T> {
     private static final long MAX_AGE_MS = 400L * 24 * 3_600_000;
 

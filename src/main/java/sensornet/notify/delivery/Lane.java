@@ -21,7 +21,10 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.notify.delivery.ChannelState.Due;
 import sensornet.notify.delivery.SendResult.Verdict;
 
-/** One channel of this host while it has the turn: what goes out next, and when. Without the turn: when to take it. */
+/**
+ * One channel that this host has, with what only this host knows of it. While the host has the {@link Turn}, this class says what goes out
+ * next, and when. While another has it, it says when to take it over.
+ */
 final class Lane {
     /** A burst is over when nothing has come for this time. */
     private static final long QUIET_MS = 1_000;
@@ -53,17 +56,27 @@ final class Lane {
         this.traits = traits;
     }
 
-    /** Whether the pause after the last request is over. A test waits only for what the service has asked. */
-    boolean isRested(ChannelState channel, boolean test, Wake wake) {
-        long until = Math.max(heldUntil, channel.rota.heldUntil(traits.target()));
-        return wake.hasCome(test ? until : Math.max(until, Math.max(notBefore, channel.rota.backsOffUntil())));
+    /** Until when the service has asked us to wait. A test waits only for this. */
+    long holdEndsAt(ChannelState channel) {
+        return Math.max(heldUntil, channel.rota.heldUntil(traits.target()));
+    }
+
+    /** When the whole pause after the last request ends: the one that the service has asked for, and our own. */
+    long pauseEndsAt(ChannelState channel) {
+        return Math.max(holdEndsAt(channel), Math.max(notBefore, channel.rota.backsOffUntil()));
     }
 
     /** When that host may try the message. A refused one comes again when it is twice as old. */
     private static long tryAt(Due message, ChannelState channel, Seen<ChannelOffer> self) {
         Seen<SendRecord> refusal = channel.refusal(message.notice(), self);
-        return refusal == null ? message.at() : refusal.value().verdict() != Verdict.REFUSED ? Long.MAX_VALUE
-                : refusal.at() + Math.max(MIN_REFUSED_MS, Math.min(MAX_REFUSED_MS, refusal.at() - message.at()));
+        if (refusal == null) {
+            return message.at();
+        }
+        if (refusal.value().verdict() != Verdict.REFUSED) {
+            return Long.MAX_VALUE;
+        }
+        long ageMs = refusal.at() - message.at();
+        return refusal.at() + Math.max(MIN_REFUSED_MS, Math.min(MAX_REFUSED_MS, ageMs));
     }
 
     /** What this host may try now. A refused alarm gets another try with its all-clear, which must not come alone. */
@@ -82,18 +95,27 @@ final class Lane {
         }).toList();
     }
 
-    /** Whether to take the turn from another host, which has left these messages unsent or is not trusted with the ping. */
-    boolean takesOver(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, DegradedHosts degraded, Wake wake) {
+    /**
+     * Notes what the host with the turn owes: messages that it has left unsent, or a ping that it is not trusted with.
+     *
+     * @return when to take the turn from it; {@link Long#MAX_VALUE} for never
+     */
+    long timeTakeover(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, DegradedHosts degraded, Wake wake) {
         // What both hosts were refused is owed only when both may try again.
-        boolean owes = (due.stream().anyMatch(message -> channel.refusal(message.notice(), self) == null)
-                || !eligible(eligible(due, channel, self, wake), channel, channel.rota.sender(), wake).isEmpty())
-                && isRested(channel, false, wake);
-        long at = takeover.at(channel.rota, self, owes ? new Takeover.Owed(channel.lastSent(), Overdue.PATIENCE_MS)
-                : spec.kind() == ChannelSpec.Kind.PING ? Takeover.suspected(channel.rota, self, degraded) : null, wake.now);
+        boolean couldSend = channel.hasUnrefused(due, self)
+                || !eligible(eligible(due, channel, self, wake), channel, channel.rota.sender(), wake).isEmpty();
+        boolean owes = couldSend && wake.hasCome(pauseEndsAt(channel));
+        Takeover.Owed owed = null;
+        if (owes) {
+            owed = new Takeover.Owed(channel.lastSent(), Overdue.PATIENCE_MS);
+        } else if (spec.kind() == ChannelSpec.Kind.PING) {
+            owed = Takeover.suspected(channel.rota, self, degraded);
+        }
+        long at = takeover.at(channel.rota, self, owed, wake.now);
         if (owes) {
             takeover.askForQuotaBefore(at, this, wake);
         }
-        return wake.hasCome(at);
+        return at;
     }
 
     /**
@@ -105,7 +127,7 @@ final class Lane {
      */
     Optional<Delivery.Send> begin(ChannelState channel, List<Due> due, List<Due> eligible, Supplier<Stream<Notice>> open, Wake wake) {
         Optional<Due> test = eligible.stream().filter(message -> message.notice().state() == State.TEST).findFirst();
-        if (!isRested(channel, test.isPresent(), wake)) {
+        if (!wake.hasCome(test.isPresent() ? holdEndsAt(channel) : pauseEndsAt(channel))) {
             return Optional.empty();
         }
         List<Due> batch = test.isPresent() || !traits.isReadByPeople() ? List.of(test.orElse(eligible.get(0))) : eligible;
@@ -130,7 +152,10 @@ final class Lane {
         return Optional.of(send);
     }
 
-    /** A round of reminders names every open alarm. And the end of a late alarm must not be the last word on a subject in alarm. */
+    /**
+     * The reminders to add to a message. People who get one reminder are told of every open alarm. And if a logger's backlog tells of an
+     * alarm that is over, while its sensor is in alarm again now, the all-clear must not be the last word.
+     */
     private List<Notice> stillOpen(List<Notice> batch, Supplier<Stream<Notice>> open) {
         boolean isRound = traits.isReadByPeople() && batch.stream().anyMatch(notice -> notice.state() == State.REMINDER);
         Set<String> ended = batch.stream().filter(n -> n.late() && n.state() == State.CLEARED).map(Notice::subject)

@@ -21,7 +21,10 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
-/** Sends each memo once to each of its channels. Tells all who heard of an alarm who has acknowledged it, and daily that it lasts. */
+/**
+ * Sends the messages that are no alarms. Each {@link Memo}, such as a summary, goes once to each of its channels. And those who have heard
+ * of an alarm are told who has acknowledged it, and daily that it is still open.
+ */
 final class MemoDuty implements Duty {
     private static final String ACKNOWLEDGED = "Acknowledged";
     private static final long MINUTE_MS = 60_000;
@@ -109,9 +112,12 @@ final class MemoDuty implements Duty {
             return channel.traits.isReadByPeople() && channel.spec.delayMs() == 0;
         }
         Routing.Route route = state.routing.route(memo.to());
-        return route.named().contains(channel) || memo.isSummary() && route.named().isEmpty() && channel.traits.isReadByPeople()
-                && route.standIns().contains(channel)
-                && state.marks.values().stream().noneMatch(mark -> mark.value().about().equals(memo.key()));
+        if (route.named().contains(channel)) {
+            return true;
+        }
+        // A summary for a channel that the group does not have goes to other people, unless somebody has got it.
+        boolean standsIn = route.named().isEmpty() && channel.traits.isReadByPeople() && route.standIns().contains(channel);
+        return memo.isSummary() && standsIn && state.marks.values().stream().noneMatch(mark -> mark.value().about().equals(memo.key()));
     }
 
     private List<Seen<Word>> untold(ChannelState channel, DeliveryState state, long now) {
@@ -151,10 +157,11 @@ final class MemoDuty implements Duty {
         List<String> keys = Stream.concat(summaries.stream().map(Memo::key),
                 affordable(lane, untold(channel, state, wake.now)).stream().map(word -> word.value().mark())).toList();
         boolean hasReport = lane.spec.kind() == Kind.MAIL && summaries.stream().anyMatch(memo -> !memo.attachment().isEmpty());
-        return keys.isEmpty() ? Optional.empty() : Optional.of(new Takeover.Owed(keys, hasReport ? REPORT_MS : Overdue.PATIENCE_MS));
+        long patienceMs = hasReport ? REPORT_MS : Overdue.PATIENCE_MS;
+        return keys.isEmpty() ? Optional.empty() : Optional.of(new Takeover.Owed(keys, patienceMs));
     }
 
-    /** All that have the title of the first. */
+    /** Makes one message of all lines that have the title of the first. */
     private Errand announce(ChannelState channel, List<Seen<Word>> untold) {
         Word first = untold.get(0).value();
         List<Word> told = untold.stream().map(Seen::value).filter(word -> word.title().equals(first.title())).toList();

@@ -18,9 +18,10 @@ import sensornet.base.BoundedMap;
 import sensornet.notify.delivery.ChannelState.Due;
 
 /**
- * Spares people and their daily quota, so that there is room for a new alarm. Reminders go out in one round an hour, and less often
- * once nobody has answered for long. Once half of the quota is used, an all-clear waits until its sensor has been calm: to the reader a
- * hovering sensor stays in alarm, and its next alarm is no news.
+ * Holds back messages to people that can wait, so that the daily quota of the service has room for a new alarm. The reminders of all alarms
+ * go out together in one round an hour, and less often once nobody has answered for long. Once half of the quota is used, an all-clear
+ * waits until its sensor has been calm for a while. A sensor that hovers around its limit then stays in alarm for the reader, and its next
+ * alarm needs no message of its own.
  */
 final class Pacing {
     /** Just under an hour, so that the hourly reminder of a single alarm does not wait. */

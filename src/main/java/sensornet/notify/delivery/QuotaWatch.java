@@ -22,7 +22,12 @@ final class QuotaWatch {
     }
 
     Optional<Send> next(Wake wake) {
-        if (isAsking || requests == lane.requests && (lane.pacing.quotaLeft >= SCARCE || !wake.hasCome(askedAt + AGAIN_MS))) {
+        if (isAsking) {
+            return Optional.empty();
+        }
+        boolean hasUsedQuota = requests != lane.requests;
+        boolean isPlenty = lane.pacing.quotaLeft >= SCARCE;
+        if (!hasUsedQuota && (isPlenty || !wake.hasCome(askedAt + AGAIN_MS))) {
             return Optional.empty();
         }
         isAsking = true;

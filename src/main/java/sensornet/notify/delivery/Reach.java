@@ -33,7 +33,7 @@ final class Reach {
                 .map(alarm -> channels.stream().filter(channel -> channel.concerns(alarm, state.route(alarm))).toList());
     }
 
-    /** A passing fault that no proof sees counts only while a message waits: nothing else would show its end. */
+    /** A passing fault that no connection check finds counts only while a message waits: nothing else would show its end. */
     private static boolean isStuck(ChannelState channel, DeliveryState state, Predicate<String> hushed, Wake wake) {
         if (channel.failsEverywhere(fault -> fault.isRefusal() || fault.isProved())) {
             return true;

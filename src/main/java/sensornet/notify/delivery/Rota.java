@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The hosts that can do one job, such as sending on a channel, and whose {@link Turn} it is. */
+/**
+ * The hosts that take turns at one job, such as sending on a channel, and whose {@link Turn} it is. If a, b and c have the channel and b
+ * fails to send, c gets the turn, and after c comes a.
+ */
 final class Rota {
     /** The offers of those that run, the longest running first. */
     final List<Seen<ChannelOffer>> hosts = new ArrayList<>();
@@ -77,8 +80,11 @@ final class Rota {
 
     /** When our own pause after the last failure ends. */
     long backsOffUntil() {
-        Turn last = failure();
-        return !isFailing() ? Long.MIN_VALUE
-                : turn.since() + (last.holdMs() > 0 ? Turn.backoffMs(last.failures(), hosts.size()) : last.waitMs());
+        if (!isFailing()) {
+            return Long.MIN_VALUE;
+        }
+        // The wait of a turn includes what the service has asked for. If it has asked, our own part is worked out again.
+        Turn last = turn.value();
+        return turn.since() + (last.holdMs() > 0 ? Turn.backoffMs(last.failures(), hosts.size()) : last.waitMs());
     }
 }

@@ -1,6 +1,7 @@
 package sensornet.notify.delivery;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +33,11 @@ final class Routing {
         }
     }
 
+    /** Who stands in for a lost channel, the best first. People come before programs, which may be sirens. */
+    private enum Rank {
+        PEOPLE, ESCALATION_TO_PEOPLE, PROGRAM, ESCALATION_TO_PROGRAM
+    }
+
     Routing(Collection<ChannelState> channels, List<Seen<SendRecord>> records) {
         this.channels = channels.stream().filter(channel -> channel.spec.kind() != Kind.PING).toList();
         this.records = records;
@@ -51,14 +57,18 @@ final class Routing {
         return new Route(named, lost, standIns(named), named.stream().allMatch(ChannelState::isRunning) ? 0 : RESTART_MS, taken);
     }
 
-    /** People before programs, which may be sirens, and escalations only if there is nobody else. */
+    /** The running channels of the best rank; none if the message goes to one of those anyway. */
     private List<ChannelState> standIns(List<ChannelState> named) {
-        int best = channels.stream().filter(ChannelState::isRunning).mapToInt(Routing::rank).min().orElse(0);
+        Rank best = channels.stream().filter(ChannelState::isRunning).map(Routing::rank).min(Comparator.naturalOrder()).orElse(Rank.PEOPLE);
         List<ChannelState> fittest = channels.stream().filter(channel -> channel.isRunning() && rank(channel) == best).toList();
         return fittest.stream().anyMatch(named::contains) ? List.of() : fittest;
     }
 
-    private static int rank(ChannelState channel) {
-        return (channel.traits.isReadByPeople() ? 0 : 2) + (channel.spec.delayMs() > 0 ? 1 : 0);
+    private static Rank rank(ChannelState channel) {
+        boolean isEscalation = channel.spec.delayMs() > 0;
+        if (channel.traits.isReadByPeople()) {
+            return isEscalation ? Rank.ESCALATION_TO_PEOPLE : Rank.PEOPLE;
+        }
+        return isEscalation ? Rank.ESCALATION_TO_PROGRAM : Rank.PROGRAM;
     }
 }

@@ -12,7 +12,7 @@ import sensornet.logbook.LogbookEvent;
  *
  * @param offer the clock of that host's {@link ChannelOffer}. A fault ends with it, since a restart may have mended the URL
  * @param isRefusal the service has said no, so waiting will not help
- * @param isProved a proof has seen it, and so will see its end. Else only a message can
+ * @param isProved a connection check has found it, and so a later check will see its end. Else only a message can
  * @param test the id of the test that failed, or empty
  */
 record SendFault(String channel, long offer, String problem, boolean isRefusal, boolean isProved, String test) {

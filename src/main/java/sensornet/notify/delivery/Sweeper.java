@@ -19,6 +19,8 @@ final class Sweeper {
     private static final long GIVE_UP_MS = 7 * 24 * 60 * MINUTE_MS;
     /** With more values than this, both times are shorter: new alarms need the room. */
     private static final int CROWDED = 3_000;
+    private static final long CROWDED_KEEP_MS = MINUTE_MS;
+    private static final long CROWDED_GIVE_UP_MS = 60 * MINUTE_MS;
     private static final int MAX_EDITS = 500;
 
     private Map<String, Long> absentSince = Map.of();
@@ -33,8 +35,7 @@ final class Sweeper {
         boolean crowded = keys.size() + state.records.size() > CROWDED;
         for (AlarmMessages alarm : state.alarms) {
             boolean lost = unsent.contains(alarm.id()) && !alarm.isTest();
-            long keepMs = lost ? crowded ? 6 * KEEP_MS : GIVE_UP_MS : crowded ? MINUTE_MS : KEEP_MS;
-            boolean expired = alarm.isOver() && wake.hasCome(alarm.last().at() + keepMs);
+            boolean expired = alarm.isOver() && wake.hasCome(alarm.last().at() + keepMs(lost, crowded));
             // The all-clear goes last: after a crash between two removals the alarm must not look open.
             for (Seen<Notice> message : alarm.messages()) {
                 if (expired && lost) {
@@ -57,6 +58,18 @@ final class Sweeper {
                 .forEach(fault -> edits.add(Edit.remove(SendFault.KIND, fault.key())));
         sweepOffers(state, wake, edits);
         return edits.subList(0, Math.min(MAX_EDITS, edits.size()));
+    }
+
+    /**
+     * How long the messages of an alarm stay after its end.
+     *
+     * @param lost whether a channel has not got them yet
+     */
+    private static long keepMs(boolean lost, boolean crowded) {
+        if (lost) {
+            return crowded ? CROWDED_GIVE_UP_MS : GIVE_UP_MS;
+        }
+        return crowded ? CROWDED_KEEP_MS : KEEP_MS;
     }
 
     /** A host that comes back writes its offer again. */

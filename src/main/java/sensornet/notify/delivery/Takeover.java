@@ -4,7 +4,7 @@ import java.util.List;
 import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.health.Overdue;
 
-/** This host while another has the {@link Turn} at one job. It says when to take the turn without being given it. */
+/** Says when this host takes the {@link Turn} at a job from another host that has it, but does not do the work. */
 final class Takeover {
     private final Overdue overdue = new Overdue();
     /** The takeover before which the quota was last asked for. */
@@ -48,11 +48,11 @@ final class Takeover {
     }
 
     /**
-     * Pings and listening leave no trace in the logbook. They count as owed while their host is known to half work, and this one does
-     * better. Else null.
+     * Pings and listening leave no trace in the logbook, so nobody sees whether they are done. They count as owed while the host with the
+     * turn is known to be degraded, and this one is in better shape. Else null.
      */
     static Owed suspected(Rota rota, Seen<ChannelOffer> self, DegradedHosts degraded) {
         boolean isBetter = degraded.standing(self.host(), 0).compareTo(degraded.standing(rota.sender().host(), rota.turnClock())) < 0;
-        return isBetter ? new Owed("", Overdue.PATIENCE_MS / 4) : null; // it has taken its time to become known
+        return isBetter ? new Owed("", Overdue.PATIENCE_MS / 4) : null; // the wait is short, since noticing the fault took time
     }
 }
