@@ -10,7 +10,7 @@ import sensornet.notify.delivery.SendResult;
  * A team's chat, such as Slack. The logbook calls it a webhook, as peers of release 0.3.0 do for its {@code https://} URL: so old and new
  * peers give the channel the same name, and take turns at it.
  */
-abstract class ChatSender extends BulletinSender {
+abstract class ChatSender extends ReadableSender {
     final URI uri;
     private final String service;
 
@@ -40,7 +40,7 @@ abstract class ChatSender extends BulletinSender {
     }
 
     @Override
-    SendResult prove() {
+    SendResult checkConnection() {
         return new WebCall(uri, "", null).reach();
     }
 

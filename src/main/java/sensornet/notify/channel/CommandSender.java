@@ -63,12 +63,12 @@ final class CommandSender implements Sender {
 
     @Override
     public SendResult send(List<Notice> notices, String link) {
-        return isText ? run(new Bulletin(notices)) : run(NoticeJson.of(notices.get(0), link));
+        return isText ? run(new ReadableMessage(notices)) : run(NoticeJson.of(notices.get(0), link));
     }
 
     @Override
     public SendResult tell(List<Notice> notices, Errand.Context context) {
-        return run(new Bulletin(notices, notice -> context.label(notice.sensor(), notice.host()), context::ringing));
+        return run(new ReadableMessage(notices, notice -> context.label(notice.sensor(), notice.host()), context::ringing));
     }
 
     @Override
@@ -76,7 +76,7 @@ final class CommandSender implements Sender {
         if (errand instanceof Errand.Prove) {
             return findProgram();
         } else if (isText && errand instanceof Errand.Tell tell) {
-            return run(new Bulletin(tell.memo(), context::ringing));
+            return run(new ReadableMessage(tell.memo(), context::ringing));
         }
         return errand instanceof Errand.Tell tell && tell.memo().isSummary() ? run(NoticeJson.of(tell.memo())) : SendResult.SENT;
     }
@@ -90,8 +90,8 @@ final class CommandSender implements Sender {
     }
 
     /** Without the link, which would cost another SMS. */
-    private SendResult run(Bulletin bulletin) {
-        return run(bulletin.title() + "\n" + bulletin.text(MAX_TEXT_BYTES));
+    private SendResult run(ReadableMessage message) {
+        return run(message.title() + "\n" + message.text(MAX_TEXT_BYTES));
     }
 
     private SendResult run(String input) {

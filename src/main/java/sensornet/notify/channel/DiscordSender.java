@@ -32,14 +32,14 @@ final class DiscordSender extends ChatSender {
     }
 
     @Override
-    SendResult post(Bulletin bulletin, String link) {
-        String title = "**" + escaped(bulletin.title()) + "**\n";
+    SendResult post(ReadableMessage message, String link) {
+        String title = "**" + escaped(message.title()) + "**\n";
         String end = link.isEmpty() ? "" : "\n" + link;
         int room = MAX_CONTENT - title.length() - end.length();
-        String text = escaped(bulletin.text(room));
+        String text = escaped(message.text(room));
         JsonWriter json = new JsonWriter().beginObject()
-                .member("content", title + (text.length() <= room ? text : escaped(bulletin.text(room / 2))) + end)
-                .member("flags", bulletin.isQuiet() ? NO_PREVIEWS | NO_SOUND : NO_PREVIEWS);
+                .member("content", title + (text.length() <= room ? text : escaped(message.text(room / 2))) + end)
+                .member("flags", message.isQuiet() ? NO_PREVIEWS | NO_SOUND : NO_PREVIEWS);
         json.name("allowed_mentions").beginObject().name("parse").beginArray().endArray().endObject();
         if (!name.isEmpty()) {
             json.member("username", name);
@@ -62,7 +62,7 @@ final class DiscordSender extends ChatSender {
 
     /** A GET only describes the webhook. Discord's own refusals have a code, unlike those of a relay that takes only messages. */
     @Override
-    SendResult prove() {
+    SendResult checkConnection() {
         return new WebCall(uri, "", null).send(reply -> {
             boolean isFromRelay = reply.status() < 500 && !reply.json().containsKey("code");
             return reply.declinesQuestion() || isFromRelay ? SendResult.SENT : judge(reply, reply.json().get("message"));

@@ -15,17 +15,17 @@ public final class MailLogin {
 
     /** Complete once the options are read. */
     final List<String> receivers = new ArrayList<>();
-    private final Map<String, SendResult> proofs = new HashMap<>();
-    private long provedAt;
+    private final Map<String, SendResult> results = new HashMap<>();
+    private long checkedAt;
 
     /** Checks all receivers in one session, unless that has just been done. */
-    synchronized SendResult prove(MailAccount account, String receiver) {
-        if (proofs.isEmpty() || System.nanoTime() - provedAt > FRESH_NANOS) {
-            proofs.clear();
-            SendResult rest = new SmtpCall(account, null).prove(receivers, proofs::put);
-            receivers.forEach(each -> proofs.putIfAbsent(each, rest));
-            provedAt = System.nanoTime();
+    synchronized SendResult checkConnection(MailAccount account, String receiver) {
+        if (results.isEmpty() || System.nanoTime() - checkedAt > FRESH_NANOS) {
+            results.clear();
+            SendResult rest = new SmtpCall(account, null).checkConnection(receivers, results::put);
+            receivers.forEach(each -> results.putIfAbsent(each, rest));
+            checkedAt = System.nanoTime();
         }
-        return proofs.get(receiver);
+        return results.get(receiver);
     }
 }

@@ -12,7 +12,7 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 
 /** One receiver of mail. The mail library is behind {@link SmtpCall}, so it is loaded when the first mail is sent. */
-final class MailSender extends BulletinSender {
+final class MailSender extends ReadableSender {
     private static final int MAX_BYTES = 100_000;
     /** With the pauses between them, these tries outlast greylisting. */
     private static final int TRIES_IF_DEFERRED = 30;
@@ -62,13 +62,13 @@ final class MailSender extends BulletinSender {
     }
 
     @Override
-    SendResult post(Bulletin bulletin, String link) {
-        return mail(bulletin, link, "", null);
+    SendResult post(ReadableMessage message, String link) {
+        return mail(message, link, "", null);
     }
 
     @Override
-    SendResult prove() {
-        return login.prove(account, to);
+    SendResult checkConnection() {
+        return login.checkConnection(account, to);
     }
 
     /** After a passing fault the whole mail is tried again. If the attachment cannot go, the text still does. */
@@ -77,26 +77,26 @@ final class MailSender extends BulletinSender {
         if (!(errand instanceof Errand.Tell tell) || tell.memo().attachment().isEmpty()) {
             return super.perform(errand, context);
         }
-        Bulletin bulletin = new Bulletin(tell.memo(), Map::of);
-        SendResult result = context.attachment(tell.memo()).map(file -> mail(bulletin, context.link(), "", file))
+        ReadableMessage message = new ReadableMessage(tell.memo(), Map::of);
+        SendResult result = context.attachment(tell.memo()).map(file -> mail(message, context.link(), "", file))
                 .filter(whole -> whole.isSent() || whole.verdict() == SendResult.Verdict.FAILED
                         && failures.incrementAndGet() < (SmtpCall.isDeferred(whole) ? TRIES_IF_DEFERRED : TRIES))
-                .orElseGet(() -> mail(bulletin, context.link(), "\nThe report could not be attached: get it with peer report.\n", null));
+                .orElseGet(() -> mail(message, context.link(), "\nThe report could not be attached: get it with peer report.\n", null));
         if (result.isSent()) {
             failures.set(0);
         }
         return result;
     }
 
-    private SendResult mail(Bulletin bulletin, String link, String note, SummaryHooks.Attachment file) {
+    private SendResult mail(ReadableMessage message, String link, String note, SummaryHooks.Attachment file) {
         // Each receiver gets a mail of its own. With a wrong password, that would be as many failed logins.
-        SendResult way = login.receivers.size() > 1 && !account.password.isEmpty() ? prove() : SendResult.SENT;
+        SendResult way = login.receivers.size() > 1 && !account.password.isEmpty() ? checkConnection() : SendResult.SENT;
         if (way.problem().contains(SmtpCall.LOGIN_REFUSED)) {
             return way;
         }
-        String text = bulletin.text(MAX_BYTES) + "\n" + note + (link.isEmpty() ? "" : "\n" + link + "\n");
+        String text = message.text(MAX_BYTES) + "\n" + note + (link.isEmpty() ? "" : "\n" + link + "\n");
         // Mail servers drop a second mail with the same id: right for a copy, but wrong for another receiver in the same mailbox.
-        String id = bulletin.key() + "." + Notice.digest(destination()).substring(0, 8);
-        return new SmtpCall(account, file).send(to, id, bulletin.subject(), text);
+        String id = message.key() + "." + Notice.digest(destination()).substring(0, 8);
+        return new SmtpCall(account, file).send(to, id, message.subject(), text);
     }
 }

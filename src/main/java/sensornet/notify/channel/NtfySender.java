@@ -16,7 +16,7 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 
 /** Sends to one topic of ntfy. */
-final class NtfySender extends BulletinSender {
+final class NtfySender extends ReadableSender {
     /** At 4,096 bytes ntfy turns the text into an attachment, or refuses it. */
     private static final int MAX_BYTES = 4_000;
     /**
@@ -32,7 +32,7 @@ final class NtfySender extends BulletinSender {
     private final NtfyEndpoint topic;
     private final NtfyQuota quota;
     private final NtfySchedule schedule;
-    private final NtfyProof proof;
+    private final NtfyConnectionCheck check;
     private final ChannelTraits traits;
     private final String priority;
     private final String tags;
@@ -48,7 +48,7 @@ final class NtfySender extends BulletinSender {
         click = url.parameter("click");
         traits = new ChannelTraits(Kind.NTFY.word(), ChannelUrl.fingerprint(topic.uri.toString()), url.readFlag("reply"),
                 NtfySchedule.parse(url.parameter("dark")));
-        proof = new NtfyProof(topic, traits);
+        check = new NtfyConnectionCheck(topic, traits);
         require((tags + click).matches("[ -~]{0,400}"), "tags= and click= must be ASCII, and 400 characters together at most");
     }
 
@@ -99,13 +99,13 @@ final class NtfySender extends BulletinSender {
     }
 
     @Override
-    SendResult prove() {
-        return proof.prove();
+    SendResult checkConnection() {
+        return check.checkConnection();
     }
 
     @Override
     public List<Finding> findings(String channel) {
-        List<Finding> found = new ArrayList<>(proof.findings(channel));
+        List<Finding> found = new ArrayList<>(check.findings(channel));
         if (!priority.matches("max|urgent|5")) {
             found.add(Finding.advice("low_priority", channel, "alarms on channel " + channel + " have a priority below 5, and do not pass"
                     + " Do Not Disturb", "write priority=5 into its URL, and allow that in the app"));
@@ -114,35 +114,35 @@ final class NtfySender extends BulletinSender {
     }
 
     WebCall request(List<Notice> notices, String link) {
-        return request(new Bulletin(notices), link);
+        return request(new ReadableMessage(notices), link);
     }
 
-    private WebCall request(Bulletin bulletin, String link) {
-        String title = bulletin.title();
+    private WebCall request(ReadableMessage message, String link) {
+        String title = message.title();
         boolean isPlain = title.matches("[ -~]*") && !title.contains("=?");
         String beside = title + tags + (click.isEmpty() ? link : click);
-        boolean isAnyRinging = traits.hasButtons() && bulletin.isAnyRinging();
-        Bulletin.Excerpt shown = bulletin.excerpt(MAX_BYTES);
-        if (bulletin.news() != Bulletin.News.SUMMARY || !shown.alarms().isEmpty()) { // a calm summary is a record, and so stays whole
-            shown = bulletin.excerpt(excerpt -> jsonBytes(beside + excerpt.text() + buttons(bulletin, excerpt, isAnyRinging))
+        boolean isAnyRinging = traits.hasButtons() && message.isAnyRinging();
+        ReadableMessage.Excerpt shown = message.excerpt(MAX_BYTES);
+        if (message.news() != ReadableMessage.News.SUMMARY || !shown.alarms().isEmpty()) { // a calm summary is a record, and so stays whole
+            shown = message.excerpt(excerpt -> jsonBytes(beside + excerpt.text() + buttons(message, excerpt, isAnyRinging))
                     <= PUSH_BYTES - (traits.hasButtons() ? BUTTON_IDS_BYTES : 0));
         }
         return topic.call(topic.uri, shown.text())
                 .header("X-Title", isPlain ? title : "=?UTF-8?B?" + Base64.getEncoder().encodeToString(title.getBytes(UTF_8)) + "?=")
-                .header("X-Priority", priorityOf(bulletin))
-                .header("X-Tags", tags.isEmpty() ? icon(bulletin) : tags)
+                .header("X-Priority", priorityOf(message))
+                .header("X-Tags", tags.isEmpty() ? icon(message) : tags)
                 .header("X-Click", click.isEmpty() ? link : click)
-                .header("X-Actions", buttons(bulletin, shown, isAnyRinging))
+                .header("X-Actions", buttons(message, shown, isAnyRinging))
                 // A copy replaces the first on the phone. With the id of the alarm, the all-clear would erase the alarm.
-                .header("X-Sequence-ID", bulletin.key());
+                .header("X-Sequence-ID", message.key());
     }
 
     /** Only an alarm gets the priority of the URL. Other messages get less, but never more than the URL gives. */
-    private String priorityOf(Bulletin bulletin) {
-        if (bulletin.isUrgent() || priority.matches("min|low|1|2")) {
+    private String priorityOf(ReadableMessage message) {
+        if (message.isUrgent() || priority.matches("min|low|1|2")) {
             return priority;
         }
-        return bulletin.isQuiet() ? "low" : "default";
+        return message.isQuiet() ? "low" : "default";
     }
 
     /** The size of the text as the server writes it into JSON. */
@@ -159,8 +159,8 @@ final class NtfySender extends BulletinSender {
         };
     }
 
-    private static String icon(Bulletin bulletin) {
-        return switch (bulletin.news()) {
+    private static String icon(ReadableMessage message) {
+        return switch (message.news()) {
             case RAISED, PAST, REMINDER, TEST -> "rotating_light";
             case UNRESOLVED -> "warning";
             case CLEARED -> "white_check_mark";
@@ -172,7 +172,7 @@ final class NtfySender extends BulletinSender {
      * They carry no login, since everybody who reads the topic would see it. iOS gives all notifications the buttons of the last message
      * that had any: so while an alarm waits, a message that cannot acknowledge has none.
      */
-    private String buttons(Bulletin bulletin, Bulletin.Excerpt shown, boolean isAnyRinging) {
+    private String buttons(ReadableMessage message, ReadableMessage.Excerpt shown, boolean isAnyRinging) {
         List<String> alarms = shown.alarms();
         if (!traits.hasButtons() || alarms.isEmpty() && isAnyRinging) {
             return "";
@@ -181,8 +181,8 @@ final class NtfySender extends BulletinSender {
         if (!alarms.isEmpty()) {
             button(json, "Acknowledge", ButtonTap.Button.ACKNOWLEDGE.body(alarms));
         }
-        if (bulletin.news() == Bulletin.News.SUMMARY) {
-            button(json, "Checked", ButtonTap.Button.CHECKED.body(List.of(bulletin.key())));
+        if (message.news() == ReadableMessage.News.SUMMARY) {
+            button(json, "Checked", ButtonTap.Button.CHECKED.body(List.of(message.key())));
         }
         button(json, "Status", ButtonTap.Button.STATUS.body(List.of()));
         return json.endArray().toString();
@@ -194,8 +194,8 @@ final class NtfySender extends BulletinSender {
     }
 
     @Override
-    SendResult post(Bulletin bulletin, String link) {
-        return request(bulletin, link).send(quota::published);
+    SendResult post(ReadableMessage message, String link) {
+        return request(message, link).send(quota::published);
     }
 
     @Override

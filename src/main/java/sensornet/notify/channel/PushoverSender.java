@@ -21,7 +21,7 @@ import sensornet.notify.delivery.SendResult;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /** One user or delivery group of Pushover. */
-final class PushoverSender extends BulletinSender {
+final class PushoverSender extends ReadableSender {
     private static final String KEY = "[A-Za-z0-9_-]{1,64}";
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final int LOW = -2;
@@ -115,27 +115,27 @@ final class PushoverSender extends BulletinSender {
     }
 
     WebCall request(List<Notice> notices, String link) {
-        return request(new Bulletin(notices), link);
+        return request(new ReadableMessage(notices), link);
     }
 
     /** Only an alarm gets the priority of the URL. Other messages get less, but never more than the URL gives. */
-    private int priorityOf(Bulletin bulletin) {
-        if (bulletin.isUrgent()) {
+    private int priorityOf(ReadableMessage message) {
+        if (message.isUrgent()) {
             return priority;
         }
-        return Math.min(priority, bulletin.isQuiet() ? MODERATE : NORMAL);
+        return Math.min(priority, message.isQuiet() ? MODERATE : NORMAL);
     }
 
-    private WebCall request(Bulletin bulletin, String link) {
-        int level = priorityOf(bulletin);
+    private WebCall request(ReadableMessage message, String link) {
+        int level = priorityOf(message);
         Map<String, String> form = new LinkedHashMap<>();
         form.put("token", token);
         form.put("user", user);
         form.put("device", devices);
-        form.put("title", bulletin.title());
-        form.put("message", bulletin.text(MAX_BYTES));
+        form.put("title", message.title());
+        form.put("message", message.text(MAX_BYTES));
         form.put("priority", Integer.toString(level));
-        form.put("sound", bulletin.isUrgent() ? sound : "");
+        form.put("sound", message.isUrgent() ? sound : "");
         form.put("url", ownLink.isEmpty() ? link : ownLink);
         form.put("url_title", linkTitle);
         if (level == EMERGENCY) {
@@ -147,9 +147,9 @@ final class PushoverSender extends BulletinSender {
     }
 
     @Override
-    SendResult post(Bulletin bulletin, String link) {
-        List<String> alarms = bulletin.news() == Bulletin.News.TEST ? List.of() : bulletin.excerpt(MAX_BYTES).alarms();
-        return call(request(bulletin, link), json -> {
+    SendResult post(ReadableMessage message, String link) {
+        List<String> alarms = message.news() == ReadableMessage.News.TEST ? List.of() : message.excerpt(MAX_BYTES).alarms();
+        return call(request(message, link), json -> {
             if (json.get("info") instanceof String info && !info.isBlank()) { // such as that the user has no active device
                 return SendResult.refused("HTTP 200, but " + Problems.quote(info, token, user));
             }
@@ -173,7 +173,7 @@ final class PushoverSender extends BulletinSender {
     }
 
     @Override
-    SendResult prove() {
+    SendResult checkConnection() {
         return new WebCall(uri.resolve("users/validate.json"), FORM, "token=" + token + "&user=" + user)
                 .send(reply -> reply.declinesQuestion() ? SendResult.SENT : judge(reply, json -> SendResult.SENT));
     }

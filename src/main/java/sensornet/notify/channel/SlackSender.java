@@ -52,8 +52,8 @@ final class SlackSender extends ChatSender {
     }
 
     @Override
-    SendResult post(Bulletin bulletin, String link) {
-        String text = bulletin.title() + "\n" + bulletin.text(MAX_BYTES) + (link.isEmpty() ? "" : "\n" + link);
+    SendResult post(ReadableMessage message, String link) {
+        String text = message.title() + "\n" + message.text(MAX_BYTES) + (link.isEmpty() ? "" : "\n" + link);
         // Mentions and links begin with an angle bracket, with or without markdown.
         JsonWriter json = new JsonWriter().beginObject()
                 .member("text", text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"))
@@ -82,7 +82,7 @@ final class SlackSender extends ChatSender {
 
     /** A GET has no message, so a webhook that works refuses it too, but with another word. */
     @Override
-    SendResult prove() {
+    SendResult checkConnection() {
         return new WebCall(botToken.isEmpty() ? uri : uri.resolve("auth.test"), "", null)
                 .header("Authorization", botToken.isEmpty() ? "" : "Bearer " + botToken)
                 .send(reply -> {

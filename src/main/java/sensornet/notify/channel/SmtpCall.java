@@ -68,7 +68,7 @@ final class SmtpCall {
      *
      * @param refused gets each receiver that the server refuses; the result holds for the others
      */
-    SendResult prove(List<String> receivers, BiConsumer<String, SendResult> refused) {
+    SendResult checkConnection(List<String> receivers, BiConsumer<String, SendResult> refused) {
         return call("", PROOF_MS, (session, transport) -> {
             transport.issueCommand("MAIL FROM:<" + account.from + ">", 250);
             for (String to : receivers) {

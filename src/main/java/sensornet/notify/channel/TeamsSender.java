@@ -39,12 +39,12 @@ final class TeamsSender extends ChatSender {
     }
 
     @Override
-    SendResult post(Bulletin bulletin, String link) {
+    SendResult post(ReadableMessage message, String link) {
         JsonWriter json = new JsonWriter().beginObject().member("type", "message").name("attachments").beginArray().beginObject()
                 .member("contentType", "application/vnd.microsoft.card.adaptive").name("content").beginObject()
                 .member("type", "AdaptiveCard").member("version", "1.4").name("body").beginArray();
-        line(json, bulletin.title(), "Bolder");
-        bulletin.text(MAX_BYTES).lines().forEach(line -> line(json, line, "Default"));
+        line(json, message.title(), "Bolder");
+        message.text(MAX_BYTES).lines().forEach(line -> line(json, line, "Default"));
         json.endArray();
         if (!link.isEmpty()) {
             json.name("actions").beginArray().beginObject().member("type", "Action.OpenUrl").member("title", "Open the page")

@@ -14,7 +14,7 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 
 /** One chat of a Telegram bot. */
-final class TelegramSender extends BulletinSender {
+final class TelegramSender extends ReadableSender {
     private static final Pattern TOKEN = Pattern.compile("(?:bot)?(\\d{1,20}):([A-Za-z0-9_-]{1,100})");
     private static final Pattern CHAT = Pattern.compile("(?:(-?\\d{1,20})|@?([A-Za-z_][A-Za-z0-9_-]{0,63}))(?::(\\d{1,9}))?");
     /** Of 4,096 characters; the rest is for the title and the link. */
@@ -65,13 +65,13 @@ final class TelegramSender extends BulletinSender {
 
     /** Without {@code parse_mode}, so a name with {@code *} or {@code <} stays text. */
     WebCall request(List<Notice> notices, String link) {
-        return request(new Bulletin(notices), link);
+        return request(new ReadableMessage(notices), link);
     }
 
-    private WebCall request(Bulletin bulletin, String link) {
+    private WebCall request(ReadableMessage message, String link) {
         JsonWriter json = new JsonWriter().beginObject().member("chat_id", chat)
-                .member("text", bulletin.title() + "\n" + bulletin.text(MAX_BYTES) + (link.isEmpty() ? "" : "\n" + link))
-                .member("disable_notification", silent || bulletin.isQuiet());
+                .member("text", message.title() + "\n" + message.text(MAX_BYTES) + (link.isEmpty() ? "" : "\n" + link))
+                .member("disable_notification", silent || message.isQuiet());
         json.name("link_preview_options").beginObject().member("is_disabled", true).endObject();
         if (!thread.isEmpty()) {
             json.member("message_thread_id", Long.parseLong(thread));
@@ -80,13 +80,13 @@ final class TelegramSender extends BulletinSender {
     }
 
     @Override
-    SendResult post(Bulletin bulletin, String link) {
-        return request(bulletin, link).send(this::judge);
+    SendResult post(ReadableMessage message, String link) {
+        return request(message, link).send(this::judge);
     }
 
     /** "Typing" takes the right to write, as a message does. {@code getChat} also passes for a bot that was removed from the chat. */
     @Override
-    SendResult prove() {
+    SendResult checkConnection() {
         String topic = thread.isEmpty() ? "" : "&message_thread_id=" + thread;
         return new WebCall(uri.resolve("sendChatAction?chat_id=" + chat + "&action=typing" + topic), "", null)
                 .send(this::judgeCheck);

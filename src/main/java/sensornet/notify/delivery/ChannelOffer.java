@@ -16,10 +16,10 @@ import sensornet.logbook.LogbookEvent;
  * that start, and orders the hosts by how long they have been running.
  *
  * @param channels by id
- * @param proves whether it answers a test with a {@link ChannelProof}; releases before 0.5.0 do not
+ * @param checksConnections whether it answers a test with a {@link ConnectionCheck}; releases before 0.5.0 do not
  * @param tellsFaults whether it writes its {@link SendFault}s; releases before 0.6.0 do not
  */
-record ChannelOffer(Map<String, Entry> channels, boolean proves, boolean tellsFaults) {
+record ChannelOffer(Map<String, Entry> channels, boolean checksConnections, boolean tellsFaults) {
     static final String KIND = "channels";
 
     /**
@@ -41,7 +41,7 @@ record ChannelOffer(Map<String, Entry> channels, boolean proves, boolean tellsFa
                     traits.service(), traits.target(), traits.hasButtons(), traits.darkMs())
                     .map(String::valueOf).collect(Collectors.joining(" ")));
         }
-        fields.put("proves", Boolean.toString(proves));
+        fields.put("proves", Boolean.toString(checksConnections));
         fields.put("faults", Boolean.toString(tellsFaults));
         fields.put(Edit.SUMMARY, Notice.line(host + " has the channels " + String.join(", ", channels.keySet()), 500));
         return Edit.put(KIND, host, fields);

@@ -23,7 +23,7 @@ final class ChannelState {
 
     final ChannelSpec spec;
     final ChannelTraits traits;
-    final Rota rota = new Rota();
+    final HostRotation rotation = new HostRotation();
     long firstClock = Long.MAX_VALUE;
     private final Map<String, Seen<SendRecord>> sent = new HashMap<>();
     private final Map<String, Seen<SendRecord>> refusals = new HashMap<>();
@@ -45,7 +45,7 @@ final class ChannelState {
     }
 
     boolean isRunning() {
-        return !rota.hosts.isEmpty();
+        return !rotation.hosts.isEmpty();
     }
 
     /** This channel as that host has configured it. */
@@ -69,11 +69,11 @@ final class ChannelState {
      */
     Map<String, SendFault> faults() {
         Map<String, SendFault> faults = new TreeMap<>();
-        Turn last = rota.failure();
-        for (Seen<ChannelOffer> host : rota.hosts) {
+        Turn last = rotation.failure();
+        for (Seen<ChannelOffer> host : rotation.hosts) {
             if (written.containsKey(host.host())) {
                 faults.put(host.host(), written.get(host.host()));
-            } else if (rota.isFailing() && (last.holdMs() >= Turn.BROKEN_HOLD_MS || !host.value().tellsFaults())) {
+            } else if (rotation.isFailing() && (last.holdMs() >= Turn.BROKEN_HOLD_MS || !host.value().tellsFaults())) {
                 faults.put(host.host(), new SendFault(spec.id(), 0, last.problem(), last.broken() && last.holdMs() == 0, false, ""));
             }
         }
@@ -82,7 +82,7 @@ final class ChannelState {
 
     /** Whether no running host is without such a fault. */
     boolean failsEverywhere(Predicate<SendFault> such) {
-        return faults().values().stream().filter(such).count() == rota.hosts.size();
+        return faults().values().stream().filter(such).count() == rotation.hosts.size();
     }
 
     /** Null if that host, since its start, has not been refused the message. */
@@ -200,16 +200,16 @@ final class ChannelState {
     ChannelHealth health(int waiting, Turn errand) {
         Map<String, String> faults = new TreeMap<>();
         faults().forEach((host, fault) -> faults.put(host, fault.problem()));
-        List<String> hosts = rota.hosts.stream().map(Seen::host).sorted().toList();
+        List<String> hosts = rotation.hosts.stream().map(Seen::host).sorted().toList();
         boolean isDown = isRunning() && faults.size() == hosts.size();
         String problem = errand == null ? "" : errand.problem();
         boolean broken = failsEverywhere(SendFault::isRefusal) || errand != null && errand.holdMs() >= Turn.BROKEN_HOLD_MS;
         // While a message waits, a failed try shows at once: a host may hang. And only the turn knows of a pause.
-        boolean isLongPause = rota.failure().holdMs() >= Turn.BROKEN_HOLD_MS;
+        boolean isLongPause = rotation.failure().holdMs() >= Turn.BROKEN_HOLD_MS;
         boolean onlyTurnKnows = isLongPause || isDown && !written.keySet().containsAll(hosts);
-        if (rota.isFailing() && (waiting > 0 || onlyTurnKnows)) {
-            problem = rota.failure().problem();
-            broken |= rota.failure().broken();
+        if (rotation.isFailing() && (waiting > 0 || onlyTurnKnows)) {
+            problem = rotation.failure().problem();
+            broken |= rotation.failure().broken();
         } else if (isDown) {
             problem = "on " + hosts.get(0) + ", " + faults.get(hosts.get(0));
         }
@@ -223,10 +223,10 @@ final class ChannelState {
             return new Receipt(spec.id(), Receipt.Status.SENT, sender.host(), "");
         }
         Receipt receipt = new Receipt(spec.id(), Receipt.Status.FAILED, "", "no running host has this channel");
-        for (Seen<ChannelOffer> host : rota.hosts) {
+        for (Seen<ChannelOffer> host : rotation.hosts) {
             Seen<SendRecord> refusal = refusal(notice, host);
             if (refusal == null) {
-                return new Receipt(spec.id(), Receipt.Status.WAITING, "", rota.failure().problem());
+                return new Receipt(spec.id(), Receipt.Status.WAITING, "", rotation.failure().problem());
             }
             receipt = new Receipt(spec.id(), Receipt.Status.FAILED, host.host(), refusal.value().problem());
         }

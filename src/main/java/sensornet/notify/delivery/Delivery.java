@@ -39,17 +39,17 @@ public final class Delivery {
     private static final long REPLAY_MS = 5_000;
 
     private final Logbook logbook;
-    private final ErrandPlanner errands;
+    private final TaskScheduler errands;
     private final Predicate<String> hushed;
     private final BooleanSupplier recording;
-    private final Map<String, Lane> lanes = new LinkedHashMap<>();
+    private final Map<String, LocalChannel> localChannels = new LinkedHashMap<>();
     private final KindReader<Notice> messages = new KindReader<>(Notice.KIND,
             event -> Notice.of(event).filter(notice -> notice.key().equals(event.key())));
     private final KindReader<ChannelOffer> offers = new KindReader<>(ChannelOffer.KIND, ChannelOffer::of);
     private final KindReader<Turn> turns = new KindReader<>(Turn.KIND, Turn::of);
     private final KindReader<SendRecord> records = new KindReader<>(SendRecord.KIND, SendRecord::of);
     private final Sweeper sweeper = new Sweeper();
-    private final Reach reach = new Reach();
+    private final Reachability reachability = new Reachability();
     private final DegradedHosts degraded;
     /** What a full logbook did not take, by key. It counts here, or the same message would go out again and again. */
     private final Map<String, Seen<SendRecord>> unrecorded = new LinkedHashMap<>();
@@ -96,10 +96,10 @@ public final class Delivery {
         this.hushed = hushed;
         this.recording = recording;
         degraded = new DegradedHosts(logbook);
-        own.forEach(spec -> lanes.put(spec.id(), new Lane(spec,
+        own.forEach(spec -> localChannels.put(spec.id(), new LocalChannel(spec,
                 traits.getOrDefault(spec.id(), new ChannelTraits(spec.kind().word(), spec.id(), false, 0)))));
-        errands = new ErrandPlanner(logbook, lanes.values().stream().filter(lane -> traits.containsKey(lane.spec.id())).toList(), hushed,
-                this::mayReportAllWell);
+        List<LocalChannel> withTraits = localChannels.values().stream().filter(local -> traits.containsKey(local.spec.id())).toList();
+        errands = new TaskScheduler(logbook, withTraits, hushed, this::mayReportAllWell);
     }
 
     /** No API. Whether an errand under way should be broken off, as when another host has its turn now. */
@@ -119,38 +119,38 @@ public final class Delivery {
      * @param wallMs only to estimate the age of events that this peer had missed
      */
     public Step step(long now, long wallMs) {
-        Wake wake = new Wake(now);
-        flush(wake);
+        StepTimer timer = new StepTimer(now);
+        flush(timer);
         List<Send> sends = new ArrayList<>();
         if (now < nextReadAt && logbook.roster().equals(state.roster) && maySend.getAsBoolean()) {
-            lanes.values().forEach(lane -> lane.proceed(hushed).ifPresent(sends::add));
+            localChannels.values().forEach(local -> local.proceed(hushed).ifPresent(sends::add));
             return new Step(sends, nextReadAt, state);
         }
         read(now, wallMs);
         nextReadAt = state.alarms.size() < MANY_ALARMS ? Long.MIN_VALUE : now + state.alarms.size() / ALARMS_PER_MS;
         // A peer that is behind would send what the others have long sent.
         if (state.roster.caughtUp()) {
-            boolean hasWritten = writeOffer(wake);
+            boolean hasWritten = writeOffer(timer);
             if (hasWritten) {
                 read(now, wallMs);
             }
             if (maySend.getAsBoolean()) {
                 sendsSince = Math.min(sendsSince, now);
-                reach.observe(state, hushed, wake);
-                lanes.values().forEach(lane -> next(lane, wake).ifPresent(sends::add));
-                sends.addAll(errands.step(state, offer, wake));
+                reachability.observe(state, hushed, timer);
+                localChannels.values().forEach(local -> next(local, timer).ifPresent(sends::add));
+                sends.addAll(errands.step(state, offer, timer));
             }
         }
         if (degraded.sweeps(state.roster) || state.roster.caughtUp() && !unrecorded.isEmpty()) {
-            append(sweeper.sweep(state, hushed, wake), wake);
+            append(sweeper.sweep(state, hushed, timer), timer);
         } else if (state.roster.caughtUp()) {
             sweeper.pause();
         }
-        return new Step(sends, wake.next(), state);
+        return new Step(sends, timer.next(), state);
     }
 
     private void read(long now, long wallMs) {
-        lanes.values().forEach(lane -> lane.following.clear());
+        localChannels.values().forEach(local -> local.following.clear());
         Roster roster = logbook.roster();
         boolean catchingUp = !roster.caughtUp() || !state.roster.caughtUp();
         // Events may arrive between these reads. A turn is written after its record, and a record is removed after its message:
@@ -160,67 +160,68 @@ public final class Delivery {
         List<Seen<SendRecord>> sent = records.read(logbook, now, wallMs, catchingUp);
         sent.addAll(unrecorded.values());
         state = new DeliveryState(roster, hosts, senders, messages.read(logbook, now, wallMs, catchingUp), sent);
-        errands.read(state, new Duty.Reading(logbook, now, wallMs, catchingUp));
+        errands.read(state, new BackgroundTask.Reading(logbook, now, wallMs, catchingUp));
     }
 
     /** Tells the group of this host's channels, unless it knows them. Returns whether it wrote. */
-    private boolean writeOffer(Wake wake) {
+    private boolean writeOffer(StepTimer timer) {
         String self = state.roster.self();
         Optional<Seen<ChannelOffer>> known = state.offers.stream().filter(o -> o.key().equals(self)).findFirst();
-        boolean current = lanes.isEmpty() ? known.isEmpty() : known.isPresent() && known.get().clock() == offer;
-        if (current || !wake.hasCome(nextOfferAt)) {
+        boolean current = localChannels.isEmpty() ? known.isEmpty() : known.isPresent() && known.get().clock() == offer;
+        if (current || !timer.dueOrSchedule(nextOfferAt)) {
             return false;
         }
-        nextOfferAt = wake.now + FULL_MS;
+        nextOfferAt = timer.now + FULL_MS;
         Map<String, ChannelOffer.Entry> entries = new LinkedHashMap<>();
-        lanes.forEach((id, lane) -> entries.put(id,
-                new ChannelOffer.Entry(lane.spec, state.channels.containsKey(id) ? state.channels.get(id).firstClock : 0, lane.traits)));
+        localChannels.forEach((id, local) -> entries.put(id,
+                new ChannelOffer.Entry(local.spec, state.channels.containsKey(id) ? state.channels.get(id).firstClock : 0, local.traits)));
         try {
-            Edit edit = lanes.isEmpty() ? Edit.remove(ChannelOffer.KIND, self)
-                    : new ChannelOffer(entries, errands.proves(), errands.proves()).edit(self);
+            Edit edit = localChannels.isEmpty() ? Edit.remove(ChannelOffer.KIND, self)
+                    : new ChannelOffer(entries, errands.checksConnections(), errands.checksConnections()).edit(self);
             offer = logbook.append("", edit).clock();
             return true;
         } catch (LogbookFullException e) {
-            wake.schedule(nextOfferAt);
+            timer.schedule(nextOfferAt);
             return false;
         }
     }
 
-    private Optional<Send> next(Lane lane, Wake wake) {
-        ChannelState channel = state.channels.get(lane.spec.id());
-        Seen<ChannelOffer> sender = channel == null ? null : channel.rota.sender();
-        if (lane.sending != null || sender == null) {
+    private Optional<Send> next(LocalChannel local, StepTimer timer) {
+        ChannelState channel = state.channels.get(local.spec.id());
+        Seen<ChannelOffer> sender = channel == null ? null : channel.rotation.sender();
+        if (local.sending != null || sender == null) {
             return Optional.empty();
         }
-        if (lane.traits.isReadByPeople()) {
-            lane.pacing.observe(state, channel, hushed, wake.now);
+        if (local.traits.isReadByPeople()) {
+            local.pacing.observe(state, channel, hushed, timer.now);
         }
         if (!isSelf(sender)) {
-            takeFromOldRelease(lane, channel, sender, wake);
-            channel.rota.hosts.stream().filter(this::isSelf).forEach(self -> standBy(lane, channel, self, wake));
+            takeFromOldRelease(local, channel, sender, timer);
+            channel.rotation.hosts.stream().filter(this::isSelf).forEach(self -> standBy(local, channel, self, timer));
             return Optional.empty();
         }
-        lane.takeover.rest();
-        return useTurn(lane, channel, sender, wake);
+        local.takeover.rest();
+        return useTurn(local, channel, sender, timer);
     }
 
     /** This host has the turn: it sends what it may, or passes the turn to a host that may, or pings. */
-    private Optional<Send> useTurn(Lane lane, ChannelState channel, Seen<ChannelOffer> self, Wake wake) {
-        List<Due> due = due(lane, channel, wake);
-        List<Due> eligible = lane.eligible(due, channel, self, wake);
-        boolean held = !wake.hasCome(lane.holdEndsAt(channel));
+    private Optional<Send> useTurn(LocalChannel local, ChannelState channel, Seen<ChannelOffer> self, StepTimer timer) {
+        List<Due> due = due(local, channel, timer);
+        List<Due> eligible = local.eligible(due, channel, self, timer);
+        boolean held = !timer.dueOrSchedule(local.holdEndsAt(channel));
         if (!eligible.isEmpty() && !held) {
-            return lane.begin(channel, due, eligible, () -> state.alarms.stream()
+            return local.begin(channel, due, eligible, () -> state.alarms.stream()
                     .filter(alarm -> !alarm.isOver() && channel.wasTold(alarm) && !hushed.test(alarm.id()))
-                    .map(alarm -> alarm.last().value()), wake);
+                    .map(alarm -> alarm.last().value()), timer);
         }
-        Optional<Seen<ChannelOffer>> other = hostThatMaySend(lane, channel, due, held, wake);
+        Optional<Seen<ChannelOffer>> other = hostThatMaySend(local, channel, due, held, timer);
         if (other.isPresent()) {
-            handTurnTo(lane, channel, other.get(), wake);
+            handTurnTo(local, channel, other.get(), timer);
             return Optional.empty();
         }
-        boolean pings = lane.spec.kind() == ChannelSpec.Kind.PING && wake.hasCome(lane.pauseEndsAt(channel)) && mayReportAllWell(wake);
-        return pings ? lane.begin(new Send(lane.spec, List.of()), wake.now) : Optional.empty();
+        boolean pings = local.spec.kind() == ChannelSpec.Kind.PING && timer.dueOrSchedule(local.pauseEndsAt(channel))
+                && mayReportAllWell(timer);
+        return pings ? local.begin(new Send(local.spec, List.of()), timer.now) : Optional.empty();
     }
 
     /**
@@ -228,15 +229,16 @@ public final class Delivery {
      *
      * @param held whether the service makes this host wait
      */
-    private Optional<Seen<ChannelOffer>> hostThatMaySend(Lane lane, ChannelState channel, List<Due> due, boolean held, Wake wake) {
-        for (Seen<ChannelOffer> other : channel.rota.after(state.roster.self())) {
+    private Optional<Seen<ChannelOffer>> hostThatMaySend(LocalChannel local, ChannelState channel, List<Due> due, boolean held,
+            StepTimer timer) {
+        for (Seen<ChannelOffer> other : channel.rotation.after(state.roster.self())) {
             String target = channel.on(other).traits().target();
-            boolean sharesHold = held && (target.isEmpty() || target.equals(lane.traits.target()));
+            boolean sharesHold = held && (target.isEmpty() || target.equals(local.traits.target()));
             if (sharesHold || !channel.hasUnrefused(due, other)) {
                 continue;
             }
-            boolean backsOff = held && !wake.hasCome(channel.rota.backsOffUntil());
-            if (!backsOff && wake.hasCome(channel.rota.heldUntil(target))) {
+            boolean backsOff = held && !timer.dueOrSchedule(channel.rotation.backsOffUntil());
+            if (!backsOff && timer.dueOrSchedule(channel.rotation.heldUntil(target))) {
                 return Optional.of(other);
             }
         }
@@ -247,55 +249,56 @@ public final class Delivery {
         return host.host().equals(state.roster.self()) && host.clock() == offer;
     }
 
-    private List<Due> due(Lane lane, ChannelState channel, Wake wake) {
-        List<Due> due = channel.unsent(state, hushed, wake.now).stream().filter(message -> wake.hasCome(message.at())).toList();
-        if (state.channels.values().stream().anyMatch(any -> any.traits.hasButtons()) && !wake.hasCome(sendsSince + REPLAY_MS)) {
-            due = due.stream().filter(message -> lane.spec.delayMs() == 0 && message.notice().state() != Notice.State.REMINDER).toList();
+    private List<Due> due(LocalChannel local, ChannelState channel, StepTimer timer) {
+        List<Due> due = channel.unsent(state, hushed, timer.now).stream().filter(message -> timer.dueOrSchedule(message.at())).toList();
+        if (state.channels.values().stream().anyMatch(any -> any.traits.hasButtons()) && !timer.dueOrSchedule(sendsSince + REPLAY_MS)) {
+            due = due.stream().filter(message -> local.spec.delayMs() == 0 && message.notice().state() != Notice.State.REMINDER).toList();
         }
-        return lane.traits.isReadByPeople() ? lane.pacing.admit(due, wake) : due;
+        return local.traits.isReadByPeople() ? local.pacing.admit(due, timer) : due;
     }
 
     /**
      * Takes the turn from a member of release 0.3.0, while that has nothing to send. It would show every end as an all-clear, and knows
      * neither stand-ins, nor several names after {@code to}, nor a test of the ping.
      */
-    private void takeFromOldRelease(Lane lane, ChannelState channel, Seen<ChannelOffer> sender, Wake wake) {
+    private void takeFromOldRelease(LocalChannel local, ChannelState channel, Seen<ChannelOffer> sender, StepTimer timer) {
         if (!channel.on(sender).isOfEarlierRelease()) {
             return;
         }
-        List<Due> due = channel.unsent(state, hushed, wake.now).stream().filter(message -> wake.hasCome(message.at())).toList();
-        boolean ping = lane.spec.kind() == ChannelSpec.Kind.PING;
+        List<Due> due = channel.unsent(state, hushed, timer.now).stream().filter(message -> timer.dueOrSchedule(message.at())).toList();
+        boolean ping = local.spec.kind() == ChannelSpec.Kind.PING;
         boolean busy = !ping && due.stream().map(Due::notice).filter(notice -> channel.refusal(notice, sender) == null)
                 .anyMatch(notice -> notice.to().isEmpty() || channel.names().contains(notice.to()));
-        channel.rota.after(sender.host()).stream().filter(host -> !channel.on(host).isOfEarlierRelease()).findFirst()
-                .filter(host -> isSelf(host) && !busy && (due.isEmpty() ? !ping : !lane.eligible(due, channel, host, wake).isEmpty()))
-                .ifPresent(self -> handTurnTo(lane, channel, self, wake));
+        channel.rotation.after(sender.host()).stream().filter(host -> !channel.on(host).isOfEarlierRelease()).findFirst()
+                .filter(host -> isSelf(host) && !busy && (due.isEmpty() ? !ping : !local.eligible(due, channel, host, timer).isEmpty()))
+                .ifPresent(self -> handTurnTo(local, channel, self, timer));
     }
 
-    private void standBy(Lane lane, ChannelState channel, Seen<ChannelOffer> self, Wake wake) {
-        List<Due> due = due(lane, channel, wake);
-        long takeoverAt = lane.timeTakeover(due, channel, self, degraded, wake);
-        if (wake.hasCome(takeoverAt) && unrecorded.isEmpty()) {
-            handTurnTo(lane, channel, self, wake);
+    private void standBy(LocalChannel local, ChannelState channel, Seen<ChannelOffer> self, StepTimer timer) {
+        List<Due> due = due(local, channel, timer);
+        long takeoverAt = local.timeTakeover(due, channel, self, degraded, timer);
+        if (timer.dueOrSchedule(takeoverAt) && unrecorded.isEmpty()) {
+            handTurnTo(local, channel, self, timer);
             // Hosts may differ on what can wait, and on the pauses of a channel that fails. That is no fault of the other.
-            if (channel.isUrgent(due) && !channel.rota.isFailing()) {
-                append(List.of(DegradedHosts.relieved(channel.rota.sender().host(), self.host(), "a message to " + lane.spec.id())), wake);
+            if (channel.isUrgent(due) && !channel.rotation.isFailing()) {
+                String idleHost = channel.rotation.sender().host();
+                append(List.of(DegradedHosts.relieved(idleHost, self.host(), "a message to " + local.spec.id())), timer);
             }
         }
     }
 
-    private void handTurnTo(Lane lane, ChannelState channel, Seen<ChannelOffer> host, Wake wake) {
-        pass(lane, channel.rota.handedTo(host, wake.now), wake);
+    private void handTurnTo(LocalChannel local, ChannelState channel, Seen<ChannelOffer> host, StepTimer timer) {
+        pass(local, channel.rotation.handedTo(host, timer.now), timer);
     }
 
     /** Whether a ping, or a renewal of {@code dark=}, may tell a service outside that all works. */
-    private boolean mayReportAllWell(Wake wake) {
-        if (!state.roster.recording() || reach.isLost()) {
+    private boolean mayReportAllWell(StepTimer timer) {
+        if (!state.roster.recording() || reachability.isLost()) {
             return false;
         }
         boolean isRecording = recording.getAsBoolean();
         if (!isRecording) {
-            wake.schedule(wake.now + RECORDING_CHECK_MS); // no event says that sensors are heard again
+            timer.schedule(timer.now + RECORDING_CHECK_MS); // no event says that sensors are heard again
         }
         return isRecording;
     }
@@ -307,77 +310,77 @@ public final class Delivery {
             nextReadAt = Long.MIN_VALUE;
             return;
         }
-        Lane lane = lanes.get(send.channel().id());
-        lane.sending = null;
-        if (!result.isSent() || lane.following.isEmpty()) {
+        LocalChannel local = localChannels.get(send.channel().id());
+        local.sending = null;
+        if (!result.isSent() || local.following.isEmpty()) {
             nextReadAt = Long.MIN_VALUE;
         }
-        Wake wake = new Wake(now);
+        StepTimer timer = new StepTimer(now);
         String self = state.roster.self();
         boolean test = send.notices().stream().anyMatch(notice -> notice.state() == Notice.State.TEST);
         // Each host tries a test once, so that the person who waits for it gets an answer.
         Verdict verdict = test && !result.isSent() ? Verdict.FORBIDDEN : result.verdict();
         if (verdict != Verdict.FAILED && !send.notices().isEmpty()) {
-            List<String> keys = result.isSent() ? lane.covered : send.notices().stream().map(Notice::key).toList();
+            List<String> keys = result.isSent() ? local.covered : send.notices().stream().map(Notice::key).toList();
             for (int i = 0; i < keys.size(); i += SendRecord.MAX_KEYS) {
-                SendRecord record = new SendRecord(lane.spec.id(), keys.subList(i, Math.min(keys.size(), i + SendRecord.MAX_KEYS)), verdict,
-                        Notice.line(result.problem(), Turn.MAX_PROBLEM), offer);
+                List<String> some = keys.subList(i, Math.min(keys.size(), i + SendRecord.MAX_KEYS));
+                SendRecord record = new SendRecord(local.spec.id(), some, verdict, Notice.line(result.problem(), Turn.MAX_PROBLEM), offer);
                 String key = record.edit(self).key();
                 unrecorded.put(key, new Seen<>(key, self, 0, record, now, now));
             }
-            flush(wake);
+            flush(timer);
         }
-        ChannelState channel = state.channels.get(lane.spec.id());
+        ChannelState channel = state.channels.get(local.spec.id());
         if (!result.isSent()) {
-            failed(lane, channel, result, wake);
+            failed(local, channel, result, timer);
             return;
         }
-        lane.succeeded(send, now);
-        if (channel != null && channel.rota.turn != null && !channel.rota.isWithAnother(self)
-                && !channel.rota.turn.value().equals(Turn.working(self, offer))) {
-            pass(lane, Turn.working(self, offer), wake);
+        local.succeeded(send, now);
+        if (channel != null && channel.rotation.turn != null && !channel.rotation.isWithAnother(self)
+                && !channel.rotation.turn.value().equals(Turn.working(self, offer))) {
+            pass(local, Turn.working(self, offer), timer);
         }
     }
 
-    private void failed(Lane lane, ChannelState channel, SendResult result, Wake wake) {
+    private void failed(LocalChannel local, ChannelState channel, SendResult result, StepTimer timer) {
         String self = state.roster.self();
-        Rota rota = channel == null ? new Rota() : channel.rota;
-        Turn last = rota.failure();
-        List<Seen<ChannelOffer>> others = rota.after(self);
-        lane.failures = Math.max(others.isEmpty() ? lane.failures : 0, last.failures()) + 1;
-        long longest = lane.spec.kind() == ChannelSpec.Kind.PING ? lane.spec.delayMs() : Long.MAX_VALUE;
-        long backoff = Math.min(longest, Turn.backoffMs(lane.failures, others.size() + 1));
-        lane.notBefore = wake.now + backoff;
-        lane.heldUntil = wake.now + Turn.holdMs(result);
-        rota.afterFailure(self, lane.failures, backoff, result, lane.traits.target()).ifPresent(turn -> pass(lane, turn, wake));
+        HostRotation rotation = channel == null ? new HostRotation() : channel.rotation;
+        Turn last = rotation.failure();
+        List<Seen<ChannelOffer>> others = rotation.after(self);
+        local.failures = Math.max(others.isEmpty() ? local.failures : 0, last.failures()) + 1;
+        long longest = local.spec.kind() == ChannelSpec.Kind.PING ? local.spec.delayMs() : Long.MAX_VALUE;
+        long backoff = Math.min(longest, Turn.backoffMs(local.failures, others.size() + 1));
+        local.notBefore = timer.now + backoff;
+        local.heldUntil = timer.now + Turn.holdMs(result);
+        rotation.afterFailure(self, local.failures, backoff, result, local.traits.target()).ifPresent(turn -> pass(local, turn, timer));
     }
 
     /** The next host would repeat what is not recorded, so the turn stays here until it is. */
-    private void pass(Lane lane, Turn turn, Wake wake) {
+    private void pass(LocalChannel local, Turn turn, StepTimer timer) {
         nextReadAt = Long.MIN_VALUE;
         if (unrecorded.isEmpty()) {
-            append(List.of(turn.edit(Turn.KIND, lane.spec.id())), wake);
+            append(List.of(turn.edit(Turn.KIND, local.spec.id())), timer);
         }
     }
 
-    private void flush(Wake wake) {
+    private void flush(StepTimer timer) {
         for (Seen<SendRecord> record : List.copyOf(unrecorded.values())) {
-            boolean swept = record.at() < wake.now && record.value().keys().stream().allMatch(k -> logbook.get(Notice.KIND, k).isEmpty());
-            if (!swept && !append(List.of(record.value().edit(record.host())), wake)) {
+            boolean swept = record.at() < timer.now && record.value().keys().stream().allMatch(k -> logbook.get(Notice.KIND, k).isEmpty());
+            if (!swept && !append(List.of(record.value().edit(record.host())), timer)) {
                 return;
             }
             unrecorded.remove(record.key());
         }
     }
 
-    private boolean append(List<Edit> edits, Wake wake) {
+    private boolean append(List<Edit> edits, StepTimer timer) {
         try {
             if (!edits.isEmpty()) {
                 logbook.append("", edits, outcome -> { });
             }
             return true;
         } catch (LogbookFullException e) {
-            wake.schedule(wake.now + FULL_MS);
+            timer.schedule(timer.now + FULL_MS);
             return false;
         }
     }

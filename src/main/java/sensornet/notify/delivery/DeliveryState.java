@@ -51,11 +51,11 @@ public final class DeliveryState {
                 ChannelState channel = channels.get(id);
                 channel.firstClock = Math.min(channel.firstClock, entry.firstClock());
                 if (isRunning(offer.host())) {
-                    channel.rota.hosts.add(offer);
+                    channel.rotation.hosts.add(offer);
                 }
             });
         }
-        turns.stream().filter(turn -> channels.containsKey(turn.key())).forEach(turn -> channels.get(turn.key()).rota.turn = turn);
+        turns.stream().filter(turn -> channels.containsKey(turn.key())).forEach(turn -> channels.get(turn.key()).rotation.turn = turn);
         records.stream().filter(r -> channels.containsKey(r.value().channel())).forEach(r -> channels.get(r.value().channel()).add(r));
         routing = new Routing(channels.values(), records);
         alarms.forEach(alarm -> routes.computeIfAbsent(alarm.first().value().to(), routing::route));
@@ -99,7 +99,7 @@ public final class DeliveryState {
 
     /** Reminders that only wait for their hourly round are not late. */
     private int waiting(ChannelState channel, Predicate<String> hushed, long now) {
-        boolean inRounds = channel.traits.isReadByPeople() && !channel.rota.isFailing();
+        boolean inRounds = channel.traits.isReadByPeople() && !channel.rotation.isFailing();
         return (int) channel.unsent(this, hushed, now).stream()
                 .filter(due -> due.at() <= now && !(inRounds && due.notice().state() == State.REMINDER)).count();
     }
@@ -115,7 +115,7 @@ public final class DeliveryState {
             for (Seen<Notice> message : alarm.messages()) {
                 if (message.key().equals(key)) {
                     return channels.values().stream().filter(c -> c.concerns(alarm, route(alarm)))
-                            .flatMap(c -> alarm.isTest() ? ChannelProof.receipts(c, message.value(), this).stream()
+                            .flatMap(c -> alarm.isTest() ? ConnectionCheck.receipts(c, message.value(), this).stream()
                                     : Stream.of(c.receipt(message.value()))).toList();
                 }
             }

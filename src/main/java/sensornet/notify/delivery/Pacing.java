@@ -59,10 +59,10 @@ final class Pacing {
     }
 
     /** Those that may go now. The messages of one subject go together, so that the last word is its present state. */
-    List<Due> admit(List<Due> due, Wake wake) {
+    List<Due> admit(List<Due> due, StepTimer timer) {
         Map<String, List<Due>> bySubject = new LinkedHashMap<>();
         due.forEach(message -> bySubject.computeIfAbsent(message.notice().subject(), subject -> new ArrayList<>()).add(message));
-        return bySubject.values().stream().filter(messages -> wake.hasCome(earliest(messages))).flatMap(List::stream).toList();
+        return bySubject.values().stream().filter(messages -> timer.dueOrSchedule(earliest(messages))).flatMap(List::stream).toList();
     }
 
     /** Whether they put a subject in alarm that was not. That never waits. */

@@ -12,34 +12,34 @@ import sensornet.notify.delivery.Delivery.Send;
 final class QuotaWatch {
     private static final long AGAIN_MS = 600_000;
 
-    private final Lane lane;
+    private final LocalChannel local;
     private boolean isAsking;
     private long requests;
     private long askedAt;
 
-    QuotaWatch(Lane lane) {
-        this.lane = lane;
+    QuotaWatch(LocalChannel local) {
+        this.local = local;
     }
 
-    Optional<Send> next(Wake wake) {
+    Optional<Send> next(StepTimer timer) {
         if (isAsking) {
             return Optional.empty();
         }
-        boolean hasUsedQuota = requests != lane.requests;
-        boolean isPlenty = lane.pacing.quotaLeft >= SCARCE;
-        if (!hasUsedQuota && (isPlenty || !wake.hasCome(askedAt + AGAIN_MS))) {
+        boolean hasUsedQuota = requests != local.requests;
+        boolean isPlenty = local.pacing.quotaLeft >= SCARCE;
+        if (!hasUsedQuota && (isPlenty || !timer.dueOrSchedule(askedAt + AGAIN_MS))) {
             return Optional.empty();
         }
         isAsking = true;
-        requests = lane.requests;
-        askedAt = wake.now;
-        return Optional.of(new Send(lane.spec, List.of(), List.of(), new Errand.AskQuota()));
+        requests = local.requests;
+        askedAt = timer.now;
+        return Optional.of(new Send(local.spec, List.of(), List.of(), new Errand.AskQuota()));
     }
 
     void finished(SendResult result) {
         isAsking = false;
         if (result.answer() instanceof ServiceAnswer.Quota quota) {
-            lane.pacing.quotaLeft = quota.left();
+            local.pacing.quotaLeft = quota.left();
         }
     }
 }

@@ -7,15 +7,15 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Why one host cannot send on one channel. It is in the logbook for as long as that lasts: {@link ChannelProof} writes it, and
+ * Why one host cannot send on one channel. It is in the logbook for as long as that lasts: {@link ConnectionCheck} writes it, and
  * {@link ChannelState#faults} is what pings, metrics and findings read.
  *
  * @param offer the clock of that host's {@link ChannelOffer}. A fault ends with it, since a restart may have mended the URL
  * @param isRefusal the service has said no, so waiting will not help
- * @param isProved a connection check has found it, and so a later check will see its end. Else only a message can
+ * @param isFoundByCheck a connection check has found it, and so a later check will see its end. Else only a message can
  * @param test the id of the test that failed, or empty
  */
-record SendFault(String channel, long offer, String problem, boolean isRefusal, boolean isProved, String test) {
+record SendFault(String channel, long offer, String problem, boolean isRefusal, boolean isFoundByCheck, String test) {
     static final String KIND = "notify.fault";
 
     static String key(String channel, String host) {
@@ -24,7 +24,7 @@ record SendFault(String channel, long offer, String problem, boolean isRefusal, 
 
     Edit edit(String host) {
         return Edit.put(KIND, key(channel, host), Map.of("channel", channel, "offer", Long.toString(offer), "problem", problem,
-                "refusal", Boolean.toString(isRefusal), "proved", Boolean.toString(isProved), "test", test,
+                "refusal", Boolean.toString(isRefusal), "proved", Boolean.toString(isFoundByCheck), "test", test,
                 Edit.SUMMARY, host + " cannot send to " + channel + ": " + problem));
     }
 

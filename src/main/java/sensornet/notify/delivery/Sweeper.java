@@ -26,16 +26,16 @@ final class Sweeper {
     private Map<String, Long> absentSince = Map.of();
 
     /** The first removals that are due; they cause another step. */
-    List<Edit> sweep(DeliveryState state, Predicate<String> hushed, Wake wake) {
+    List<Edit> sweep(DeliveryState state, Predicate<String> hushed, StepTimer timer) {
         List<Edit> edits = new ArrayList<>();
         Set<String> keys = new HashSet<>();
         state.alarms.forEach(alarm -> alarm.messages().forEach(message -> keys.add(message.key())));
         Set<String> unsent = new HashSet<>();
-        state.channels.values().forEach(c -> c.unsent(state, hushed, wake.now).forEach(due -> unsent.add(due.notice().alarm())));
+        state.channels.values().forEach(c -> c.unsent(state, hushed, timer.now).forEach(due -> unsent.add(due.notice().alarm())));
         boolean crowded = keys.size() + state.records.size() > CROWDED;
         for (AlarmMessages alarm : state.alarms) {
             boolean lost = unsent.contains(alarm.id()) && !alarm.isTest();
-            boolean expired = alarm.isOver() && wake.hasCome(alarm.last().at() + keepMs(lost, crowded));
+            boolean expired = alarm.isOver() && timer.dueOrSchedule(alarm.last().at() + keepMs(lost, crowded));
             // The all-clear goes last: after a crash between two removals the alarm must not look open.
             for (Seen<Notice> message : alarm.messages()) {
                 if (expired && lost) {
@@ -48,15 +48,15 @@ final class Sweeper {
         }
         for (Seen<SendRecord> record : state.records) {
             // A record can arrive before its message.
-            if (record.value().keys().stream().noneMatch(keys::contains) && wake.hasCome(record.at() + MINUTE_MS)) {
+            if (record.value().keys().stream().noneMatch(keys::contains) && timer.dueOrSchedule(record.at() + MINUTE_MS)) {
                 edits.add(Edit.remove(SendRecord.KIND, record.key()));
             }
         }
-        state.turns.stream().filter(turn -> !state.channels.containsKey(turn.key()) && wake.hasCome(turn.at() + MINUTE_MS))
+        state.turns.stream().filter(turn -> !state.channels.containsKey(turn.key()) && timer.dueOrSchedule(turn.at() + MINUTE_MS))
                 .forEach(turn -> edits.add(Edit.remove(Turn.KIND, turn.key())));
-        state.faults.stream().filter(fault -> !state.isCurrent(fault) && wake.hasCome(fault.at() + MINUTE_MS))
+        state.faults.stream().filter(fault -> !state.isCurrent(fault) && timer.dueOrSchedule(fault.at() + MINUTE_MS))
                 .forEach(fault -> edits.add(Edit.remove(SendFault.KIND, fault.key())));
-        sweepOffers(state, wake, edits);
+        sweepOffers(state, timer, edits);
         return edits.subList(0, Math.min(MAX_EDITS, edits.size()));
     }
 
@@ -73,14 +73,14 @@ final class Sweeper {
     }
 
     /** A host that comes back writes its offer again. */
-    private void sweepOffers(DeliveryState state, Wake wake, List<Edit> edits) {
+    private void sweepOffers(DeliveryState state, StepTimer timer, List<Edit> edits) {
         Map<String, Long> absent = new HashMap<>();
         for (Seen<ChannelOffer> offer : state.offers) {
             if (!state.isRunning(offer.host())) {
-                long since = absentSince.getOrDefault(offer.host(), wake.now);
+                long since = absentSince.getOrDefault(offer.host(), timer.now);
                 absent.put(offer.host(), since);
                 boolean missed = offer.value().channels().keySet().stream().anyMatch(id -> !state.channels.get(id).isRunning());
-                if (wake.hasCome(since + (missed ? GIVE_UP_MS : KEEP_MS))) {
+                if (timer.dueOrSchedule(since + (missed ? GIVE_UP_MS : KEEP_MS))) {
                     edits.add(Edit.remove(ChannelOffer.KIND, offer.key()));
                 }
             }

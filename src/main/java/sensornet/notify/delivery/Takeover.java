@@ -25,21 +25,21 @@ final class Takeover {
      * @param owed null if nothing is
      * @return when to take the turn; {@link Long#MAX_VALUE} for never
      */
-    long at(Rota rota, Seen<ChannelOffer> self, Owed owed, long now) {
+    long at(HostRotation rotation, Seen<ChannelOffer> self, Owed owed, long now) {
         if (owed == null) {
             rest();
             return Long.MAX_VALUE;
         }
-        int place = 1 + rota.after(rota.sender().host()).indexOf(self);
-        return overdue.at(List.of(List.of(rota.sender().host(), rota.turnClock(), owed.progress())),
+        int place = 1 + rotation.after(rotation.sender().host()).indexOf(self);
+        return overdue.at(List.of(List.of(rotation.sender().host(), rotation.turnClock(), owed.progress())),
                 Overdue.waitMs(place) * owed.patienceMs() / Overdue.PATIENCE_MS, now);
     }
 
     /** The other host may only be sparing the quota. So this one asks for it once, shortly before it would take the turn at that time. */
-    void askForQuotaBefore(long at, Lane lane, Wake wake) {
-        if (at != askedBefore && wake.hasCome(at - Overdue.PATIENCE_MS / 2)) {
+    void askForQuotaBefore(long at, LocalChannel local, StepTimer timer) {
+        if (at != askedBefore && timer.dueOrSchedule(at - Overdue.PATIENCE_MS / 2)) {
             askedBefore = at;
-            lane.requests++;
+            local.requests++;
         }
     }
 
@@ -51,8 +51,9 @@ final class Takeover {
      * Pings and listening leave no trace in the logbook, so nobody sees whether they are done. They count as owed while the host with the
      * turn is known to be degraded, and this one is in better shape. Else null.
      */
-    static Owed suspected(Rota rota, Seen<ChannelOffer> self, DegradedHosts degraded) {
-        boolean isBetter = degraded.standing(self.host(), 0).compareTo(degraded.standing(rota.sender().host(), rota.turnClock())) < 0;
+    static Owed suspected(HostRotation rotation, Seen<ChannelOffer> self, DegradedHosts degraded) {
+        DegradedHosts.Standing ofSender = degraded.standing(rotation.sender().host(), rotation.turnClock());
+        boolean isBetter = degraded.standing(self.host(), 0).compareTo(ofSender) < 0;
         return isBetter ? new Owed("", Overdue.PATIENCE_MS / 4) : null; // the wait is short, since noticing the fault took time
     }
 }

@@ -234,12 +234,12 @@ class ChannelsTest {
 
     @Test
     void aBurstTellsThePresentStateWithinTheLimit() {
-        Bulletin mixed = new Bulletin(List.of(raised("f/1"), cleared("f/1"), raised("g/1"), cleared("g/1"), raised("g/2")));
+        ReadableMessage mixed = new ReadableMessage(List.of(raised("f/1"), cleared("f/1"), raised("g/1"), cleared("g/1"), raised("g/2")));
         assertEquals("1 alarm, 2 past alarms: g/2 raised\nf/1 raised. Then: f/1 cleared\nBefore that: g/1 raised",
                 mixed.title() + ": " + mixed.text(1_024));
-        String many = new Bulletin(IntStream.range(0, 500).mapToObj(i -> saying("s" + i, "冷凍庫 " + i)).toList()).text(1_024);
+        String many = new ReadableMessage(IntStream.range(0, 500).mapToObj(i -> saying("s" + i, "冷凍庫 " + i)).toList()).text(1_024);
         assertTrue(many.getBytes(UTF_8).length <= 1_024 && many.contains("and " + (501 - many.lines().count()) + " more"), many);
-        String single = new Bulletin(List.of(saying("f", "🧊".repeat(2_000)))).text(1_024);
+        String single = new ReadableMessage(List.of(saying("f", "🧊".repeat(2_000)))).text(1_024);
         assertTrue(single.getBytes(UTF_8).length <= 1_024 && single.matches("(🧊)+\\.\\.\\."), single);
     }
 

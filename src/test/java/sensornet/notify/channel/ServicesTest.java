@@ -92,18 +92,19 @@ class ServicesTest {
 
     @Test
     void theButtonOfAReminderGivesItsValueBack() {
-        Bulletin bulletin = new Bulletin(List.of(raised("aa"), notice("bb", State.REMINDER, 1), notice("cc", State.REMINDER, 1)));
-        ButtonTap tap = ButtonTap.parse(ButtonTap.Button.ACKNOWLEDGE.body(bulletin.excerpt(1_000).alarms()), 0, true);
+        ReadableMessage message = new ReadableMessage(
+                List.of(raised("aa"), notice("bb", State.REMINDER, 1), notice("cc", State.REMINDER, 1)));
+        ButtonTap tap = ButtonTap.parse(ButtonTap.Button.ACKNOWLEDGE.body(message.excerpt(1_000).alarms()), 0, true);
         assertEquals(List.of(Optional.empty(), Optional.of(-12.5), Optional.of(-12.5)),
                 Stream.of("aa", "bb", "cc").map(tap::shown).toList());
     }
 
     @Test
     void equalRulesGiveOneLineThatAcknowledgesBoth() {
-        Bulletin bulletin = new Bulletin(Stream.of("f", "f*").map(rule -> new Notice(rule, State.RAISED, 0, rule + " above -15", "f", "",
-                null, 0, "f is warm", "")).toList());
-        assertEquals(new Bulletin.Excerpt("f is warm", List.of("f", "f*")), bulletin.excerpt(1_000));
-        assertEquals("Alarm", bulletin.title());
+        ReadableMessage message = new ReadableMessage(Stream.of("f", "f*")
+                .map(rule -> new Notice(rule, State.RAISED, 0, rule + " above -15", "f", "", null, 0, "f is warm", "")).toList());
+        assertEquals(new ReadableMessage.Excerpt("f is warm", List.of("f", "f*")), message.excerpt(1_000));
+        assertEquals("Alarm", message.title());
     }
 
     @Test
@@ -114,7 +115,8 @@ class ServicesTest {
             int maxBytes = 400 + random.nextInt(3_000);
             List<Notice> notices = IntStream.range(0, count)
                     .mapToObj(i -> saying("[" + i + "]", "[" + i + "] " + "冷".repeat(random.nextInt(1 + random.nextInt(400))))).toList();
-            Bulletin.Excerpt shown = new Bulletin(notices, notice -> context.label(notice.sensor(), ""), Map::of).excerpt(maxBytes);
+            ReadableMessage.Excerpt shown = new ReadableMessage(notices, notice -> context.label(notice.sensor(), ""), Map::of)
+                    .excerpt(maxBytes);
             assertTrue(shown.text().getBytes(UTF_8).length <= maxBytes, shown.text());
             assertEquals(notices.stream().map(Notice::alarm).filter(shown.text()::contains).toList(), shown.alarms());
             assertTrue(shown.alarms().size() == count || shown.text().contains("and " + (count - shown.alarms().size()) + " more"));

@@ -138,7 +138,7 @@ class MessageArrivesTest {
         group.start("young", HOOK);
         group.logbooks.view("old", "young");
         group.run(MINUTE);
-        assertEquals("old", group.any().state.channels.get("hook").rota.hosts.get(0).host());
+        assertEquals("old", group.any().state.channels.get("hook").rotation.hosts.get(0).host());
         group.hand(addressed(raised("f"), "hook,other"));
         assertEquals(List.of("f raised"), group.received("hook"));
     }

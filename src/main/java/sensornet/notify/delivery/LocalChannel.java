@@ -25,7 +25,7 @@ import sensornet.notify.delivery.SendResult.Verdict;
  * One channel that this host has, with what only this host knows of it. While the host has the {@link Turn}, this class says what goes out
  * next, and when. While another has it, it says when to take it over.
  */
-final class Lane {
+final class LocalChannel {
     /** A burst is over when nothing has come for this time. */
     private static final long QUIET_MS = 1_000;
     /** The longest wait for the end of a burst, and the shortest time between two messages to people. */
@@ -51,19 +51,19 @@ final class Lane {
     /** What may follow the present request without another look at the logbook. Each still gets a request and a record of its own. */
     final Queue<Notice> following = new ArrayDeque<>();
 
-    Lane(ChannelSpec spec, ChannelTraits traits) {
+    LocalChannel(ChannelSpec spec, ChannelTraits traits) {
         this.spec = spec;
         this.traits = traits;
     }
 
     /** Until when the service has asked us to wait. A test waits only for this. */
     long holdEndsAt(ChannelState channel) {
-        return Math.max(heldUntil, channel.rota.heldUntil(traits.target()));
+        return Math.max(heldUntil, channel.rotation.heldUntil(traits.target()));
     }
 
     /** When the whole pause after the last request ends: the one that the service has asked for, and our own. */
     long pauseEndsAt(ChannelState channel) {
-        return Math.max(holdEndsAt(channel), Math.max(notBefore, channel.rota.backsOffUntil()));
+        return Math.max(holdEndsAt(channel), Math.max(notBefore, channel.rotation.backsOffUntil()));
     }
 
     /** When that host may try the message. A refused one comes again when it is twice as old. */
@@ -80,11 +80,11 @@ final class Lane {
     }
 
     /** What this host may try now. A refused alarm gets another try with its all-clear, which must not come alone. */
-    List<Due> eligible(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, Wake wake) {
+    List<Due> eligible(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, StepTimer timer) {
         Map<String, Long> triedFrom = new HashMap<>();
         for (Due message : due) {
             long at = tryAt(message, channel, self);
-            if (wake.hasCome(at)) {
+            if (timer.dueOrSchedule(at)) {
                 triedFrom.merge(message.notice().subject(), at, Math::max);
             }
         }
@@ -100,20 +100,20 @@ final class Lane {
      *
      * @return when to take the turn from it; {@link Long#MAX_VALUE} for never
      */
-    long timeTakeover(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, DegradedHosts degraded, Wake wake) {
+    long timeTakeover(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, DegradedHosts degraded, StepTimer timer) {
         // What both hosts were refused is owed only when both may try again.
         boolean couldSend = channel.hasUnrefused(due, self)
-                || !eligible(eligible(due, channel, self, wake), channel, channel.rota.sender(), wake).isEmpty();
-        boolean owes = couldSend && wake.hasCome(pauseEndsAt(channel));
+                || !eligible(eligible(due, channel, self, timer), channel, channel.rotation.sender(), timer).isEmpty();
+        boolean owes = couldSend && timer.dueOrSchedule(pauseEndsAt(channel));
         Takeover.Owed owed = null;
         if (owes) {
             owed = new Takeover.Owed(channel.lastSent(), Overdue.PATIENCE_MS);
         } else if (spec.kind() == ChannelSpec.Kind.PING) {
-            owed = Takeover.suspected(channel.rota, self, degraded);
+            owed = Takeover.suspected(channel.rotation, self, degraded);
         }
-        long at = takeover.at(channel.rota, self, owed, wake.now);
+        long at = takeover.at(channel.rotation, self, owed, timer.now);
         if (owes) {
-            takeover.askForQuotaBefore(at, this, wake);
+            takeover.askForQuotaBefore(at, this, timer);
         }
         return at;
     }
@@ -125,16 +125,16 @@ final class Lane {
      * @param eligible those of them that this host may try; not empty
      * @param open the open alarms that the channel knows of, and that are not hushed
      */
-    Optional<Delivery.Send> begin(ChannelState channel, List<Due> due, List<Due> eligible, Supplier<Stream<Notice>> open, Wake wake) {
+    Optional<Delivery.Send> begin(ChannelState channel, List<Due> due, List<Due> eligible, Supplier<Stream<Notice>> open, StepTimer timer) {
         Optional<Due> test = eligible.stream().filter(message -> message.notice().state() == State.TEST).findFirst();
-        if (!wake.hasCome(test.isPresent() ? holdEndsAt(channel) : pauseEndsAt(channel))) {
+        if (!timer.dueOrSchedule(test.isPresent() ? holdEndsAt(channel) : pauseEndsAt(channel))) {
             return Optional.empty();
         }
         List<Due> batch = test.isPresent() || !traits.isReadByPeople() ? List.of(test.orElse(eligible.get(0))) : eligible;
         if (test.isEmpty() && traits.isReadByPeople()) {
             long oldest = batch.stream().mapToLong(Due::at).min().orElseThrow();
             long newest = batch.stream().mapToLong(Due::at).max().orElseThrow();
-            if (!wake.hasCome(Math.min(newest + QUIET_MS, oldest + BURST_MS))) {
+            if (!timer.dueOrSchedule(Math.min(newest + QUIET_MS, oldest + BURST_MS))) {
                 return Optional.empty();
             }
         }
@@ -143,7 +143,7 @@ final class Lane {
         }
         covered = covered(due, batch);
         List<Notice> notices = batch.stream().map(Due::notice).toList();
-        return begin(new Delivery.Send(spec, notices, stillOpen(notices, open), null), wake.now);
+        return begin(new Delivery.Send(spec, notices, stillOpen(notices, open), null), timer.now);
     }
 
     Optional<Delivery.Send> begin(Delivery.Send send, long now) {

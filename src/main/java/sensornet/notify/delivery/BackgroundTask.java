@@ -11,9 +11,9 @@ import sensornet.logbook.Logbook;
 
 /**
  * Work on a channel besides sending alarms, such as listening for buttons. It says when a request is due, and what the logbook keeps of it.
- * {@link ErrandPlanner} decides which host makes the request.
+ * {@link TaskScheduler} decides which host makes the request.
  */
-interface Duty {
+interface BackgroundTask {
 
     /** One look at the logbook. */
     record Reading(Logbook logbook, long now, long wallMs, boolean catchingUp) {
@@ -22,7 +22,7 @@ interface Duty {
         }
     }
 
-    /** Hosts take turns at errands with the same key. Null if the channel has no such duty. */
+    /** Hosts take turns at errands with the same key. Null if the channel has no such task. */
     String key(ChannelSpec spec, ChannelTraits traits);
 
     /** What people call it, in a failure. */
@@ -35,20 +35,20 @@ interface Duty {
     boolean hasWork(ChannelState channel, ChannelTraits traits, DeliveryState state, long now);
 
     /** Called only if there is work. */
-    Optional<Errand> next(Lane lane, DeliveryState state, Wake wake);
+    Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer);
 
     /** What the host with the turn should be doing now, as far as the logbook can show it. Called only if there is work. */
-    default Optional<Takeover.Owed> owed(Lane lane, DeliveryState state, Wake wake) {
+    default Optional<Takeover.Owed> owed(LocalChannel local, DeliveryState state, StepTimer timer) {
         return Optional.empty();
     }
 
     /** What to record of an errand that has succeeded. */
-    default List<Edit> done(Lane lane, Errand errand, ServiceAnswer answer, long begunAt) {
+    default List<Edit> done(LocalChannel local, Errand errand, ServiceAnswer answer, long begunAt) {
         return List.of();
     }
 
     /** Removals of what is of no more use. */
-    default Stream<Edit> sweep(DeliveryState state, Wake wake) {
+    default Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
         return Stream.empty();
     }
 }

@@ -5,7 +5,7 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 
 /** One host holds one stream for each topic with buttons: polls would use up the requests that alarms need. */
-final class ListenDuty implements Duty {
+final class ButtonListenerTask implements BackgroundTask {
     @Override
     public String key(ChannelSpec spec, ChannelTraits traits) {
         return traits.hasButtons() ? "buttons " + traits.target() : null;
@@ -22,7 +22,7 @@ final class ListenDuty implements Duty {
     }
 
     @Override
-    public Optional<Errand> next(Lane lane, DeliveryState state, Wake wake) {
+    public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
         return Optional.of(new Errand.Listen());
     }
 }

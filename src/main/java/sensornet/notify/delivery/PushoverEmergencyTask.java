@@ -18,7 +18,7 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
  * Pushover repeats a message with {@code priority=emergency} until somebody acknowledges it in the app. This class asks for that, so that
  * it acknowledges our alarm too. And if the alarm is acknowledged here or ends, it stops the repeats.
  */
-final class EmergencyDuty implements Duty {
+final class PushoverEmergencyTask implements BackgroundTask {
     private static final String KIND = "notify.emergency";
     /** The least that Pushover allows. */
     private static final long POLL_MS = 5_000;
@@ -33,7 +33,7 @@ final class EmergencyDuty implements Duty {
     private final Map<String, Long> pollAt = new HashMap<>();
     private final Map<String, Integer> polls = new HashMap<>();
 
-    EmergencyDuty(Predicate<String> hushed) {
+    PushoverEmergencyTask(Predicate<String> hushed) {
         this.hushed = hushed;
     }
 
@@ -71,8 +71,8 @@ final class EmergencyDuty implements Duty {
     }
 
     @Override
-    public Optional<Errand> next(Lane lane, DeliveryState state, Wake wake) {
-        String target = lane.traits.target();
+    public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
+        String target = local.traits.target();
         List<ServiceAnswer.Emergency> repeating = on(target);
         Set<String> ringing = state.alarms.stream().filter(alarm -> !alarm.isOver()).map(AlarmMessages::id).filter(hushed.negate())
                 .collect(Collectors.toSet());
@@ -81,26 +81,26 @@ final class EmergencyDuty implements Duty {
                 return Optional.of(new Errand.StopRepeats(emergency));
             }
         }
-        if (!wake.hasCome(pollAt.getOrDefault(target, Long.MIN_VALUE))) {
+        if (!timer.dueOrSchedule(pollAt.getOrDefault(target, Long.MIN_VALUE))) {
             return Optional.empty();
         }
-        pollAt.put(target, wake.now + POLL_MS);
+        pollAt.put(target, timer.now + POLL_MS);
         return Optional.of(new Errand.AskReceipt(repeating.get(Math.floorMod(polls.merge(target, 1, Integer::sum), repeating.size()))));
     }
 
     @Override
-    public List<Edit> done(Lane lane, Errand errand, ServiceAnswer answer, long begunAt) {
+    public List<Edit> done(LocalChannel local, Errand errand, ServiceAnswer answer, long begunAt) {
         if (errand instanceof Errand.StopRepeats stop) {
-            return List.of(ended(lane.traits.target(), stop.emergency()));
+            return List.of(ended(local.traits.target(), stop.emergency()));
         }
         if (errand instanceof Errand.AskReceipt ask && answer == null) { // it repeats no more
-            return List.of(ended(lane.traits.target(), ask.emergency()));
+            return List.of(ended(local.traits.target(), ask.emergency()));
         }
         return List.of();
     }
 
     @Override
-    public Stream<Edit> sweep(DeliveryState state, Wake wake) {
-        return emergencies.stream().filter(old -> wake.hasCome(old.at() + FORGET_MS)).map(old -> Edit.remove(KIND, old.key()));
+    public Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
+        return emergencies.stream().filter(old -> timer.dueOrSchedule(old.at() + FORGET_MS)).map(old -> Edit.remove(KIND, old.key()));
     }
 }

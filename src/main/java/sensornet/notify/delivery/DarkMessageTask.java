@@ -22,19 +22,19 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
  * {@code dark=}: keeps the message "The site is dark" scheduled on an ntfy server, and puts it off again and again while the group records.
  * After a power cut nobody puts it off, and so it goes out.
  */
-final class DarkDuty implements Duty {
+final class DarkMessageTask implements BackgroundTask {
     private static final String KIND = "notify.dark";
     /** Longer than ntfy keeps a scheduled message. */
     private static final long FORGET_MS = 4 * 24 * 3_600_000L;
     /** Between the renewals that follow messages, once these would halve the reserve of the quota. */
     private static final long SPARING_MS = 3_600_000;
 
-    private final Predicate<Wake> recording;
+    private final Predicate<StepTimer> recording;
     private final KindReader<ServiceAnswer.Scheduled> reader = new KindReader<>(KIND, event -> Optional.of(
             new ServiceAnswer.Scheduled(event.field("id"), Long.parseLong(event.field("due")), Long.parseLong(event.field("renew"))))
             .filter(message -> message.id().matches("[a-z0-9-]{1,64}")));
     private List<Seen<ServiceAnswer.Scheduled>> scheduled = List.of();
-    /** By target. A host that is new to the duty renews at once: it cannot trust its clock to say how old the message is. */
+    /** By target. A host that is new to the task renews at once: it cannot trust its clock to say how old the message is. */
     private final Map<String, Long> renewAt = new HashMap<>();
     /** By target: when this host began its last renewal, and the last one that followed a message. */
     private final Map<String, Long> renewedAt = new HashMap<>();
@@ -42,7 +42,7 @@ final class DarkDuty implements Duty {
     /** By target: when this host learnt of the last message, which any host may have sent. */
     private final Map<String, Long> postedAt = new HashMap<>();
 
-    DarkDuty(Predicate<Wake> recording) {
+    DarkMessageTask(Predicate<StepTimer> recording) {
         this.recording = recording;
     }
 
@@ -74,9 +74,9 @@ final class DarkDuty implements Duty {
     }
 
     /** What the owner should know if the message would come later than asked. */
-    Optional<Finding> delay(Lane lane) {
-        return on(lane.traits.target()).stream().filter(message -> message.renewMs() > 0).findFirst().map(message -> Finding.trouble(
-                "dark_stretched", lane.spec.id(), "the daily quota of channel " + lane.spec.id() + " is short, so dark= is stretched, and"
+    Optional<Finding> delay(LocalChannel local) {
+        return on(local.traits.target()).stream().filter(message -> message.renewMs() > 0).findFirst().map(message -> Finding.trouble(
+                "dark_stretched", local.spec.id(), "the daily quota of channel " + local.spec.id() + " is short, so dark= is stretched, and"
                 + " a power cut is told only after up to 3 h", "keep dark= on one topic only; the quota is back at midnight UTC"));
     }
 
@@ -86,27 +86,27 @@ final class DarkDuty implements Duty {
     }
 
     @Override
-    public Optional<Errand> next(Lane lane, DeliveryState state, Wake wake) {
-        String target = lane.traits.target();
+    public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
+        String target = local.traits.target();
         List<ServiceAnswer.Scheduled> messages = on(target);
         long darkMs = darkMs(target, state);
         if (darkMs == 0 || messages.size() > 1) {
             renewAt.remove(target);
             return Optional.of(new Errand.Unschedule(messages.get(0)));
         }
-        notePosts(lane, state);
-        boolean isDue = isOvertaken(lane, wake) || wake.hasCome(renewAt.getOrDefault(target, Long.MIN_VALUE));
-        if (!isDue || !recording.test(wake)) {
+        notePosts(local, state);
+        boolean isDue = isOvertaken(local, timer) || timer.dueOrSchedule(renewAt.getOrDefault(target, Long.MIN_VALUE));
+        if (!isDue || !recording.test(timer)) {
             return Optional.empty();
         }
         return Optional.of(new Errand.Renew(messages.isEmpty() ? null : messages.get(0), darkMs));
     }
 
     /** Notes when any host has last sent something to the topic. */
-    private void notePosts(Lane lane, DeliveryState state) {
-        String target = lane.traits.target();
-        state.channels.values().stream().filter(channel -> channel.traits.target().equals(target) || channel.spec.equals(lane.spec))
-                .flatMap(channel -> Stream.concat(MemoDuty.sent(channel, state), state.records.stream().filter(record ->
+    private void notePosts(LocalChannel local, DeliveryState state) {
+        String target = local.traits.target();
+        state.channels.values().stream().filter(channel -> channel.traits.target().equals(target) || channel.spec.equals(local.spec))
+                .flatMap(channel -> Stream.concat(MemoTask.sent(channel, state), state.records.stream().filter(record ->
                         record.value().channel().equals(channel.spec.id()) && record.value().verdict() == SendResult.Verdict.SENT)))
                 .forEach(sent -> postedAt.merge(target, sent.at(), Math::max));
     }
@@ -115,10 +115,10 @@ final class DarkDuty implements Duty {
      * Whether to renew early, since another message was posted after the scheduled one. An app catches up only on what was posted after
      * its last message, so it would never get the scheduled one.
      */
-    private boolean isOvertaken(Lane lane, Wake wake) {
-        String target = lane.traits.target();
-        return hasNewPost(target) && (lane.pacing.quotaLeft >= ServiceAnswer.Quota.RESERVE
-                || wake.hasCome(followedAt.getOrDefault(target, Long.MIN_VALUE) + SPARING_MS));
+    private boolean isOvertaken(LocalChannel local, StepTimer timer) {
+        String target = local.traits.target();
+        return hasNewPost(target) && (local.pacing.quotaLeft >= ServiceAnswer.Quota.RESERVE
+                || timer.dueOrSchedule(followedAt.getOrDefault(target, Long.MIN_VALUE) + SPARING_MS));
     }
 
     private boolean hasNewPost(String target) {
@@ -127,20 +127,20 @@ final class DarkDuty implements Duty {
 
     /** The wait is short enough for the next host to renew before the message comes. */
     @Override
-    public Optional<Takeover.Owed> owed(Lane lane, DeliveryState state, Wake wake) {
-        String target = lane.traits.target();
+    public Optional<Takeover.Owed> owed(LocalChannel local, DeliveryState state, StepTimer timer) {
+        String target = local.traits.target();
         long thirdMs = darkMs(target, state) / 3;
         long due = scheduled.stream().filter(message -> message.key().startsWith(target + " "))
                 .mapToLong(message -> message.since() + Math.max(thirdMs, message.value().renewMs())).max().orElse(Long.MIN_VALUE);
-        return thirdMs > 0 && wake.hasCome(due) && recording.test(wake)
+        return thirdMs > 0 && timer.dueOrSchedule(due) && recording.test(timer)
                 ? Optional.of(new Takeover.Owed(due, Math.min(Overdue.PATIENCE_MS, thirdMs))) : Optional.empty();
     }
 
     @Override
-    public List<Edit> done(Lane lane, Errand errand, ServiceAnswer answer, long begunAt) {
-        String target = lane.traits.target();
+    public List<Edit> done(LocalChannel local, Errand errand, ServiceAnswer answer, long begunAt) {
+        String target = local.traits.target();
         List<Edit> edits = new ArrayList<>();
-        lane.requests++;
+        local.requests++;
         if (errand instanceof Errand.Unschedule cancel) {
             edits.add(Edit.remove(KIND, target + " " + cancel.message().id()));
         } else if (errand instanceof Errand.Renew renew && answer instanceof ServiceAnswer.Scheduled message) {
@@ -154,15 +154,15 @@ final class DarkDuty implements Duty {
             if (renew.last() != null && !renew.last().id().equals(message.id())) {
                 edits.add(Edit.remove(KIND, target + " " + renew.last().id()));
                 edits.add(Memo.brief(Notice.digest(target + message.id()), "back " + target, "The site is back",
-                        "The group records and can send again. Alarms of the meantime are told separately.", lane.spec.id()).edit());
+                        "The group records and can send again. Alarms of the meantime are told separately.", local.spec.id()).edit());
             }
         }
         return edits;
     }
 
     @Override
-    public Stream<Edit> sweep(DeliveryState state, Wake wake) {
-        return scheduled.stream().filter(old -> darkMs(old.key().split(" ")[0], state) == 0 && wake.hasCome(old.at() + FORGET_MS))
+    public Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
+        return scheduled.stream().filter(old -> darkMs(old.key().split(" ")[0], state) == 0 && timer.dueOrSchedule(old.at() + FORGET_MS))
                 .map(old -> Edit.remove(KIND, old.key()));
     }
 }

@@ -17,7 +17,7 @@ import sensornet.notify.delivery.SendResult.Verdict;
  * so a wrong password on another would first show in the night when that one has to take over. This class says when to check, and what
  * the result of a check or of a message does to the host's {@link SendFault}.
  */
-final class ChannelProof {
+final class ConnectionCheck {
     private static final long FIRST_MS = 5_000;
     private static final long SOON_MS = 2_000;
     private static final long DAY_MS = 86_400_000;
@@ -28,23 +28,23 @@ final class ChannelProof {
     private static final int REFUSED_GROWTH = 6;
 
     private final Logbook logbook;
-    private final Lane lane;
+    private final LocalChannel local;
     /** Null before the first step. */
     private Long dueAt;
     private final long staggerMs;
     private boolean isRunning;
     /** The pause after the last failure; 0 while the way works. */
     private long pauseMs;
-    /** The logical clock of the newest fault of the group that a proof has seen. */
+    /** The logical clock of the newest fault of the group that a check has seen. */
     private long newestFault;
-    /** The ids of the tests that wait for the proof under way, and of all that have had one. */
+    /** The ids of the tests that wait for the check under way, and of all that have had one. */
     private List<String> asking = List.of();
     private List<String> served = List.of();
 
-    /** @param staggerMs puts off the first proof and the daily ones */
-    ChannelProof(Logbook logbook, Lane lane, long staggerMs) {
+    /** @param staggerMs puts off the first check and the daily ones */
+    ConnectionCheck(Logbook logbook, LocalChannel local, long staggerMs) {
         this.logbook = logbook;
-        this.lane = lane;
+        this.local = local;
         this.staggerMs = staggerMs;
     }
 
@@ -56,61 +56,61 @@ final class ChannelProof {
      * Once a test message is sent, the other hosts check their connections. Its sender has shown more than a check can, and so checks only
      * if the channel has buttons.
      */
-    private static boolean owesProof(ChannelState channel, Receipt receipt, String host) {
+    private static boolean owesCheck(ChannelState channel, Receipt receipt, String host) {
         return receipt.status() == Receipt.Status.SENT && (!receipt.host().equals(host) || channel.traits.hasButtons());
     }
 
-    /** The receipt of a test, and once it is sent, one for each other host that has failed or still owes its proof. */
+    /** The receipt of a test, and once it is sent, one for each other host that has failed or still owes its check. */
     static List<Receipt> receipts(ChannelState channel, Notice test, DeliveryState state) {
         Receipt first = channel.receipt(test);
         if (first.status() != Receipt.Status.SENT) {
             return List.of(first);
         }
         List<Receipt> receipts = new ArrayList<>(List.of(first));
-        for (Seen<ChannelOffer> host : channel.rota.hosts) {
+        for (Seen<ChannelOffer> host : channel.rotation.hosts) {
             Seen<SendRecord> refusal = channel.refusal(test, host);
             Seen<DoneMark> mark = state.marks.get(key(test.alarm(), channel.spec.id(), host.host()));
             String checked = mark == null ? "" : mark.value().value();
             String fault = refusal == null ? checked : refusal.value().problem();
             if (!fault.isEmpty() && !host.host().equals(first.host())) {
                 receipts.add(new Receipt(channel.spec.id(), Receipt.Status.FAILED, host.host(), fault));
-            } else if (fault.isEmpty() && mark == null && host.value().proves() && owesProof(channel, first, host.host())) {
+            } else if (fault.isEmpty() && mark == null && host.value().checksConnections() && owesCheck(channel, first, host.host())) {
                 receipts.add(new Receipt(channel.spec.id(), Receipt.Status.WAITING, host.host(), "has not proved its way to the channel"));
             }
         }
         return receipts;
     }
 
-    Optional<Send> next(DeliveryState state, Wake wake) {
+    Optional<Send> next(DeliveryState state, StepTimer timer) {
         if (dueAt == null) {
-            dueAt = wake.now + FIRST_MS + staggerMs;
+            dueAt = timer.now + FIRST_MS + staggerMs;
         }
         // The cause may be the uplink, which all hosts and channels share: so look now, not tomorrow.
-        long newest = state.faults.stream().filter(fault -> fault.value().isProved()).mapToLong(Seen::clock).max().orElse(0);
+        long newest = state.faults.stream().filter(fault -> fault.value().isFoundByCheck()).mapToLong(Seen::clock).max().orElse(0);
         if (newest > newestFault && pauseMs == 0) {
-            dueAt = Math.min(dueAt, wake.now + FIRST_MS + staggerMs);
+            dueAt = Math.min(dueAt, timer.now + FIRST_MS + staggerMs);
         }
         newestFault = Math.max(newestFault, newest);
-        ChannelState channel = state.channels.get(lane.spec.id());
-        if (isRunning || channel == null || !wake.hasCome(lane.holdEndsAt(channel))) {
+        ChannelState channel = state.channels.get(local.spec.id());
+        if (isRunning || channel == null || !timer.dueOrSchedule(local.holdEndsAt(channel))) {
             return Optional.empty();
         }
-        List<String> tests = state.alarms.stream().filter(alarm -> alarm.isTest() && wake.now - alarm.last().at() < ChannelState.TEST_MS
-                && owesProof(channel, channel.receipt(alarm.last().value()), state.roster.self())).map(AlarmMessages::id).toList();
+        List<String> tests = state.alarms.stream().filter(alarm -> alarm.isTest() && timer.now - alarm.last().at() < ChannelState.TEST_MS
+                && owesCheck(channel, channel.receipt(alarm.last().value()), state.roster.self())).map(AlarmMessages::id).toList();
         asking = tests.stream().filter(test -> !served.contains(test)
-                && !state.marks.containsKey(key(test, lane.spec.id(), state.roster.self()))).toList();
+                && !state.marks.containsKey(key(test, local.spec.id(), state.roster.self()))).toList();
         served = tests;
-        isRunning = !asking.isEmpty() || wake.hasCome(dueAt);
-        return isRunning ? Optional.of(new Send(lane.spec, List.of(), List.of(), new Errand.Prove())) : Optional.empty();
+        isRunning = !asking.isEmpty() || timer.dueOrSchedule(dueAt);
+        return isRunning ? Optional.of(new Send(local.spec, List.of(), List.of(), new Errand.Prove())) : Optional.empty();
     }
 
-    /** Returns what the proof changes, and the answers to the tests that have asked for it. */
+    /** Returns what the check changes, and the answers to the tests that have asked for it. */
     List<Edit> finished(SendResult result, long offer, long now) {
         Optional<SendFault> own = own(offer);
         List<Edit> edits = new ArrayList<>();
         SendFault found = fault(result, offer, true, "");
         if (result.isSent()) {
-            edits.addAll(ended(own.filter(SendFault::isProved), other -> false));
+            edits.addAll(ended(own.filter(SendFault::isFoundByCheck), other -> false));
             pauseMs = 0;
             dueAt = now + (result.retryAfterMs() > 0 ? result.retryAfterMs() : DAY_MS + staggerMs);
         } else {
@@ -130,14 +130,14 @@ final class ChannelProof {
         }
         isRunning = false;
         String answer = !result.isSent() ? found.problem()
-                : own.filter(known -> !known.isProved()).map(known -> "at its last message: " + known.problem()).orElse("");
-        asking.forEach(test -> edits.add(new DoneMark(test, answer).edit(key(test, lane.spec.id(), self()))));
+                : own.filter(known -> !known.isFoundByCheck()).map(known -> "at its last message: " + known.problem()).orElse("");
+        asking.forEach(test -> edits.add(new DoneMark(test, answer).edit(key(test, local.spec.id(), self()))));
         return edits;
     }
 
     /** Whether the fault that a check has just found is written over the one that the logbook has. */
     private static boolean replaces(SendFault found, SendFault known) {
-        if (known.isProved()) {
+        if (known.isFoundByCheck()) {
             // The text of an earlier check stays. A server's words may hold the time of day, and each new text would be an event.
             return found.isRefusal() != known.isRefusal();
         }
@@ -162,10 +162,11 @@ final class ChannelProof {
         if (result.isSent()) {
             pauseMs = 0;
             // The passing fault of a host that had the turn before was a blip, unless this very test has shown it.
-            return ended(own, other -> !other.isProved() && !other.isRefusal() && (test.isEmpty() || !test.equals(other.test())));
+            return ended(own, other -> !other.isFoundByCheck() && !other.isRefusal() && (test.isEmpty() || !test.equals(other.test())));
         }
         SendFault found = fault(result, offer, false, test);
-        boolean isKnown = own.filter(known -> known.problem().equals(found.problem()) && (known.isProved() || known.test().equals(test)))
+        boolean isKnown = own.filter(known -> known.problem().equals(found.problem())
+                && (known.isFoundByCheck() || known.test().equals(test)))
                 .isPresent();
         return isKnown ? List.of() : List.of(found.edit(self()));
     }
@@ -176,19 +177,19 @@ final class ChannelProof {
      */
     private List<Edit> ended(Optional<SendFault> own, Predicate<SendFault> isOver) {
         return logbook.all(SendFault.KIND).stream().filter(event -> SendFault.of(event)
-                .filter(other -> other.channel().equals(lane.spec.id())
+                .filter(other -> other.channel().equals(local.spec.id())
                         && (isOver.test(other) || own.isPresent() && own.get().problem().equals(other.problem()))).isPresent())
                 .map(event -> Edit.remove(SendFault.KIND, event.key())).toList();
     }
 
-    private SendFault fault(SendResult result, long offer, boolean isProved, String test) {
-        return new SendFault(lane.spec.id(), offer, Notice.line(result.problem(), Turn.MAX_PROBLEM), result.verdict() != Verdict.FAILED,
-                isProved, test);
+    private SendFault fault(SendResult result, long offer, boolean isFoundByCheck, String test) {
+        return new SendFault(local.spec.id(), offer, Notice.line(result.problem(), Turn.MAX_PROBLEM), result.verdict() != Verdict.FAILED,
+                isFoundByCheck, test);
     }
 
     /** From the logbook, since two requests may end between two readings. */
     private Optional<SendFault> own(long offer) {
-        return logbook.get(SendFault.KIND, SendFault.key(lane.spec.id(), self())).flatMap(SendFault::of)
+        return logbook.get(SendFault.KIND, SendFault.key(local.spec.id(), self())).flatMap(SendFault::of)
                 .filter(fault -> fault.offer() == offer);
     }
 

@@ -25,7 +25,7 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
  * Sends the messages that are no alarms. Each {@link Memo}, such as a summary, goes once to each of its channels. And those who have heard
  * of an alarm are told who has acknowledged it, and daily that it is still open.
  */
-final class MemoDuty implements Duty {
+final class MemoTask implements BackgroundTask {
     private static final String ACKNOWLEDGED = "Acknowledged";
     private static final long MINUTE_MS = 60_000;
     private static final long BRIEF_MS = 5 * MINUTE_MS;
@@ -43,25 +43,25 @@ final class MemoDuty implements Duty {
      * @param mark the end of the key of a channel's mark, which says the {@code version} once it has got the line
      * @param validMs it is not sent later than that
      */
-    private record Word(String title, String alarm, String mark, String version, String line, long validMs) {
+    private record Update(String title, String alarm, String mark, String version, String line, long validMs) {
         /** Its sentence has the value at that moment. The comment moves to the front, where a phone does not cut it. */
-        static Optional<Word> ofAcknowledgement(LogbookEvent event) {
+        static Optional<Update> ofAcknowledgement(LogbookEvent event) {
             String comment = event.field("comment").isEmpty() ? "" : " (" + event.field("comment") + ")";
             String by = "acknowledged by " + event.author() + comment;
             String text = event.field(Edit.SUMMARY).replaceFirst("^Acknowledged: ", "").replaceFirst(Pattern.quote(comment) + "$", "");
-            return Optional.of(new Word(ACKNOWLEDGED, event.key(), event.key(), by, "Alarm " + by + ": " + text, ACKNOWLEDGED_MS));
+            return Optional.of(new Update(ACKNOWLEDGED, event.key(), event.key(), by, "Alarm " + by + ": " + text, ACKNOWLEDGED_MS));
         }
 
-        static Optional<Word> ofLasting(LogbookEvent event) {
-            return Optional.of(new Word("Still open", event.key(), event.key() + " lasting", Long.toString(event.clock()),
+        static Optional<Update> ofLasting(LogbookEvent event) {
+            return Optional.of(new Update("Still open", event.key(), event.key() + " lasting", Long.toString(event.clock()),
                     event.field("text"), LASTING_MS));
         }
     }
 
     private final KindReader<Memo> memoReader = new KindReader<>(Memo.KIND, Memo::of);
-    private final List<KindReader<Word>> wordReaders = List.of(new KindReader<>("alarm.ack", Word::ofAcknowledgement),
-            new KindReader<>("alarm.lasting", Word::ofLasting));
-    private List<Seen<Word>> words = List.of();
+    private final List<KindReader<Update>> updateReaders = List.of(new KindReader<>("alarm.ack", Update::ofAcknowledgement),
+            new KindReader<>("alarm.lasting", Update::ofLasting));
+    private List<Seen<Update>> updates = List.of();
     private List<Seen<Memo>> memos = List.of();
     /** By channel: what to record when the memo under way has arrived. */
     private final Map<String, List<Edit>> records = new HashMap<>();
@@ -78,7 +78,7 @@ final class MemoDuty implements Duty {
 
     @Override
     public void read(Reading reading) {
-        words = wordReaders.stream().flatMap(reader -> reading.of(reader).stream()).toList();
+        updates = updateReaders.stream().flatMap(reader -> reading.of(reader).stream()).toList();
         memos = reading.of(memoReader);
     }
 
@@ -120,71 +120,76 @@ final class MemoDuty implements Duty {
         return memo.isSummary() && standsIn && state.marks.values().stream().noneMatch(mark -> mark.value().about().equals(memo.key()));
     }
 
-    private List<Seen<Word>> untold(ChannelState channel, DeliveryState state, long now) {
-        List<Seen<Word>> fresh = !channel.traits.isReadByPeople() ? List.of() : words.stream().filter(word -> {
-            Seen<DoneMark> mark = state.marks.get(markKey(channel, word.value().mark()));
-            return now < word.since() + word.value().validMs() && (mark == null || !mark.value().value().equals(word.value().version()));
+    private List<Seen<Update>> untold(ChannelState channel, DeliveryState state, long now) {
+        List<Seen<Update>> fresh = !channel.traits.isReadByPeople() ? List.of() : updates.stream().filter(update -> {
+            Seen<DoneMark> mark = state.marks.get(markKey(channel, update.value().mark()));
+            boolean isTold = mark != null && mark.value().value().equals(update.value().version());
+            return !isTold && now < update.since() + update.value().validMs();
         }).toList();
         Set<String> known = fresh.isEmpty() ? Set.of() : state.alarms.stream().filter(alarm -> !alarm.isOver() && channel.wasTold(alarm))
                 .map(AlarmMessages::id).collect(Collectors.toSet());
-        return fresh.stream().filter(word -> known.contains(word.value().alarm())).toList();
+        return fresh.stream().filter(update -> known.contains(update.value().alarm())).toList();
     }
 
     /** The last quarter of the quota is for alarms. "Still open" is one message a day, but each tap would cost one on each topic. */
-    private static List<Seen<Word>> affordable(Lane lane, List<Seen<Word>> words) {
-        return words.stream().filter(word -> lane.pacing.quotaLeft >= RESERVE || !word.value().title().equals(ACKNOWLEDGED)).toList();
+    private static List<Seen<Update>> affordable(LocalChannel local, List<Seen<Update>> updates) {
+        boolean hasQuota = local.pacing.quotaLeft >= RESERVE;
+        return updates.stream().filter(update -> hasQuota || !update.value().title().equals(ACKNOWLEDGED)).toList();
     }
 
     @Override
-    public Optional<Errand> next(Lane lane, DeliveryState state, Wake wake) {
-        ChannelState channel = state.channels.get(lane.spec.id());
-        List<Seen<Word>> untold = affordable(lane, untold(channel, state, wake.now));
+    public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
+        ChannelState channel = state.channels.get(local.spec.id());
+        List<Seen<Update>> untold = affordable(local, untold(channel, state, timer.now));
         if (!untold.isEmpty()) {
-            return wake.hasCome(untold.get(0).at() + GATHER_MS) ? Optional.of(announce(channel, untold)) : Optional.empty();
+            return timer.dueOrSchedule(untold.get(0).at() + GATHER_MS) ? Optional.of(announce(channel, untold)) : Optional.empty();
         }
         // The newest first, so that one which the service refuses blocks no later one.
-        Optional<Memo> newest = unsent(channel, state, wake.now).stream()
-                .filter(memo -> memo.isSummary() || lane.pacing.quotaLeft >= RESERVE).reduce((older, newer) -> newer);
-        newest.ifPresent(memo -> records.put(lane.spec.id(), List.of(new DoneMark(memo.key(), "").edit(markKey(channel, memo.key())))));
+        Optional<Memo> newest = unsent(channel, state, timer.now).stream()
+                .filter(memo -> memo.isSummary() || local.pacing.quotaLeft >= RESERVE).reduce((older, newer) -> newer);
+        newest.ifPresent(memo -> records.put(local.spec.id(), List.of(new DoneMark(memo.key(), "").edit(markKey(channel, memo.key())))));
         return newest.map(Errand.Tell::new);
     }
 
     /** Other memos may be left out to spare the quota. */
     @Override
-    public Optional<Takeover.Owed> owed(Lane lane, DeliveryState state, Wake wake) {
-        ChannelState channel = state.channels.get(lane.spec.id());
-        List<Memo> summaries = unsent(channel, state, wake.now).stream().filter(Memo::isSummary).toList();
+    public Optional<Takeover.Owed> owed(LocalChannel local, DeliveryState state, StepTimer timer) {
+        ChannelState channel = state.channels.get(local.spec.id());
+        List<Memo> summaries = unsent(channel, state, timer.now).stream().filter(Memo::isSummary).toList();
         List<String> keys = Stream.concat(summaries.stream().map(Memo::key),
-                affordable(lane, untold(channel, state, wake.now)).stream().map(word -> word.value().mark())).toList();
-        boolean hasReport = lane.spec.kind() == Kind.MAIL && summaries.stream().anyMatch(memo -> !memo.attachment().isEmpty());
+                affordable(local, untold(channel, state, timer.now)).stream().map(update -> update.value().mark())).toList();
+        boolean hasReport = local.spec.kind() == Kind.MAIL && summaries.stream().anyMatch(memo -> !memo.attachment().isEmpty());
         long patienceMs = hasReport ? REPORT_MS : Overdue.PATIENCE_MS;
         return keys.isEmpty() ? Optional.empty() : Optional.of(new Takeover.Owed(keys, patienceMs));
     }
 
     /** Makes one message of all lines that have the title of the first. */
-    private Errand announce(ChannelState channel, List<Seen<Word>> untold) {
-        Word first = untold.get(0).value();
-        List<Word> told = untold.stream().map(Seen::value).filter(word -> word.title().equals(first.title())).toList();
+    private Errand announce(ChannelState channel, List<Seen<Update>> untold) {
+        Update first = untold.get(0).value();
+        List<Update> told = untold.stream().map(Seen::value).filter(update -> update.title().equals(first.title())).toList();
         records.put(channel.spec.id(),
-                told.stream().map(word -> new DoneMark(word.alarm(), word.version()).edit(markKey(channel, word.mark()))).toList());
-        String text = told.stream().map(Word::line).distinct().collect(Collectors.joining("\n"));
+                told.stream().map(update -> new DoneMark(update.alarm(), update.version()).edit(markKey(channel, update.mark()))).toList());
+        String text = told.stream().map(Update::line).distinct().collect(Collectors.joining("\n"));
         return new Errand.Tell(Memo.brief(Notice.digest(first.alarm() + first.version() + text), "", first.title(), text,
                 channel.spec.id()));
     }
 
     @Override
-    public List<Edit> done(Lane lane, Errand errand, ServiceAnswer answer, long begunAt) {
-        lane.requests++;
-        return records.remove(lane.spec.id());
+    public List<Edit> done(LocalChannel local, Errand errand, ServiceAnswer answer, long begunAt) {
+        local.requests++;
+        return records.remove(local.spec.id());
     }
 
     @Override
-    public Stream<Edit> sweep(DeliveryState state, Wake wake) {
+    public Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
         Set<String> present = new HashSet<>();
         memos.forEach(memo -> present.add(memo.value().key()));
         state.alarms.forEach(alarm -> present.add(alarm.id()));
-        return Stream.concat(memos.stream().filter(memo -> wake.hasCome(expiresAt(memo))).map(memo -> Edit.remove(Memo.KIND, memo.key())),
-                state.marks.values().stream().filter(mark -> !present.contains(mark.value().about()) && wake.hasCome(mark.at() + BRIEF_MS))
-                        .map(mark -> Edit.remove(DoneMark.KIND, mark.key())));
+        Stream<Edit> oldMemos = memos.stream().filter(memo -> timer.dueOrSchedule(expiresAt(memo)))
+                .map(memo -> Edit.remove(Memo.KIND, memo.key()));
+        Stream<Edit> oldMarks = state.marks.values().stream()
+                .filter(mark -> !present.contains(mark.value().about()) && timer.dueOrSchedule(mark.at() + BRIEF_MS))
+                .map(mark -> Edit.remove(DoneMark.KIND, mark.key()));
+        return Stream.concat(oldMemos, oldMarks);
     }
 }

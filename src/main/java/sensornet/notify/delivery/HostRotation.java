@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * The hosts that take turns at one job, such as sending on a channel, and whose {@link Turn} it is. If a, b and c have the channel and b
  * fails to send, c gets the turn, and after c comes a.
  */
-final class Rota {
+final class HostRotation {
     /** The offers of those that run, the longest running first. */
     final List<Seen<ChannelOffer>> hosts = new ArrayList<>();
     /** Null if the turn has never been passed. */

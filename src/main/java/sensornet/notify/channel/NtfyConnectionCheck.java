@@ -10,7 +10,7 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.notify.delivery.SendResult;
 
 /** Finds out, without a message, whether this host may write to a topic, and whether its buttons and {@code dark=} can work. */
-final class NtfyProof {
+final class NtfyConnectionCheck {
     private static final Double DELAY_WITHOUT_CACHE = 40_002.0;
     private static final Double TOO_MANY_LOGINS = 42_909.0;
     private static final long AGAIN_MS = 300_000;
@@ -23,13 +23,13 @@ final class NtfyProof {
     private volatile boolean hasLocalAddress;
     private volatile boolean refusesButtons;
 
-    NtfyProof(NtfyEndpoint topic, ChannelTraits traits) {
+    NtfyConnectionCheck(NtfyEndpoint topic, ChannelTraits traits) {
         this.topic = topic;
         this.traits = traits;
         host = ChannelUrl.Server.of(topic.uri).host();
     }
 
-    SendResult prove() {
+    SendResult checkConnection() {
         hasLocalAddress |= traits.darkMs() > 0 && !host.equals(NtfyEndpoint.HOSTED) && WebConnection.addresses(host, 1).stream()
                 .allMatch(address -> !address.isUnresolved() && isLocal(address.getAddress()));
         SendResult result = rehearsal(topic.call(URI.create(topic.uri + "/publish"), null)).send(this::judge);

@@ -5,23 +5,23 @@ import sensornet.alarm.Notice;
 import sensornet.internal.message.Errand;
 import sensornet.notify.delivery.SendResult;
 
-/** A channel that people read: a burst of notices and a memo each become one {@link Bulletin}. */
-abstract class BulletinSender implements Sender {
+/** A channel that people read, unlike a webhook. Several notices at once, or one memo, become one {@link ReadableMessage}. */
+abstract class ReadableSender implements Sender {
 
     /** @param link the address of the page, or empty */
-    abstract SendResult post(Bulletin bulletin, String link);
+    abstract SendResult post(ReadableMessage message, String link);
 
     /** See {@link Errand.Prove}. */
-    abstract SendResult prove();
+    abstract SendResult checkConnection();
 
     @Override
     public final SendResult send(List<Notice> notices, String link) {
-        return post(new Bulletin(notices), link);
+        return post(new ReadableMessage(notices), link);
     }
 
     @Override
     public final SendResult tell(List<Notice> notices, Errand.Context context) {
-        return post(new Bulletin(notices, notice -> context.label(notice.sensor(), notice.host()), context::ringing),
+        return post(new ReadableMessage(notices, notice -> context.label(notice.sensor(), notice.host()), context::ringing),
                 linkTo(notices, context.link()));
     }
 
@@ -34,8 +34,11 @@ abstract class BulletinSender implements Sender {
     @Override
     public SendResult perform(Errand errand, Errand.Context context) {
         if (errand instanceof Errand.Prove) {
-            return prove();
+            return checkConnection();
         }
-        return errand instanceof Errand.Tell tell ? post(new Bulletin(tell.memo(), context::ringing), context.link()) : SendResult.SENT;
+        if (errand instanceof Errand.Tell tell) {
+            return post(new ReadableMessage(tell.memo(), context::ringing), context.link());
+        }
+        return SendResult.SENT;
     }
 }

@@ -5,16 +5,16 @@ package sensornet.notify.delivery;
  * not due yet schedules a step for it in the same call, so that no timer can be forgotten. A method that takes this class may therefore
  * schedule a step. One step too many does no harm.
  */
-final class Wake {
+final class StepTimer {
     final long now;
     private long next = Long.MAX_VALUE;
 
-    Wake(long now) {
+    StepTimer(long now) {
         this.now = now;
     }
 
     /** Returns true if that time has come; else it schedules a step for it, and returns false. */
-    boolean hasCome(long time) {
+    boolean dueOrSchedule(long time) {
         schedule(time);
         return time <= now;
     }

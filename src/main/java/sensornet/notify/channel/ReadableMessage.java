@@ -21,8 +21,11 @@ import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.SensorLabel;
 
-/** One message for people, made of a memo, of one notice or of a burst. It has one line for each alarm, the most pressing first. */
-final class Bulletin {
+/**
+ * The title and text of one message for people, made of a memo, or of all notices that are due together. It has one line for each alarm,
+ * the most pressing first. A title may be "2 alarms: Freezer 1, Freezer 2 (Cellar); 1 cleared".
+ */
+final class ReadableMessage {
     /** For the names in a title, and again for their places. */
     private static final int MAX_NAMES = 64;
     private static final int MAX_SUBJECT = 150;
@@ -66,12 +69,12 @@ final class Bulletin {
     record Excerpt(String text, List<String> alarms) {
     }
 
-    Bulletin(List<Notice> notices) {
+    ReadableMessage(List<Notice> notices) {
         this(notices, notice -> SensorLabel.NONE, Map::of);
     }
 
     /** @param ringing see {@code Errand.Context} */
-    Bulletin(List<Notice> notices, Function<Notice, SensorLabel> labels, Supplier<Map<String, SensorLabel>> ringing) {
+    ReadableMessage(List<Notice> notices, Function<Notice, SensorLabel> labels, Supplier<Map<String, SensorLabel>> ringing) {
         this.ringing = ringing;
         Map<String, Map<String, List<Notice>>> bySubject = new LinkedHashMap<>();
         notices.forEach(notice -> bySubject.computeIfAbsent(notice.subject(), subject -> new LinkedHashMap<>())
@@ -93,7 +96,7 @@ final class Bulletin {
      * The button of a summary acknowledges the alarms of the sensors that its sentences name. Its list of all sensors does not count:
      * there a colon follows each name, and not a blank.
      */
-    Bulletin(Memo memo, Supplier<Map<String, SensorLabel>> ringing) {
+    ReadableMessage(Memo memo, Supplier<Map<String, SensorLabel>> ringing) {
         this.ringing = ringing;
         Map<String, SensorLabel> open = new LinkedHashMap<>(memo.isSummary() ? ringing.get() : Map.of());
         for (String line : memo.text().split("\n", -1)) {

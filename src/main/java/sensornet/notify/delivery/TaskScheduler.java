@@ -1,0 +1,283 @@
+package sensornet.notify.delivery;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import sensornet.internal.health.DegradedHosts;
+import sensornet.internal.message.Errand;
+import sensornet.internal.message.ServiceAnswer;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookFullException;
+import sensornet.notify.delivery.ChannelSpec.Kind;
+import sensornet.notify.delivery.Delivery.Send;
+import sensornet.notify.delivery.SendResult.Verdict;
+
+/**
+ * Decides when this host makes the requests that are not about alarms: those of each {@link BackgroundTask}, connection checks, and
+ * questions about the quota. Hosts take turns at a task as they do at a channel, but it has a {@link Turn} of its own. So its failures
+ * delay no alarm, and it never falls to a member of release 0.3.0.
+ */
+final class TaskScheduler {
+    private static final String TURN = "notify.turn";
+    private static final long FULL_MS = 1_000;
+    private static final long FORGET_MS = 60_000;
+    /** A stream that has not failed by now is open. */
+    private static final long OPEN_MS = 25_000;
+    /** Tries use up the requests that alarms need, and a refusal rarely ends by itself. */
+    private static final int SLOWER = 2;
+    private static final int SLOWER_IF_REFUSED = 30;
+    private static final int MAX_EDITS = 500;
+    /** Between the checks of ntfy topics: a server allows few requests at a time, and alarms need them. */
+    private static final long STAGGER_MS = 15_000;
+
+    private final Logbook logbook;
+    private final DegradedHosts degraded;
+    private final DarkMessageTask dark;
+    private final List<BackgroundTask> tasks;
+    private final Map<String, LocalChannel> localChannels = new HashMap<>();
+    private final Map<String, QuotaWatch> quotas = new LinkedHashMap<>();
+    private final Map<String, ConnectionCheck> checks = new LinkedHashMap<>();
+    private final Map<String, Job> jobs = new LinkedHashMap<>();
+    private final KindReader<Turn> turnReader = new KindReader<>(TURN, Turn::of);
+    private final KindReader<DoneMark> markReader = new KindReader<>(DoneMark.KIND, DoneMark::of);
+    private final KindReader<SendFault> faultReader = new KindReader<>(SendFault.KIND, SendFault::of);
+    private List<Seen<Turn>> turns = List.of();
+    /** Of the tasks that have work, by key. */
+    private final Map<String, HostRotation> rotations = new HashMap<>();
+    private long offer;
+
+    /** A task on a channel of this host. */
+    private static final class Job {
+        final String key;
+        final BackgroundTask task;
+        final LocalChannel local;
+        final Takeover takeover = new Takeover();
+        /** Null unless an errand is under way. */
+        Send running;
+        long begunAt;
+        boolean isCalledOff;
+        int failures;
+        long notBefore = Long.MIN_VALUE;
+        /** What a full logbook did not take. Until it does the job rests, or it would do the same again. */
+        List<Edit> unrecorded = List.of();
+
+        Job(String key, BackgroundTask task, LocalChannel local) {
+            this.key = key;
+            this.task = task;
+            this.local = local;
+        }
+
+        boolean listens() {
+            return task instanceof ButtonListenerTask;
+        }
+    }
+
+    TaskScheduler(Logbook logbook, List<LocalChannel> own, Predicate<String> hushed, Predicate<StepTimer> recording) {
+        this.logbook = logbook;
+        degraded = new DegradedHosts(logbook);
+        dark = new DarkMessageTask(recording);
+        tasks = List.of(new ButtonListenerTask(), dark, new MemoTask(), new PushoverEmergencyTask(hushed));
+        for (LocalChannel local : own) {
+            localChannels.put(local.spec.id(), local);
+            long staggerMs = local.spec.kind() == Kind.NTFY ? quotas.size() * STAGGER_MS : 0;
+            checks.put(local.spec.id(), new ConnectionCheck(logbook, local, staggerMs));
+            if (local.spec.kind() == Kind.NTFY) {
+                quotas.put(local.spec.id(), new QuotaWatch(local));
+            }
+            for (BackgroundTask task : tasks) {
+                String key = task.key(local.spec, local.traits);
+                if (key != null) {
+                    jobs.putIfAbsent(key, new Job(key, task, local));
+                }
+            }
+        }
+    }
+
+    boolean checksConnections() {
+        return !checks.isEmpty();
+    }
+
+    /** Also adds the faults, the marks, the findings and the failures of errands to the state. */
+    void read(DeliveryState state, BackgroundTask.Reading reading) {
+        turns = reading.of(turnReader);
+        reading.of(faultReader).forEach(state::add);
+        // A mark is removed after its memo: in this order no memo is seen without it.
+        reading.of(markReader).forEach(mark -> state.marks.put(mark.key(), mark));
+        tasks.forEach(task -> task.read(reading));
+        rotations.clear();
+        Map<String, String> channelOf = new TreeMap<>();
+        for (Seen<ChannelOffer> host : state.offers) {
+            for (ChannelOffer.Entry entry : host.value().channels().values()) {
+                if (!state.isRunning(host.host()) || entry.isOfEarlierRelease()) {
+                    continue;
+                }
+                for (BackgroundTask task : tasks) {
+                    String key = task.key(entry.spec(), entry.traits());
+                    if (key != null && task.hasWork(state.channels.get(entry.spec().id()), entry.traits(), state, reading.now())) {
+                        List<Seen<ChannelOffer>> hosts = rotations.computeIfAbsent(key, k -> new HostRotation()).hosts;
+                        if (!hosts.contains(host)) {
+                            hosts.add(host);
+                        }
+                        channelOf.putIfAbsent(key, entry.spec().id());
+                    }
+                }
+            }
+        }
+        localChannels.values().forEach(local -> dark.delay(local).ifPresent(state.findings::add));
+        turns.stream().filter(turn -> rotations.containsKey(turn.key())).forEach(turn -> rotations.get(turn.key()).turn = turn);
+        channelOf.forEach((key, channel) -> {
+            if (rotations.get(key).isFailing()) {
+                state.failedErrands.put(channel, rotations.get(key).failure());
+            }
+        });
+    }
+
+    /** @param ownOffer the clock of this host's offer */
+    List<Send> step(DeliveryState state, long ownOffer, StepTimer timer) {
+        offer = ownOffer;
+        List<Send> sends = new ArrayList<>();
+        checks.values().forEach(check -> check.next(state, timer).ifPresent(sends::add));
+        jobs.values().forEach(job -> next(job, state, timer).ifPresent(sends::add));
+        quotas.values().forEach(quota -> quota.next(timer).ifPresent(sends::add)); // last, since a job may have asked for it
+        if (degraded.sweeps(state.roster)) {
+            Stream<Edit> idle = turns.stream()
+                    .filter(turn -> !rotations.containsKey(turn.key()) && timer.dueOrSchedule(turn.at() + FORGET_MS))
+                    .map(turn -> Edit.remove(TURN, turn.key()));
+            append(Stream.concat(idle, tasks.stream().flatMap(task -> task.sweep(state, timer))).limit(MAX_EDITS).toList());
+        }
+        return sends;
+    }
+
+    private Optional<Send> next(Job job, DeliveryState state, StepTimer timer) {
+        if (!job.unrecorded.isEmpty()) {
+            job.unrecorded = append(job.unrecorded);
+            timer.schedule(timer.now + FULL_MS);
+            return Optional.empty();
+        }
+        HostRotation rotation = rotations.get(job.key);
+        boolean hasTurn = rotation != null && isSelf(rotation.sender(), state);
+        if (job.running != null && job.listens()) {
+            watchStream(job, hasTurn, state, timer);
+        }
+        boolean isReady = job.running == null && rotation != null && hasPauseEnded(job, rotation, state, timer);
+        if (isReady && !hasTurn) {
+            rotation.hosts.stream().filter(host -> isSelf(host, state)).forEach(self -> standBy(job, rotation, self, state, timer));
+            return Optional.empty();
+        }
+        job.takeover.rest();
+        if (!isReady) {
+            return Optional.empty();
+        }
+        job.running = job.task.next(job.local, state, timer).map(errand -> new Send(job.local.spec, List.of(), List.of(), errand))
+                .orElse(null);
+        job.begunAt = timer.now;
+        job.isCalledOff = false;
+        if (job.listens()) {
+            timer.schedule(job.begunAt + OPEN_MS);
+        }
+        return Optional.ofNullable(job.running);
+    }
+
+    private boolean isSelf(Seen<ChannelOffer> host, DeliveryState state) {
+        return host.host().equals(state.roster.self()) && host.clock() == offer;
+    }
+
+    /** The stream of taps is a request that does not end by itself. This calls it off if need be, or records that it works. */
+    private void watchStream(Job job, boolean hasTurn, DeliveryState state, StepTimer timer) {
+        // A host that was behind has ignored the taps for alarms that it did not know. A new stream replays them.
+        job.isCalledOff |= !hasTurn || state.alarms.stream().filter(alarm -> !alarm.isOver()).map(AlarmMessages::first)
+                .anyMatch(raised -> raised.at() > job.begunAt && raised.since() < raised.at());
+        if (hasTurn && rotations.get(job.key).isFailing() && timer.dueOrSchedule(job.begunAt + OPEN_MS)) {
+            succeeded(job);
+        }
+    }
+
+    private void standBy(Job job, HostRotation rotation, Seen<ChannelOffer> self, DeliveryState state, StepTimer timer) {
+        Optional<Takeover.Owed> owed = job.task.owed(job.local, state, timer);
+        long at = job.takeover.at(rotation, self, owed.orElseGet(() -> Takeover.suspected(rotation, self, degraded)), timer.now);
+        if (owed.isPresent()) {
+            job.takeover.askForQuotaBefore(at, job.local, timer);
+        }
+        if (timer.dueOrSchedule(at)) {
+            append(List.of(rotation.handedTo(self, timer.now).edit(TURN, job.key)));
+        }
+    }
+
+    private static boolean hasPauseEnded(Job job, HostRotation rotation, DeliveryState state, StepTimer timer) {
+        long endsAt = Math.max(job.notBefore, Math.max(rotation.backsOffUntil(), rotation.heldUntil(job.local.traits.target())));
+        return timer.dueOrSchedule(endsAt) && (job.listens() || timer.dueOrSchedule(keptForAlarmsUntil(job.local, state)));
+    }
+
+    /** After a pause that the service has asked for, a waiting alarm gets the first request. */
+    private static long keptForAlarmsUntil(LocalChannel local, DeliveryState state) {
+        ChannelState channel = state.channels.get(local.spec.id()); // null while the logbook has not taken this host's offer
+        HostRotation alarms = channel == null ? new HostRotation() : channel.rotation;
+        return alarms.failure().holdMs() == 0 ? Long.MIN_VALUE : alarms.heldUntil(local.traits.target()) + FULL_MS;
+    }
+
+    boolean isCalledOff(Send send) {
+        return jobs.values().stream().anyMatch(job -> job.isCalledOff && send.equals(job.running));
+    }
+
+    /** Any request has ended: the answer to an alarm may begin a task. */
+    void finished(Send send, SendResult result, long now) {
+        ConnectionCheck check = checks.get(send.channel().id());
+        if (check != null) { // what a full logbook does not take, the next try writes
+            append(send.errand() instanceof Errand.Prove ? check.finished(result, offer, now) : check.observe(send, result, offer, now));
+        }
+        if (send.errand() instanceof Errand.AskQuota) {
+            quotas.get(send.channel().id()).finished(result);
+        } else if (send.errand() != null) {
+            jobs.values().stream().filter(job -> send.equals(job.running)).forEach(job -> finished(job, result, now));
+        } else if (result.answer() instanceof ServiceAnswer.Emergency emergency && localChannels.containsKey(send.channel().id())) {
+            append(List.of(PushoverEmergencyTask.begun(localChannels.get(send.channel().id()).traits.target(), emergency)));
+        }
+    }
+
+    private void finished(Job job, SendResult result, long now) {
+        Errand errand = job.running.errand();
+        job.running = null;
+        if (job.isCalledOff) {
+            return;
+        }
+        if (result.isSent()) {
+            job.unrecorded = append(job.task.done(job.local, errand, result.answer(), job.begunAt));
+            succeeded(job);
+            return;
+        }
+        HostRotation rotation = rotations.getOrDefault(job.key, new HostRotation());
+        job.failures = Math.max(rotation.hosts.size() > 1 ? 0 : job.failures, rotation.failure().failures()) + 1;
+        int slower = result.verdict() == Verdict.FAILED ? SLOWER : SLOWER_IF_REFUSED;
+        long backoff = Turn.backoffMs(job.failures, rotation.hosts.size()) * slower;
+        job.notBefore = now + Math.max(FULL_MS, Math.max(backoff, Turn.holdMs(result)));
+        SendResult named = new SendResult(result.verdict(), job.task.name() + ": " + result.problem(), result.retryAfterMs());
+        rotation.afterFailure(logbook.roster().self(), job.failures, backoff, named, job.local.traits.target())
+                .ifPresent(turn -> job.unrecorded = append(List.of(turn.edit(TURN, job.key))));
+    }
+
+    private void succeeded(Job job) {
+        job.failures = 0;
+        if (rotations.containsKey(job.key) && rotations.get(job.key).isFailing()) {
+            append(List.of(Turn.working(logbook.roster().self(), offer).edit(TURN, job.key)));
+        }
+    }
+
+    /** Returns what the logbook did not take. */
+    private List<Edit> append(List<Edit> edits) {
+        try {
+            if (!edits.isEmpty()) {
+                logbook.append("", edits, outcome -> { });
+            }
+            return List.of();
+        } catch (LogbookFullException e) {
+            return edits;
+        }
+    }
+}
