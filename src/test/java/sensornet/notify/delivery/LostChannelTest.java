@@ -1,0 +1,65 @@
+package sensornet.notify.delivery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static sensornet.notify.Notices.addressed;
+import static sensornet.notify.Notices.cleared;
+import static sensornet.notify.Notices.raised;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import sensornet.alarm.Notice;
+import sensornet.internal.message.ChannelTraits;
+import sensornet.internal.message.Errand;
+import sensornet.internal.message.Memo;
+import sensornet.notify.delivery.ChannelSpec.Kind;
+
+/** What becomes of a message whose channel no running host has. */
+class LostChannelTest {
+    private static final long MINUTE = 60_000;
+    private static final ChannelSpec HOOK = ChannelSpec.of("hook", Kind.WEBHOOK, 0);
+    private static final ChannelSpec PHONE = ChannelSpec.of("phone", Kind.NTFY, 0);
+    private static final ChannelSpec BOSS = ChannelSpec.of("boss", Kind.MAIL, 30 * MINUTE);
+    private static final ChannelSpec SIREN = ChannelSpec.of("siren", Kind.RUN, 30 * MINUTE);
+
+    private static List<String> standIns(ChannelSpec... running) {
+        SendingGroup group = SendingGroup.ofThree(running);
+        group.hand(addressed(raised("f"), "gone"));
+        group.run(MINUTE);
+        return Stream.of(running).map(ChannelSpec::id).filter(id -> !group.received(id).isEmpty()).toList();
+    }
+
+    @Test
+    void peopleStandInBeforeProgramsAndAmongEachAnEscalationComesLast() {
+        assertEquals(List.of("phone"), standIns(SIREN, HOOK, BOSS, PHONE));
+        assertEquals(List.of("boss"), standIns(SIREN, HOOK, BOSS));
+        assertEquals(List.of("hook"), standIns(SIREN, HOOK));
+        assertEquals(List.of("siren"), standIns(SIREN));
+    }
+
+    @Test
+    void peopleGetItsSummaryButNotItsOtherMemos() {
+        SendingGroup group = new SendingGroup();
+        group.traits.put("phone", new ChannelTraits("ntfy", "topic", false, 0));
+        group.start("a", PHONE).logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "gone", true, "").edit());
+        group.any().logbook.append("", Memo.brief(Notice.digest("2"), "status", "Status", "all", "gone").edit());
+        group.run(MINUTE);
+        assertEquals(List.of("Day"),
+                group.errands(Errand.Tell.class).stream().map(sent -> ((Errand.Tell) sent.send().errand()).memo().title()).toList());
+    }
+
+    @Test
+    void aCrowdedLogbookGivesUpAnAlarmThatIsOverAfterAnHour() {
+        SendingGroup group = new SendingGroup();
+        group.start("a");
+        group.start("b", PHONE);
+        group.kill("b");
+        Stream<Notice> open = IntStream.range(0, 3_000).mapToObj(i -> raised("s" + i));
+        group.hand(Stream.concat(open, Stream.of(raised("f"), cleared("f"))).toArray(Notice[]::new));
+        group.run(59 * MINUTE);
+        assertEquals(3_002, group.any().logbook.all(Notice.KIND).size());
+        group.run(2 * MINUTE);
+        assertEquals(3_000, group.any().logbook.all(Notice.KIND).size());
+    }
+}
