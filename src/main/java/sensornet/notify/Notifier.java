@@ -56,7 +56,7 @@ public final class Notifier implements AutoCloseable {
     private final ChannelRequest.Surroundings around;
     private final Map<String, Sender> senders = new HashMap<>();
     private final Map<ChannelRequest, Thread> requests = new ConcurrentHashMap<>();
-    /** At most one for each channel and duty. */
+    /** At most one for each channel and task. */
     private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
     /** The threads of requests that were given up. */
     private final Queue<Thread> hung = new ConcurrentLinkedQueue<>();

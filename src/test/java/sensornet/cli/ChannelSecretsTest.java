@@ -66,7 +66,7 @@ class ChannelSecretsTest {
 
     @Test
     void anErrorStillNamesAParameterThatIsNoSecret() {
-        for (String url : List.of("workflow://h.example/flow/horse?after=soon", "https://discord.com/api/webhooks/1/horse?after=soon")) {
+        for (String url : List.of("workflow://h/flow/horse?pa=1&after=soon", "https://discord.com/api/webhooks/1/horse?a&after=soon")) {
             String error = error(List.of("--notify", url), Map.of());
             assertTrue(error.contains("after= must be a duration"), error);
         }

@@ -37,7 +37,7 @@ final class SmtpCall {
     private static final int LIMIT_MS = 30_000;
     private static final int ATTACHMENT_MS = 120_000;
     /** Less than {@code alarm test} waits. */
-    private static final int PROOF_MS = 20_000;
+    private static final int CHECK_MS = 20_000;
     private static final int CONNECT_MS = 10_000;
     private static final int MAX_ANSWERS = 256 * 1024;
 
@@ -69,7 +69,7 @@ final class SmtpCall {
      * @param refused gets each receiver that the server refuses; the result holds for the others
      */
     SendResult checkConnection(List<String> receivers, BiConsumer<String, SendResult> refused) {
-        return call("", PROOF_MS, (session, transport) -> {
+        return call("", CHECK_MS, (session, transport) -> {
             transport.issueCommand("MAIL FROM:<" + account.from + ">", 250);
             for (String to : receivers) {
                 if (transport.simpleCommand("RCPT TO:<" + to + ">") >= 500) {
