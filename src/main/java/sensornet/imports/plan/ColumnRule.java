@@ -25,11 +25,17 @@ public record ColumnRule(String title, String sensor, String name) {
     static ColumnRule parse(String text) {
         int colon = text.lastIndexOf(':');
         int slash = Math.max(colon, text.lastIndexOf('/'));
-        String name = text.substring(slash + 1).strip();
-        ColumnRule rule = new ColumnRule(text.substring(0, Math.max(0, colon)).strip(),
-                slash > colon ? SensorIds.check("--map " + text + ": the sensor", text.substring(colon + 1, slash)) : "",
-                name.equals("timestamp") ? TIME : name.equals("sensor_id") ? SENSOR : name);
-        if (rule.title.isEmpty() || !rule.name.equals(SKIP) && rule.quantity().isEmpty() && !QuantityNames.isName(rule.name)) {
+        String title = text.substring(0, Math.max(0, colon)).strip();
+        String sensor = slash > colon ? SensorIds.check("--map " + text + ": the sensor", text.substring(colon + 1, slash)) : "";
+        String written = text.substring(slash + 1).strip();
+        String name = switch (written) {
+            case "timestamp" -> TIME;
+            case "sensor_id" -> SENSOR;
+            default -> written;
+        };
+        ColumnRule rule = new ColumnRule(title, sensor, name);
+        boolean isValidName = name.equals(SKIP) || rule.quantity().isPresent() || QuantityNames.isName(name);
+        if (title.isEmpty() || !isValidName) {
             throw new IllegalArgumentException("--map " + text + " must be TITLE:NAME, where NAME is temperature, humidity, pressure, time,"
                     + " sensor, - to leave the column out, or a name such as co2_ppm");
         }
@@ -53,15 +59,18 @@ public record ColumnRule(String title, String sensor, String name) {
     /** The main quantity that the name stands for, as in {@code temperature} and {@code temperature_f}. */
     Optional<Quantity> quantity() {
         for (Quantity each : Quantity.values()) {
-            if (name.equals(each.word) || name.startsWith(each.word + '_')
-                    && (UnitConversion.of(each, unit()).isPresent() || each == Quantity.HUMIDITY && unit().equals(FRACTION))) {
+            if (name.equals(each.word) || name.startsWith(each.word + '_') && hasUnitOf(each)) {
                 return Optional.of(each);
             }
         }
         return Optional.empty();
     }
 
-    /** Of a main quantity; empty if the name has none. */
+    private boolean hasUnitOf(Quantity quantity) {
+        return UnitConversion.of(quantity, unit()).isPresent() || quantity == Quantity.HUMIDITY && unit().equals(FRACTION);
+    }
+
+    /** The unit in the name of a main quantity; empty if the name has none. */
     String unit() {
         return name.contains("_") ? name.substring(name.indexOf('_') + 1) : "";
     }

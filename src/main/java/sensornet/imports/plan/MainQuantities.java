@@ -1,36 +1,42 @@
 package sensornet.imports.plan;
 
-import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.imports.cell.Title;
-import sensornet.imports.cell.UnitText;
 import sensornet.internal.quantity.TitleMeaning;
-import sensornet.payload.Numbers;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
-import sensornet.sensor.text.UnitConversion;
 
-/** Chooses the columns that become the temperature, humidity and pressure, and finds their units. */
+/** Chooses the columns that become the temperature, humidity and pressure. {@link MainUnits} then finds their units. */
 final class MainQuantities {
-    /** Numbers without a unit are taken as Celsius below this mean: a refrigerator has 32 °F or more. */
-    private static final double SURELY_CELSIUS = 32;
-    private static final double HOTTEST_DAY = 50;
-    private static final double LEAST_KELVIN = 60;
     private static final String OUTSIDE = "outside";
-    private static final Pattern IMPERIAL = Pattern.compile("(?i).*(?<![a-z])(?:mph|inhg)(?![a-z]).*");
-    private static final Pattern PLAIN_SCALE = Pattern.compile("(?i).*(?:(?:" + Vocabulary.TEMPERATURE + ")[ _]?|deg)[cfk]");
-    private static final Map<String,
-            String> SHOWN = Map.of("c", "\u00b0C", "f", "\u00b0F", "k", "K", "hpa", "hPa", "pa", "Pa", "kpa", "kPa",
-            "inhg", "inHg", "mmhg", "mmHg");
+
+    /** How well a title suits the main column of its quantity, from the worst to the best. */
+    private enum Rank {
+        /** Of the logger itself, or a weather station's further probe, as in "CPU temp" and "Soil temp". */
+        ASIDE,
+        /** With any other word, as in "Freezer temp". */
+        QUALIFIED,
+        /** The pressure at the station. */
+        AT_STATION,
+        /** A weather station's value for outdoors. */
+        OUTDOOR,
+        AVERAGE,
+        /** Without a further word, as in "Temperature". */
+        PLAIN,
+        /** What is measured, and not set, as in "Current temperature". */
+        MEASURED,
+        /** A humidity with the same further words as the temperature. */
+        AT_TEMPERATURE
+    }
 
     private final List<ValueColumn> columns;
     private final RemarkedUnits remarked;
+    private final MainUnits units;
     private final ImportOptions options;
     private final Findings findings;
     private final boolean isWeather;
@@ -45,6 +51,7 @@ final class MainQuantities {
         this.findings = findings;
         isWeather = table.columns().stream().anyMatch(column -> column.title().has(Vocabulary.WEATHER));
         isThermostat = table.columns().stream().anyMatch(column -> column.title().has(Vocabulary.THERMOSTAT));
+        units = new MainUnits(columns, remarked, isWeather, options, findings);
     }
 
     void choose() {
@@ -53,13 +60,13 @@ final class MainQuantities {
             List<ValueColumn> mapped = columns.stream()
                     .filter(column -> column.rule().flatMap(ColumnRule::quantity).equals(Optional.of(quantity))).toList();
             List<ValueColumn> own = mapped.stream().filter(column -> column.sensor().isEmpty()).toList();
-            List<ValueColumn> chosen = own.isEmpty() ? best(quantity) : own;
+            List<ValueColumn> chosen = own.isEmpty() ? chooseBest(quantity) : own;
             if (quantity == Quantity.TEMPERATURE && !chosen.isEmpty()) {
                 place = chosen.get(0).measure().qualifiers();
             } else if (quantity == Quantity.HUMIDITY && own.isEmpty() && !options.hasChannels()) {
-                chosen = chosen.stream().filter(this::isBesideTemperature).toList();
+                chosen = keepBesideTemperature(chosen);
             }
-            Stream.concat(mapped.stream(), chosen.stream()).distinct().forEach(column -> convert(column, quantity));
+            Stream.concat(mapped.stream(), chosen.stream()).distinct().forEach(column -> units.convert(column, quantity));
         }
         if (columns.stream().noneMatch(column -> column.main() == Quantity.TEMPERATURE)) {
             columns.stream().filter(column -> column.rule().isEmpty() && fitsTemperature(column) && isMisleading(column))
@@ -68,41 +75,70 @@ final class MainQuantities {
         }
     }
 
-    /** A temperature and a humidity of two places would give a dew point of none. */
-    private boolean isBesideTemperature(ValueColumn humidity) {
+    /** Leaves out a humidity of another place than the temperature, since the two would give a wrong dew point. It asks or says so. */
+    private List<ValueColumn> keepBesideTemperature(List<ValueColumn> humidities) {
         ValueColumn main = columns.stream().filter(column -> column.main() == Quantity.TEMPERATURE && column.sensor().isEmpty())
                 .findFirst().orElse(null);
+        if (main == null) {
+            return humidities;
+        }
+        List<ValueColumn> kept = new ArrayList<>();
+        for (ValueColumn humidity : humidities) {
+            List<ValueColumn> closer = closerTemperatures(humidity, main);
+            if (closer.isEmpty() && !isOnlyOneOutside(humidity, main)) {
+                kept.add(humidity);
+            } else if (!closer.isEmpty() && main.rule().isEmpty() && !placeOf(main).isEmpty()) {
+                askWhich(Stream.concat(Stream.of(main), closer.stream()).toList());
+            } else {
+                findings.note(Texts.shown(humidity.title()) + " is of another place than the temperature, and keeps its name; "
+                        + ImportOptions.CHANNELS + " makes a sensor of each place");
+            }
+        }
+        return kept;
+    }
+
+    /** The temperatures that are more likely than the main one to be of the humidity's place. */
+    private List<ValueColumn> closerTemperatures(ValueColumn humidity, ValueColumn main) {
         List<String> there = placeOf(humidity);
-        if (main == null || there.equals(placeOf(main))) {
-            return true;
+        Stream<ValueColumn> others = columns.stream()
+                .filter(column -> column.main() == null && column.rule().isEmpty() && isCandidate(column, Quantity.TEMPERATURE));
+        if (there.isEmpty()) {
+            // Beside "Outdoor temp" and "Barn temp", a plain "Humidity" may well be that of the barn.
+            boolean choseOutside = main.rule().isEmpty() && placeOf(main).contains(OUTSIDE);
+            return choseOutside ? others.filter(column -> rank(column, columns) == Rank.QUALIFIED).toList() : List.of();
         }
-        List<ValueColumn> rivals = columns.stream().filter(column -> column.main() == null && column.rule().isEmpty()
-                && isCandidate(column, Quantity.TEMPERATURE) && (there.isEmpty() ? main.rule().isEmpty() && placeOf(main).contains(OUTSIDE)
-                        && rank(column, columns) == 1 : placeOf(column).containsAll(there) && !placeOf(main).containsAll(there))).toList();
-        boolean isApart = !there.isEmpty() && !placeOf(main).isEmpty() && there.contains(OUTSIDE) != placeOf(main).contains(OUTSIDE);
-        if (!rivals.isEmpty() && main.rule().isEmpty() && !placeOf(main).isEmpty()) {
-            askWhich(Stream.concat(Stream.of(main), rivals.stream()).toList());
-        } else if (!rivals.isEmpty() || isApart) {
-            findings.note(Texts.shown(humidity.title()) + " is of another place than the temperature, and keeps its name; "
-                    + ImportOptions.CHANNELS + " makes a sensor of each place");
+        return placeOf(main).containsAll(there) ? List.of() : others.filter(column -> placeOf(column).containsAll(there)).toList();
+    }
+
+    /** Whether both titles name a place, and just one of these is outside. */
+    private static boolean isOnlyOneOutside(ValueColumn one, ValueColumn other) {
+        if (placeOf(one).isEmpty() || placeOf(other).isEmpty()) {
+            return false;
         }
-        return rivals.isEmpty() && !isApart;
+        return placeOf(one).contains(OUTSIDE) != placeOf(other).contains(OUTSIDE);
     }
 
     private static List<String> placeOf(ValueColumn column) {
         return column.measure().qualifiers().stream()
                 .filter(word -> !Vocabulary.AVERAGE.matcher(word).matches() && !Vocabulary.MEASURED.matcher(word).matches())
-                .map(word -> Vocabulary.OUTDOOR.matcher(word).matches() ? OUTSIDE : word.matches("in|indoor") ? "inside" : word).toList();
+                .map(MainQuantities::usualWord).toList();
     }
 
-    /** Several only if they are channels, or one measurement in several units. */
-    private List<ValueColumn> best(Quantity quantity) {
+    private static String usualWord(String place) {
+        if (Vocabulary.OUTDOOR.matcher(place).matches()) {
+            return OUTSIDE;
+        }
+        return place.matches("in|indoor") ? "inside" : place;
+    }
+
+    /** Returns several only if they are channels, or one measurement in several units. It asks if two temperatures are as likely. */
+    private List<ValueColumn> chooseBest(Quantity quantity) {
         List<ValueColumn> candidates = columns.stream().filter(column -> column.rule().isEmpty() && isCandidate(column, quantity)).toList();
         if (options.hasChannels()) {
             Channels.separate(candidates);
             return candidates;
         }
-        int top = candidates.stream().mapToInt(column -> rank(column, candidates)).max().orElse(0);
+        Rank top = candidates.stream().map(column -> rank(column, candidates)).max(Comparator.naturalOrder()).orElse(Rank.ASIDE);
         List<ValueColumn> best = candidates.stream().filter(column -> rank(column, candidates) == top).toList();
         boolean isOne = best.stream().map(column -> column.measure().qualifiers()).distinct().count() <= 1
                 && (best.stream().map(column -> column.measure().unit()).distinct().count() == best.size()
@@ -115,14 +151,16 @@ final class MainQuantities {
     }
 
     /**
-     * A plainer title does not beat what the logger is there for: beside a freezer, "Temperature" may well be that of the room. No list
-     * has all that people watch, so it is what yields that has to be known.
+     * Whether the user has to choose between this column and the one with the plainest title. Beside "Freezer temp", "Temperature" may well
+     * be that of the room. No list has all that people watch, so every place is a rival unless it is known to be a secondary one.
      */
     private boolean isRival(ValueColumn column, ValueColumn plainest) {
         Measure measure = column.measure();
-        return !isWeather && !placeOf(column).equals(placeOf(plainest)) && !measure.says(Vocabulary.OF_LOGGER)
-                && (!measure.saysOnly(Vocabulary.SECONDARY)
-                        || Title.of(plainest.title()).words().contains("ambient") && !measure.says(Vocabulary.ASIDE));
+        if (isWeather || placeOf(column).equals(placeOf(plainest)) || measure.says(Vocabulary.OF_LOGGER)) {
+            return false;
+        }
+        boolean isBesideAmbient = Title.of(plainest.title()).words().contains("ambient") && !measure.says(Vocabulary.ASIDE);
+        return !measure.saysOnly(Vocabulary.SECONDARY) || isBesideAmbient;
     }
 
     private void askWhich(List<ValueColumn> temperatures) {
@@ -146,14 +184,17 @@ final class MainQuantities {
         return measure.quantity() == quantity && measure.isMeasured() && switch (quantity) {
             case TEMPERATURE -> fitsTemperature(column) && !isMisleading(column);
             case HUMIDITY -> !(column.mean() > 105);
-            case PRESSURE -> isAir(column, pressureUnit(column));
+            case PRESSURE -> units.isAirPressure(column);
         };
     }
 
     private static boolean fitsTemperature(ValueColumn column) {
         Measure measure = column.measure();
-        return measure.quantity() == Quantity.TEMPERATURE && measure.isMeasured()
-                && (measure.isNamed() || !measure.unit().equals("k") || column.mean() > 200 && column.mean() < 400);
+        if (measure.quantity() != Quantity.TEMPERATURE || !measure.isMeasured()) {
+            return false;
+        }
+        boolean hasOnlyLetterK = !measure.isNamed() && measure.unit().equals("k");
+        return !hasOnlyLetterK || column.mean() > 200 && column.mean() < 400;
     }
 
     /** Whether only a part of the title speaks of a temperature. A bare K is kelvin behind a known place, and may be potassium. */
@@ -166,126 +207,39 @@ final class MainQuantities {
                 && !TitleMeaning.of("temperature " + String.join(" ", measure.qualifiers()), "").isUnderstood();
     }
 
-    private int rank(ValueColumn column, List<ValueColumn> all) {
+    private Rank rank(ValueColumn column, List<ValueColumn> all) {
         Measure measure = column.measure();
         if (measure.quantity() == Quantity.HUMIDITY && !place.isEmpty() && measure.qualifiers().equals(place)) {
-            return 7;
+            return Rank.AT_TEMPERATURE;
         }
-        boolean isBesideSetPoint = isThermostat && measure.says(Vocabulary.OF_ROOM) && all.stream()
-                .anyMatch(other -> other.measure().qualifiers().isEmpty() && other.column().changes() < column.column().changes());
-        int rank = measure.says(Vocabulary.MEASURED) || isBesideSetPoint ? 6 : measure.qualifiers().isEmpty() ? 5
-                : measure.saysOnly(Vocabulary.AVERAGE) ? 4 : isWeather && measure.saysOnly(Vocabulary.OUTDOOR) ? 3
-                : measure.quantity() == Quantity.PRESSURE && measure.says(Vocabulary.AT_STATION) ? 2 : 1;
-        boolean isAside = measure.says(Vocabulary.OF_LOGGER) || isWeather && (measure.says(Vocabulary.ASIDE) || !measure.isNamed());
-        return rank == 1 && isAside ? 0 : rank;
+        if (measure.says(Vocabulary.MEASURED) || isBesideSetPoint(column, all)) {
+            return Rank.MEASURED;
+        }
+        if (measure.qualifiers().isEmpty()) {
+            return Rank.PLAIN;
+        }
+        if (measure.saysOnly(Vocabulary.AVERAGE)) {
+            return Rank.AVERAGE;
+        }
+        if (isWeather && measure.saysOnly(Vocabulary.OUTDOOR)) {
+            return Rank.OUTDOOR;
+        }
+        if (measure.quantity() == Quantity.PRESSURE && measure.says(Vocabulary.AT_STATION)) {
+            return Rank.AT_STATION;
+        }
+        return isAside(measure) ? Rank.ASIDE : Rank.QUALIFIED;
     }
 
-    private void convert(ValueColumn column, Quantity quantity) {
-        String ruled = column.rule().map(ColumnRule::unit).orElse("");
-        if (quantity == Quantity.TEMPERATURE) {
-            temperature(column, ruled);
-        } else if (quantity == Quantity.HUMIDITY) {
-            humidity(column, ruled);
-        } else {
-            String said = column.measure().quantity() == quantity ? column.measure().unit() : "";
-            String unit = !said.isEmpty() ? said : !ruled.isEmpty() ? ruled : pressureUnit(column);
-            if (unit.isEmpty() || said.isEmpty() && ruled.isEmpty() && unit.equals("hpa") && column.mean() > 700 && column.mean() < 790) {
-                findings.ask(OpenQuestion.choice(Texts.shown(column.title()) + " has no unit", "give --map " + column.handle()
-                        + ":pressure_hpa, or pressure_mmhg and the like", Stream.of("hpa", "mmhg", "inhg", "kpa", "pa").map(each ->
-                                new OpenQuestion.Choice(SHOWN.get(each), ImportOptions.MAP, column.handle() + ":pressure_" + each))
-                                        .toList()));
-            }
-            become(column, quantity, unit.isEmpty() ? "hpa" : unit, said.isEmpty() && ruled.isEmpty() ? " by its values" : "");
-        }
-    }
-
-    private void humidity(ValueColumn column, String ruled) {
-        if (ruled.equals(ColumnRule.FRACTION)) {
-            column.becomeMain(Quantity.HUMIDITY, "", digits -> {
-                String percent = digits.matches(".*[eE].{3,}") ? "" : new BigDecimal(digits).movePointRight(2).toPlainString();
-                return Numbers.isNumber(percent) ? percent : null;
-            }, "from a fraction");
-            return;
-        }
-        if (ruled.isEmpty() && !column.title().contains("%") && column.most() <= 1 && column.mean() > 0) {
-            findings.ask(OpenQuestion.choice(Texts.shown(column.title()) + " is never above 1", "give --map " + column.handle()
-                    + ":humidity_fraction, or humidity_pct if it is in percent", Stream.of(ColumnRule.FRACTION, "pct").map(each ->
-                            new OpenQuestion.Choice(each, ImportOptions.MAP, column.handle() + ":humidity_" + each)).toList()));
-        }
-        column.becomeMain(Quantity.HUMIDITY, "", null, "");
-    }
-
-    private void temperature(ValueColumn column, String ruled) {
-        Measure measure = column.measure();
-        boolean isTypeK = measure.unit().equals("k") && column.mean() < LEAST_KELVIN && !column.title().matches(".*(?:[(\\[]K|elvin).*");
-        String said = measure.quantity() == Quantity.TEMPERATURE && !isTypeK && !isOverruled(column, ruled) ? measure.unit() : "";
-        List<String> above = remarked.scales();
-        List<String> beside = columns.stream().map(ValueColumn::measure).filter(other -> other.quantity() == Quantity.TEMPERATURE
-                && !other.qualifiers().equals(measure.qualifiers())).map(Measure::unit).filter(unit -> unit.matches("[cf]")).distinct()
-                .toList();
-        Optional<String> given = options.temperatureUnit();
-        if (!said.isEmpty() || ruled.isEmpty() && above.size() == 1) {
-            String unit = said.isEmpty() ? above.get(0) : said;
-            given.filter(other -> !other.equals(unit)).ifPresent(other -> findings.note(ImportOptions.UNIT + " is not used: the file says "
-                    + SHOWN.get(unit)));
-            become(column, Quantity.TEMPERATURE, unit, said.isEmpty() ? " as said above the table" : "");
-        } else if (!ruled.isEmpty() || given.isPresent()) {
-            become(column, Quantity.TEMPERATURE, given.filter(unit -> ruled.isEmpty()).orElse(ruled), " as given");
-        } else if (beside.size() == 1) {
-            become(column, Quantity.TEMPERATURE, beside.get(0), " like the other columns");
-        } else {
-            boolean isImperial = columns.stream().anyMatch(other -> IMPERIAL.matcher(other.title()).matches()
-                    || other.measure().quantity() == Quantity.PRESSURE && pressureUnit(other).equals("inhg"));
-            if (column.mean() >= SURELY_CELSIUS || column.most() > HOTTEST_DAY && column.most() < 130 || isImperial
-                    || above.size() > 1 || beside.size() > 1) {
-                findings.ask(OpenQuestion.choice("the temperature has no unit, and may be in Fahrenheit or Celsius",
-                        "give " + ImportOptions.UNIT + " C, F or K", Stream.of("c", "f", "k").map(unit ->
-                                new OpenQuestion.Choice(SHOWN.get(unit), ImportOptions.UNIT, unit.toUpperCase(Locale.ROOT))).toList()));
-            }
-            findings.note(Texts.shown(column.title()) + " has no unit and is taken as \u00b0C; if it is in \u00b0F, give "
-                    + ImportOptions.UNIT + " F");
-            become(column, Quantity.TEMPERATURE, "c", " assumed");
-        }
-    }
-
-    /**
-     * A bare letter, as in {@code temp1f} or "Room F temperature", is only a guess at the scale, and a unit in {@code --map} beats it.
-     * So does the option for all columns, unless the title is as plain as {@code temperature_c}, or a twin has the other scale.
-     */
-    private boolean isOverruled(ValueColumn column, String ruled) {
-        if (TitleMeaning.spellsScale(column.title()) || !UnitText.temperature(column.values().unit()).isEmpty()) {
+    /** Whether it is a thermostat's value of the room, beside a plain one that changes less often and so is the set point. */
+    private boolean isBesideSetPoint(ValueColumn column, List<ValueColumn> all) {
+        if (!isThermostat || !column.measure().says(Vocabulary.OF_ROOM)) {
             return false;
         }
-        Measure own = column.measure();
-        boolean hasTwin = columns.stream().map(ValueColumn::measure).filter(other -> other.quantity() == Quantity.TEMPERATURE)
-                .anyMatch(other -> other.qualifiers().equals(own.qualifiers()) && !other.unit().equals(own.unit()));
-        return !ruled.isEmpty() || options.temperatureUnit().isPresent() && !hasTwin && !PLAIN_SCALE.matcher(column.title()).matches();
+        return all.stream().anyMatch(other -> other.measure().qualifiers().isEmpty()
+                && other.column().changes() < column.column().changes());
     }
 
-    /** The pressures of air in different units are far apart. Empty if neither the file nor the values say one. */
-    private String pressureUnit(ValueColumn column) {
-        if (column.measure().quantity() == Quantity.PRESSURE && !column.measure().unit().isEmpty()) {
-            return column.measure().unit();
-        }
-        double mean = column.mean();
-        boolean isAboutAir = isWeather || column.title().matches("(?i).*(?:bar|air|atm).*")
-                || columns.stream().anyMatch(other -> other.measure().quantity() == Quantity.HUMIDITY);
-        return isAir(column, remarked.pressure()) ? remarked.pressure() : mean > 500 && mean < 1100 ? "hpa"
-                : mean > 50_000 && mean < 110_000 ? "pa" : isAboutAir && mean > 27 && mean < 32 ? "inhg"
-                : isAboutAir && mean > 90 && mean < 110 ? "kpa" : "";
-    }
-
-    private static boolean isAir(ValueColumn column, String unit) {
-        double hectopascals = UnitConversion.of(Quantity.PRESSURE, unit).map(each -> Double.parseDouble(each.convert("1")))
-                .orElse(0.0) * column.mean();
-        return hectopascals >= 300 && hectopascals <= 1200
-                || unit.equals("hpa") && column.measure().isNamed() && Double.isNaN(hectopascals);
-    }
-
-    private static void become(ValueColumn column, Quantity quantity, String unit, String why) {
-        UnitConversion conversion = UnitConversion.of(quantity, unit).orElseThrow();
-        column.becomeMain(quantity, unit, conversion.isIdentity() ? null : conversion::convert,
-                conversion.isIdentity() && why.isEmpty() ? ""
-                        : (conversion.isIdentity() ? "" : "from ") + SHOWN.getOrDefault(unit, unit) + why);
+    private boolean isAside(Measure measure) {
+        return measure.says(Vocabulary.OF_LOGGER) || isWeather && (measure.says(Vocabulary.ASIDE) || !measure.isNamed());
     }
 }

@@ -5,7 +5,12 @@ import java.util.regex.Pattern;
 import sensornet.internal.quantity.TitleMeaning;
 import sensornet.sensor.source.Quantity;
 
-/** A {@link TitleMeaning} with the main column that it is a candidate for; {@code quantity} is null if there is none. */
+/**
+ * What the title of a column says about its values, as {@link TitleMeaning} reads it. "Freezer temp (°F)" has the quantity temperature,
+ * the unit "f", and the qualifier "freezer".
+ *
+ * @param quantity the main quantity that the column may become; null if there is none
+ */
 record Measure(Quantity quantity, String unit, List<String> qualifiers, boolean isMeasured, boolean isNamed) {
     /** Whether the title has a unit or names a main quantity. */
     static boolean isKnown(String title) {
@@ -31,7 +36,7 @@ record Measure(Quantity quantity, String unit, List<String> qualifiers, boolean 
         return qualifiers.stream().anyMatch(each -> word.matcher(each).matches());
     }
 
-    /** Whether it has no qualifiers but such. */
+    /** Whether each of its qualifiers is such a word, or one for an average. */
     boolean saysOnly(Pattern word) {
         return qualifiers.stream().allMatch(each -> word.matcher(each).matches() || Vocabulary.AVERAGE.matcher(each).matches());
     }

@@ -39,11 +39,12 @@ record RemarkedUnits(List<String> remarks) {
         if (US_UNITS.matcher(remark).matches() && UnitText.temperature(remark).isEmpty()) {
             return "f";
         }
-        Matcher letter = LAST_LETTER.matcher(remark);
         boolean isAboutScale = Title.of(remark).has(Vocabulary.UNIT) || Title.of(remark).has(Vocabulary.TEMPERATURE);
-        // Elsewhere (C) is a copyright.
-        return UnitText.temperature(isAboutScale && letter.find() ? letter.group(1)
-                : isAboutScale ? remark : remark.replaceAll("\\(.\\)|^.$", ""));
+        if (!isAboutScale) {
+            return UnitText.temperature(remark.replaceAll("\\(.\\)|^.$", "")); // in such a line, (C) is a copyright
+        }
+        Matcher letter = LAST_LETTER.matcher(remark);
+        return UnitText.temperature(letter.find() ? letter.group(1) : remark);
     }
 
     /** Whether a line gives the unit of a temperature, as "Temperature unit: Fahrenheit" does. */

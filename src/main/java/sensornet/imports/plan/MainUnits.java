@@ -1,0 +1,233 @@
+package sensornet.imports.plan;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import sensornet.imports.cell.UnitText;
+import sensornet.internal.quantity.TitleMeaning;
+import sensornet.payload.Numbers;
+import sensornet.sensor.source.Quantity;
+import sensornet.sensor.source.Texts;
+import sensornet.sensor.text.UnitConversion;
+
+/** Finds the unit of a column that becomes the temperature, humidity or pressure, and asks where the file leaves it open. */
+final class MainUnits {
+    /** Numbers without a unit are taken as Celsius below this mean: a refrigerator has 32 °F or more. */
+    private static final double SURELY_CELSIUS = 32;
+    private static final double HOTTEST_DAY_CELSIUS = 50;
+    private static final double HOTTEST_DAY_FAHRENHEIT = 130;
+    private static final double LEAST_KELVIN = 60;
+    private static final Pattern IMPERIAL = Pattern.compile("(?i).*(?<![a-z])(?:mph|inhg)(?![a-z]).*");
+    private static final Pattern PLAIN_SCALE = Pattern.compile("(?i).*(?:(?:" + Vocabulary.TEMPERATURE + ")[ _]?|deg)[cfk]");
+    private static final Map<String, String> SHOWN = Map.of("c", "\u00b0C", "f", "\u00b0F", "k", "K",
+            "hpa", "hPa", "pa", "Pa", "kpa", "kPa", "inhg", "inHg", "mmhg", "mmHg");
+    /** The pressures of air in different units are far apart, so the values tell the unit. */
+    private static final List<AirPressure> AIR_PRESSURES = List.of(
+            new AirPressure("hpa", 500, 1100, false),
+            new AirPressure("pa", 50_000, 110_000, false),
+            new AirPressure("inhg", 27, 32, true),
+            new AirPressure("kpa", 90, 110, true));
+
+    /**
+     * The range of the air's pressure in one unit.
+     *
+     * @param needsSignOfAir whether such numbers are also usual for other pressures, such as that of a pump
+     */
+    private record AirPressure(String unit, double above, double below, boolean needsSignOfAir) {
+        boolean fits(double mean, boolean isAboutAir) {
+            return mean > above && mean < below && (isAboutAir || !needsSignOfAir);
+        }
+    }
+
+    private final List<ValueColumn> columns;
+    private final RemarkedUnits remarked;
+    private final boolean isWeather;
+    private final ImportOptions options;
+    private final Findings findings;
+
+    /** @param isWeather whether the table is that of a weather station */
+    MainUnits(List<ValueColumn> columns, RemarkedUnits remarked, boolean isWeather, ImportOptions options, Findings findings) {
+        this.columns = columns;
+        this.remarked = remarked;
+        this.isWeather = isWeather;
+        this.options = options;
+        this.findings = findings;
+    }
+
+    /** Makes the column that main quantity, with the conversion that its unit needs. */
+    void convert(ValueColumn column, Quantity quantity) {
+        String ruled = column.rule().map(ColumnRule::unit).orElse("");
+        if (quantity == Quantity.TEMPERATURE) {
+            temperature(column, ruled);
+        } else if (quantity == Quantity.HUMIDITY) {
+            humidity(column, ruled);
+        } else {
+            pressure(column, ruled);
+        }
+    }
+
+    /** @param ruled the unit in {@code --map}; empty if it has none */
+    private void temperature(ValueColumn column, String ruled) {
+        String own = ownScale(column, ruled);
+        List<String> above = remarked.scales();
+        List<String> beside = scalesBeside(column);
+        Optional<String> given = options.temperatureUnit();
+        if (!own.isEmpty()) {
+            followFile(column, own, "");
+        } else if (!ruled.isEmpty()) {
+            become(column, Quantity.TEMPERATURE, ruled, " as given");
+        } else if (above.size() == 1) {
+            followFile(column, above.get(0), " as said above the table");
+        } else if (given.isPresent()) {
+            become(column, Quantity.TEMPERATURE, given.get(), " as given");
+        } else if (beside.size() == 1) {
+            become(column, Quantity.TEMPERATURE, beside.get(0), " like the other columns");
+        } else {
+            assumeCelsius(column, above.size() > 1 || beside.size() > 1);
+        }
+    }
+
+    /** The scale that the title or the cells have; empty if there is none that counts. */
+    private String ownScale(ValueColumn column, String ruled) {
+        Measure measure = column.measure();
+        if (measure.quantity() != Quantity.TEMPERATURE || isTypeK(column) || isOverruled(column, ruled)) {
+            return "";
+        }
+        return measure.unit();
+    }
+
+    /** Above values that are too low for kelvin, the letter of "Temp K" is the type of a thermocouple. */
+    private static boolean isTypeK(ValueColumn column) {
+        return column.measure().unit().equals("k") && column.mean() < LEAST_KELVIN && !column.title().matches(".*(?:[(\\[]K|elvin).*");
+    }
+
+    /**
+     * A bare letter, as in {@code temp1f} or "Room F temperature", is only a guess at the scale, and a unit in {@code --map} beats it.
+     * So does the option for all columns, unless the title is as plain as {@code temperature_c}, or a twin has the other scale.
+     */
+    private boolean isOverruled(ValueColumn column, String ruled) {
+        if (TitleMeaning.spellsScale(column.title()) || !UnitText.temperature(column.values().unit()).isEmpty()) {
+            return false;
+        }
+        Measure own = column.measure();
+        boolean hasTwin = columns.stream().map(ValueColumn::measure).filter(other -> other.quantity() == Quantity.TEMPERATURE)
+                .anyMatch(other -> other.qualifiers().equals(own.qualifiers()) && !other.unit().equals(own.unit()));
+        return !ruled.isEmpty() || options.temperatureUnit().isPresent() && !hasTwin && !PLAIN_SCALE.matcher(column.title()).matches();
+    }
+
+    /** The scales of the temperatures of other places in the table. */
+    private List<String> scalesBeside(ValueColumn column) {
+        return columns.stream().map(ValueColumn::measure)
+                .filter(other -> other.quantity() == Quantity.TEMPERATURE && !other.qualifiers().equals(column.measure().qualifiers()))
+                .map(Measure::unit).filter(unit -> unit.matches("[cf]")).distinct().toList();
+    }
+
+    private void followFile(ValueColumn column, String scale, String why) {
+        if (options.temperatureUnit().filter(given -> !given.equals(scale)).isPresent()) {
+            findings.note(ImportOptions.UNIT + " is not used: the file says " + SHOWN.get(scale));
+        }
+        become(column, Quantity.TEMPERATURE, scale, why);
+    }
+
+    private void assumeCelsius(ValueColumn column, boolean fileHasSeveralScales) {
+        if (fileHasSeveralScales || looksLikeFahrenheit(column) || hasImperialUnits()) {
+            findings.ask(OpenQuestion.choice("the temperature has no unit, and may be in Fahrenheit or Celsius",
+                    "give " + ImportOptions.UNIT + " C, F or K", Stream.of("c", "f", "k").map(unit ->
+                            new OpenQuestion.Choice(SHOWN.get(unit), ImportOptions.UNIT, unit.toUpperCase(Locale.ROOT))).toList()));
+        }
+        findings.note(Texts.shown(column.title()) + " has no unit and is taken as \u00b0C; if it is in \u00b0F, give "
+                + ImportOptions.UNIT + " F");
+        become(column, Quantity.TEMPERATURE, "c", " assumed");
+    }
+
+    private static boolean looksLikeFahrenheit(ValueColumn column) {
+        return column.mean() >= SURELY_CELSIUS || column.most() > HOTTEST_DAY_CELSIUS && column.most() < HOTTEST_DAY_FAHRENHEIT;
+    }
+
+    private boolean hasImperialUnits() {
+        return columns.stream().anyMatch(other -> IMPERIAL.matcher(other.title()).matches()
+                || other.measure().quantity() == Quantity.PRESSURE && pressureUnit(other).equals("inhg"));
+    }
+
+    private void humidity(ValueColumn column, String ruled) {
+        if (ruled.equals(ColumnRule.FRACTION)) {
+            column.becomeMain(Quantity.HUMIDITY, "", digits -> {
+                String percent = digits.matches(".*[eE].{3,}") ? "" : new BigDecimal(digits).movePointRight(2).toPlainString();
+                return Numbers.isNumber(percent) ? percent : null;
+            }, "from a fraction");
+            return;
+        }
+        if (ruled.isEmpty() && !column.title().contains("%") && column.most() <= 1 && column.mean() > 0) {
+            findings.ask(OpenQuestion.choice(Texts.shown(column.title()) + " is never above 1", "give --map " + column.handle()
+                    + ":humidity_fraction, or humidity_pct if it is in percent", Stream.of(ColumnRule.FRACTION, "pct").map(each ->
+                            new OpenQuestion.Choice(each, ImportOptions.MAP, column.handle() + ":humidity_" + each)).toList()));
+        }
+        column.becomeMain(Quantity.HUMIDITY, "", null, "");
+    }
+
+    private void pressure(ValueColumn column, String ruled) {
+        String own = ownPressureUnit(column);
+        String stated = own.isEmpty() ? ruled : own;
+        if (!stated.isEmpty()) {
+            become(column, Quantity.PRESSURE, stated, "");
+            return;
+        }
+        String unit = pressureUnit(column);
+        boolean mayBeMillimetres = unit.equals("hpa") && column.mean() > 700 && column.mean() < 790;
+        if (unit.isEmpty() || mayBeMillimetres) {
+            List<OpenQuestion.Choice> choices = Stream.of("hpa", "mmhg", "inhg", "kpa", "pa")
+                    .map(each -> new OpenQuestion.Choice(SHOWN.get(each), ImportOptions.MAP, column.handle() + ":pressure_" + each))
+                    .toList();
+            findings.ask(OpenQuestion.choice(Texts.shown(column.title()) + " has no unit",
+                    "give --map " + column.handle() + ":pressure_hpa, or pressure_mmhg and the like", choices));
+        }
+        become(column, Quantity.PRESSURE, unit.isEmpty() ? "hpa" : unit, " by its values");
+    }
+
+    private static String ownPressureUnit(ValueColumn column) {
+        return column.measure().quantity() == Quantity.PRESSURE ? column.measure().unit() : "";
+    }
+
+    /** Empty if neither the file nor the values say one. */
+    private String pressureUnit(ValueColumn column) {
+        String own = ownPressureUnit(column);
+        if (!own.isEmpty()) {
+            return own;
+        }
+        if (isAir(column, remarked.pressure())) {
+            return remarked.pressure();
+        }
+        boolean isAboutAir = isWeather || column.title().matches("(?i).*(?:bar|air|atm).*")
+                || columns.stream().anyMatch(other -> other.measure().quantity() == Quantity.HUMIDITY);
+        return AIR_PRESSURES.stream().filter(range -> range.fits(column.mean(), isAboutAir)).map(AirPressure::unit).findFirst().orElse("");
+    }
+
+    /** Whether its values can be the pressure of the air, and not that of a pump or a tank. */
+    boolean isAirPressure(ValueColumn column) {
+        return isAir(column, pressureUnit(column));
+    }
+
+    private static boolean isAir(ValueColumn column, String unit) {
+        double factor = UnitConversion.of(Quantity.PRESSURE, unit).map(each -> Double.parseDouble(each.convert("1"))).orElse(0.0);
+        double hectopascals = factor * column.mean();
+        if (Double.isNaN(hectopascals)) { // it has only codes for "no value", so its title decides
+            return unit.equals("hpa") && column.measure().isNamed();
+        }
+        return hectopascals >= 300 && hectopascals <= 1200;
+    }
+
+    /** @param why for the plan; empty if the column has that unit itself */
+    private static void become(ValueColumn column, Quantity quantity, String unit, String why) {
+        UnitConversion conversion = UnitConversion.of(quantity, unit).orElseThrow();
+        String shown = SHOWN.getOrDefault(unit, unit) + why;
+        if (conversion.isIdentity()) {
+            column.becomeMain(quantity, unit, null, why.isEmpty() ? "" : shown);
+        } else {
+            column.becomeMain(quantity, unit, conversion::convert, "from " + shown);
+        }
+    }
+}
