@@ -113,4 +113,28 @@ class CatalogTest {
         assertEquals("probe is now called Tank", ask(desk -> desk.name("probe", "\u202eTank")));
         assertTrue(refusal(desk -> desk.name("probe", "\u200b\u00a0")).contains("is empty"));
     }
+
+    @Test
+    void showingSaysWhatStillHidesASensor() {
+        assertEquals("probe is not hidden; nothing is", refusal(desk -> desk.show("probe")));
+        ask(desk -> desk.hide("Toyota-*", false));
+        assertEquals("probe is not hidden; these are: Toyota-*", refusal(desk -> desk.show("probe")));
+        ask(desk -> desk.hide("Toyota-f1", false));
+        assertEquals("Toyota-f1 is still hidden by Toyota-*", ask(desk -> desk.show("Toyota-f1")));
+    }
+
+    @Test
+    void aNoteIsFoundByItsTextOrItsEnd() {
+        assertEquals("probe has no notes", refusal(desk -> desk.removeNote("probe", "", null, null)));
+        ask(desk -> desk.note("probe", "bench", 1_000L, 2_000L, false, 9_000));
+        ask(desk -> desk.note("probe", "door", 1_000L, 3_000L, false, 9_000));
+        assertTrue(refusal(desk -> desk.removeNote("probe", "lid", null, null)).startsWith("probe has no such note: give the text"));
+        assertTrue(ask(desk -> desk.removeNote("probe", "", null, 3_000L)).endsWith(": door"));
+    }
+
+    @Test
+    void aStretchNeedsABeginningAndAnExclusionALength() {
+        assertTrue(refusal(desk -> desk.note("probe", "x", null, 3L, false, 5)).endsWith("add --from"));
+        assertTrue(refusal(desk -> desk.note("probe", "x", 3L, 3L, true, 5)).endsWith("after --from"));
+    }
 }

@@ -199,4 +199,12 @@ class StateTopicsTest {
         int at = random.nextInt(text.length());
         return text.substring(0, at) + "\"{}:,-9 x\\".charAt(random.nextInt(10)) + text.substring(at + random.nextInt(2));
     }
+
+    @Test
+    void aStateThatWasHeldBackGoesOutBeforeTheNextOldReadingHoldsItBackAgain() throws TargetFailure {
+        reading(0, -HOUR, "1", "");
+        assertEquals(List.of(), on("t/state/s"));
+        reading(MINUTE, -HOUR, "2", "");
+        assertEquals(1, on("t/state/s").size());
+    }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -227,6 +228,12 @@ class ImportCommandTest {
         answers = "7\n2\nMars\n+01:00\n";
         assertHas(run(good, open), "Next time, give --month-first");
         assertEquals("2025-03-04T09:00:00Z", record.rows().get(2).timestamp());
+    }
+
+    @Test
+    void theQuestionForTheZoneOffersThatOfThisHost() throws IOException, UsageException {
+        answers = "UTC\n";
+        assertHas(run(file("open.csv", "time,temp\n2025-03-14 10:00,5\n")), "Zone of the logger's clock [" + ZoneId.systemDefault() + "]:");
     }
 
     @Test

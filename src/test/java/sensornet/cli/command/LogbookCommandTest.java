@@ -17,11 +17,15 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.alarm.Notice;
 import sensornet.base.Counters;
+import sensornet.cli.PeerCommand;
 import sensornet.client.HttpText;
 import sensornet.http.HttpFront;
 import sensornet.http.LogbookHandler;
+import sensornet.internal.health.HostReports;
 import sensornet.json.JsonReader;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
@@ -114,5 +118,32 @@ class LogbookCommandTest {
         String cut = get("").replace("]\n", "");
         assertTrue(assertThrows(IOException.class, () -> print(cut, true)).getMessage().contains("incomplete"));
         assertTrue(assertThrows(IOException.class, () -> print("<html>\n", false)).getMessage().contains("not a logbook"));
+    }
+
+    @Test
+    void theReportsOfHostsAndRepeatedFailuresAreNoNews() throws IOException {
+        logbook.append("", Edit.put(HostReports.KIND, "attic", Map.of(Edit.SUMMARY, "a report")));
+        for (String problem : List.of("503", "503", "", "503")) {
+            logbook.append("", Edit.put("notify.ping", "ops", Map.of("problem", problem, Edit.SUMMARY, "ops: " + problem)));
+        }
+        assertEquals(List.of("ops: 503", "ops: 503"), print(get(""), false).lines().map(line -> line.substring(61)).toList());
+    }
+
+    @Test
+    void lineSeparatorsAndMarksOfDirectionAreEscaped() {
+        assertEquals("\\u2028\\u2029\\u202a\\u2066\\u2069\u202f\u206a", LogbookText.escaped("\u2028\u2029\u202a\u2066\u2069\u202f\u206a"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --kind=rule   | The logbook has no event of that kind.
+            --last=5      | The last events hold nothing to show: give a larger --last.
+            --format=text | The logbook is empty.
+            """)
+    void anEmptyAnswerSaysWhy(String option, String why) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, UTF_8);
+        new PeerCommand(config -> 0, out, out).execute(List.of("logbook", option, "--peer", front.address()), Map.of());
+        assertEquals(why, bytes.toString(UTF_8).strip());
     }
 }

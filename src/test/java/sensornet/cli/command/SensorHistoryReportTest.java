@@ -277,4 +277,13 @@ class SensorHistoryReportTest {
         assertTrue(page().contains("has corrected nothing"), page());
         assertFalse(record.run(new ReportCommand(), "--month", "2025-07").contains("expired"));
     }
+
+    @Test
+    void aNoteOnAPatternMeansTheSensorsThatHadSuchANameThen() throws IOException, UsageException {
+        freezer(41);
+        record.add("b", JUNE, STEP, 41 * DAY, i -> "4");
+        record.command("2025-06-20T00:00:00Z", desk -> desk.note("Free*", "defrost", ms(JUNE), ms("2025-06-02T00:00:00Z"), true, 0));
+        name(JULY, "b", "Freezer 2");
+        assertEquals("{Freezer=1440, Freezer 2=0}", sums("06", "minutes_excluded"));
+    }
 }

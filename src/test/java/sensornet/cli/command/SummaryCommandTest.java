@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,5 +98,16 @@ class SummaryCommandTest {
         run(0, "set", "unit", "F");
         run(0, "calibrate", "fridge", "--due", LocalDate.now().plusDays(9).toString());
         assertHas(run(0, "summary", "show"), "(restocked)", "fridge: 39.2 to 50 °F", "Calibration due: fridge");
+    }
+
+    @Test
+    void allIsNotWellWhileANoteLeavesReadingsOut() throws IOException {
+        Instant now = Instant.now();
+        peer.record(IntStream.rangeClosed(-160, 0).mapToObj(step -> "{\"timestamp\":\"" + now.plusSeconds(600L * step)
+                + "\",\"sensor\":\"fridge\",\"temperature\":4}").toList());
+        run(0, "alarm", "add", "a-fridge outside 2..8");
+        run(0, "note", "a-fridge", "defrosted", "--from", "3h", "--to", "2h", "--exclude");
+        run(0, "set", "title", "Virology");
+        assertHas(run(0, "summary", "show"), "Last 24 hours of Virology: no alarm, but a note leaves readings out.");
     }
 }

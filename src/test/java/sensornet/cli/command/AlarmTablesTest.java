@@ -1,0 +1,37 @@
+package sensornet.cli.command;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AlarmTablesTest {
+    private static final String TIME = "2026-01-01T00:00:00Z";
+
+    private static void assertHas(String text, String part) {
+        assertTrue(text.contains(part), part + " in\n" + text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, (snoozed until 20", "false, (flapping: no message before 20"})
+    void anAlarmSaysWhyItIsHeldBack(boolean isSnoozed, String why) {
+        Map<String, Object> alarm = Map.of("text", "f is at 2", "held_until", TIME, "snoozed", isSnoozed);
+        assertHas(AlarmTables.status(Map.of("alarms", List.of(alarm))), "f is at 2 " + why);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, not have rung", "1, have rung 1 time", "2, have rung 2 times"})
+    void aTrialCountsInWords(int count, String outcome) {
+        assertHas(AlarmTables.trial(Map.of("text", "", "count", count, "readings", 9, "from", TIME)), "It would " + outcome + " in 9");
+    }
+
+    @Test
+    void aLongListOfUnwatchedSensorsIsCut() {
+        List<String> ids = IntStream.rangeClosed(1, 21).mapToObj(i -> "s" + i).toList();
+        assertHas(AlarmTables.list(Map.of("coverage", "21 are unwatched", "unwatched", ids)), "s19, s20 and more");
+    }
+}
