@@ -8,7 +8,8 @@ import sensornet.internal.quantity.Conversion;
 import sensornet.internal.quantity.UnitOfMeasure;
 
 /**
- * A field that fills a main column because of its title. Release 0.3.0 gave it a column of its own, under which rules and queries find it.
+ * A field that fills a main column because of its title, as {@code freezer_temp} fills {@code temperature_c}. Rules and queries also find
+ * it under its own name, since release 0.3.0 gave it a column of that name.
  *
  * @param name of that column; that of the main column once a field with a plain name has taken it
  * @param unit in which the device sends it

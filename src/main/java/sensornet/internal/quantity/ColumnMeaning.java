@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * What a column of the record holds, as far as its name tells: {@code soil_moisture_pct} is the gauge "soil moisture" in %.
  *
  * @param label the name without its unit, in lower case and with blanks
- * @param kind values can refute it: a {@code pump} of 37 is no state, and a {@code rain_mm} that often falls is no counter
+ * @param kind what the name suggests. The values may show otherwise: a {@code pump} of 37 is no state, and a
+ *        {@code rain_mm} that often falls is no counter
  * @param isTemperature whether a probe measures it, as {@code probe_c}, {@code temp2} or {@code freezer_temp_f}; not a dew point
  */
 public record ColumnMeaning(String column, String label, UnitOfMeasure unit, ValueKind kind, boolean isTemperature) {
@@ -52,10 +53,11 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
     }
 
     private static ColumnMeaning read(String column) {
-        for (int at = column.indexOf('_'); at > 0; at = column.indexOf('_', at + 1)) {
+        boolean endsInSerial = TitleWords.withoutHexIds(column).endsWith(" "); // an address may end in _db
+        for (int at = column.indexOf('_'); at > 0 && !endsInSerial; at = column.indexOf('_', at + 1)) {
             UnitOfMeasure unit = UnitOfMeasure.withEnding(column.substring(at + 1));
             String stem = column.substring(0, at);
-            if (unit != UnitOfMeasure.NONE && isMeant(unit, stem) && !TitleWords.withoutHexIds(column).endsWith(" ")) {
+            if (unit != UnitOfMeasure.NONE && isMeant(unit, stem)) {
                 return new ColumnMeaning(column, stem.replace('_', ' '), unit, kindOf(column, unit), isProbe(stem, unit));
             }
         }
@@ -65,12 +67,12 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
 
     private static boolean isProbe(String stem, UnitOfMeasure unit) {
         TitleMeaning title = TitleMeaning.of(stem, unit.symbol());
-        // Without an ending, tempf would be taken for °C.
+        // A name without a unit at its end counts as °C. That would be wrong for tempf, so such a name is no temperature here.
         boolean isScaleKnown = unit != UnitOfMeasure.NONE || title.unit().matches("c?") && !stem.matches(".*_(?:tf|id)");
         return title.quantity() == Dimension.TEMPERATURE && title.isMeasured() && isScaleKnown && !DIFFERENCE.matcher(stem).find();
     }
 
-    /** A last letter may be a phase, "min" a minimum and "in" indoors. A wrong unit is worse than none. */
+    /** Whether the ending is a unit. A last letter may also be a phase, "min" a minimum, and "in" indoors. In doubt it is none. */
     private static boolean isMeant(UnitOfMeasure unit, String stem) {
         if (unit == UnitOfMeasure.MINUTE || unit == UnitOfMeasure.INCH) {
             return unit.dimension().isNamedIn(stem);
@@ -121,8 +123,8 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
 
     /** Whether it says how the device is, and not what it measures: battery, radio and uptime. */
     public boolean isHousekeeping() {
-        return isBattery() || isReception(column) || column.endsWith("txpower") || column.endsWith("tx_power")
-                || column.startsWith("uptime");
+        boolean isOfRadio = isReception(column) || column.endsWith("txpower") || column.endsWith("tx_power");
+        return isBattery() || isOfRadio || column.startsWith("uptime");
     }
 
     /** Whether it describes how a message was received, and so can differ between two copies of it. */
@@ -159,9 +161,12 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
         return amount(BigDecimal.valueOf(value).setScale(decimals(size, scale), RoundingMode.HALF_UP).doubleValue(), scale);
     }
 
-    /** How many people read of a value of that size. */
+    /** How many digits after the point people are shown of a value of that size. */
     public int decimals(double size, TemperatureScale scale) {
-        return size >= 10 || symbol(scale).matches("°[CF]|%") ? 1 : size >= 1 ? 2 : 3;
+        if (size >= 10 || symbol(scale).matches("°[CF]|%")) {
+            return 1;
+        }
+        return size >= 1 ? 2 : 3;
     }
 
     private static String digits(double value) {

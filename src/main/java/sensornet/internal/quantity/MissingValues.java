@@ -25,6 +25,7 @@ public final class MissingValues {
     private static final Pattern LIGHT = Pattern.compile("(?:.*_)?(?:lx|lux|illuminance)");
     /** A kettle or a ray of sun is far from all other values. */
     private static final Pattern SPIKY = Pattern.compile("(?:.*_)?(?:w|watts?|power)|" + LIGHT);
+    private static final double FOUR_NINES = 9999;
     private static final double NEAR = 3;
     private static final double FAR_DEGREES = 40;
 
@@ -35,6 +36,17 @@ public final class MissingValues {
         boolean exist() {
             return least <= most;
         }
+
+        /** Whether the value is more than that outside their range. So it is if there are none. */
+        boolean areFurtherThan(double distance, double value) {
+            return value < least - distance || value > most + distance;
+        }
+
+        /** Whether the value is several times as large as any of them, or is negative while none of them is. */
+        boolean areDwarfedBy(double value, double factor) {
+            double size = exist() ? Math.max(Math.abs(least), Math.abs(most)) * factor : 0;
+            return Math.abs(value) > NEAR * size || value < 0 && least >= 0;
+        }
     }
 
     private MissingValues() {
@@ -42,12 +54,19 @@ public final class MissingValues {
 
     /** Whether the number is a code whatever stands around it. */
     public static boolean isKnownCode(String number, String column) {
-        // Each has three digits before its point, so a freezer's values need no pattern.
-        return number.startsWith("-") && number.lastIndexOf('.', 3) < 0 && (ALWAYS.matcher(number).matches()
-                || MOSTLY.matcher(number).matches() && !SIGNED.matcher(column).matches() && !ColumnMeaning.isReception(column));
+        // Each is negative and has three digits before its point, so a freezer's values need no pattern.
+        if (!number.startsWith("-") || number.lastIndexOf('.', 3) >= 0) {
+            return false;
+        }
+        return ALWAYS.matcher(number).matches() || MOSTLY.matcher(number).matches() && !takesAnyNumber(column);
     }
 
-    /** Whether the column's other values have to decide. */
+    /** Whether such numbers as -127 or 327.67 are ordinary values of the column, as they are of a power or a signal strength. */
+    private static boolean takesAnyNumber(String column) {
+        return SIGNED.matcher(column).matches() || ColumnMeaning.isReception(column);
+    }
+
+    /** Whether the number may be a code or a value, so that the column's other values have to decide. */
     public static boolean isSuspect(double value) {
         return Math.abs(value) >= SMALLEST_SUSPECT && Arrays.binarySearch(SUSPECTS, value) >= 0;
     }
@@ -60,42 +79,93 @@ public final class MissingValues {
      */
     public static boolean isCodeAlone(double value, String column, Dimension measured) {
         boolean isConverted = value > 600 && isSuspect(Math.rint((value - 32) / 1.8 * 100) / 100); // 621.8 °F is 327.67 °C
-        if (!isSuspect(value) && !isConverted || value > 0 && value < 200 || value == -99) {
+        if (!isSuspect(value) && !isConverted) {
+            return false;
+        }
+        if (value > 0 && value < 200 || value == -99) {
             return false; // a sudden 85 °C may be true, and has to ring
         }
         ColumnMeaning meaning = ColumnMeaning.of(column);
         if (measured == Dimension.TEMPERATURE || meaning.unit().dimension() == Dimension.TEMPERATURE) {
             return !(isConverted && meaning.isCelsius());
         }
-        boolean passesThrough = meaning.kind() == ValueKind.COUNTER || value > 0 && (LIGHT.matcher(column).matches()
-                || measured == Dimension.PRESSURE && (value < 2000 || value > 10_000 && value < 110_000));
-        return !isConverted && (measured == Dimension.PERCENTAGE || !passesThrough && (Math.abs(value) > 9999
-                || !SPIKY.matcher(column).matches() && (value == 9999
-                        || value != Math.rint(value) && !SIGNED.matcher(column).matches() && !ColumnMeaning.isReception(column))));
+        if (isConverted) {
+            return false; // only temperatures are converted
+        }
+        return measured == Dimension.PERCENTAGE || !mayBeTrue(value, meaning, measured);
+    }
+
+    /** For a suspect of a quantity that is neither a temperature nor a humidity. */
+    private static boolean mayBeTrue(double value, ColumnMeaning meaning, Dimension measured) {
+        String column = meaning.column();
+        if (meaning.kind() == ValueKind.COUNTER) {
+            return true;
+        }
+        if (value > 0 && LIGHT.matcher(column).matches() || measured == Dimension.PRESSURE && mayBeOfAir(value)) {
+            return true;
+        }
+        if (Math.abs(value) > FOUR_NINES) {
+            return false;
+        }
+        if (SPIKY.matcher(column).matches()) {
+            return true;
+        }
+        return value != FOUR_NINES && (isWhole(value) || takesAnyNumber(column));
+    }
+
+    /** In hPa or in Pa. */
+    private static boolean mayBeOfAir(double pressure) {
+        return pressure > 0 && pressure < 2000 || pressure > 10_000 && pressure < 110_000;
+    }
+
+    private static boolean isWhole(double value) {
+        return value == Math.rint(value);
     }
 
     /**
-     * Judges a known code or a suspect. The first is a value if the column passes through it; the second unless it is far from all others.
+     * Judges a number of a file by the other values of its column. A known code is a value if the others come close to it, and a suspect
+     * is a value unless it is far from all of them.
      *
      * @param scale of a temperature; otherwise empty
      * @param factor by which the others are greater than they were read
      */
     public static boolean isCode(String digits, String column, String scale, Others others, double factor) {
         double value = Double.parseDouble(digits);
-        double size = others.exist() ? Math.max(Math.abs(others.least), Math.abs(others.most)) * factor : 0;
-        boolean isFar = !scale.isEmpty() ? value < others.least - FAR_DEGREES || value > others.most + FAR_DEGREES
-                : Math.abs(value) > NEAR * size || value < 0 && others.least >= 0;
         if (value == 85 || value == 185) {
-            return others.exist() && scale.equals(value == 85 ? "c" : "f") && others.most < (value == 85 ? WARM : WARM * 1.8 + 32);
+            return isPowerUpValue(value, scale, others);
         }
-        if (value > 0 && value <= 9999 && value == Math.rint(value) && SPIKY.matcher(column).matches()) {
+        if (isKnownCode(digits, column)) {
+            return value <= -999.5 || others.areFurtherThan(NEAR, value);
+        }
+        if (isPeak(value, column)) {
             return false;
         }
+        boolean isTemperature = !scale.isEmpty();
+        boolean isFar = isTemperature ? others.areFurtherThan(FAR_DEGREES, value) : others.areDwarfedBy(value, factor);
         if (value > 0 && value < 999) {
-            return others.exist() && isFar
-                    && (!scale.isEmpty() || value > 100 || digits.contains(".") && !column.matches(".*(?:pct|hum).*"));
+            return others.exist() && isFar && (isTemperature || !mayBePercentage(value, digits, column));
         }
-        return isKnownCode(digits, column) ? value <= -999.5 || value < others.least - NEAR || value > others.most + NEAR
-                : isFar && (others.exist() || value < 0 || value >= 9999 || !scale.isEmpty());
+        return isFar && (others.exist() || isUnlikelyAlone(value, isTemperature));
+    }
+
+    /** A column with nothing but 999 may count something. One with nothing but 9999 or -99 has no values. */
+    private static boolean isUnlikelyAlone(double value, boolean isTemperature) {
+        return isTemperature || value < 0 || value >= FOUR_NINES;
+    }
+
+    /** A DS18B20 says 85 °C, which is 185 °F, until it has measured. */
+    private static boolean isPowerUpValue(double value, String scale, Others others) {
+        boolean isCelsius = value == 85;
+        double warm = isCelsius ? WARM : WARM * 1.8 + 32;
+        return others.exist() && scale.equals(isCelsius ? "c" : "f") && others.most < warm;
+    }
+
+    private static boolean isPeak(double value, String column) {
+        return value > 0 && value <= FOUR_NINES && isWhole(value) && SPIKY.matcher(column).matches();
+    }
+
+    /** 99 may be one in any column, and 99.9 where the name says so. */
+    private static boolean mayBePercentage(double value, String digits, String column) {
+        return value <= 100 && (!digits.contains(".") || column.matches(".*(?:pct|hum).*"));
     }
 }

@@ -69,11 +69,17 @@ public record StateWords(String zero, String one) {
         if (own != null && RESTING.contains(word)) {
             return OptionalInt.of(own.one.equals("OK") ? 1 : 0);
         }
-        return ONES.contains(word) ? OptionalInt.of(1) : ZEROS.contains(word) ? OptionalInt.of(0) : OptionalInt.empty();
+        if (ONES.contains(word)) {
+            return OptionalInt.of(1);
+        }
+        return ZEROS.contains(word) ? OptionalInt.of(0) : OptionalInt.empty();
     }
 
     /** Empty unless the value is 0 or 1. */
     public Optional<String> word(double value) {
-        return value == 0 ? Optional.of(zero) : value == 1 ? Optional.of(one) : Optional.empty();
+        if (value == 0) {
+            return Optional.of(zero);
+        }
+        return value == 1 ? Optional.of(one) : Optional.empty();
     }
 }

@@ -8,6 +8,10 @@ public enum TemperatureScale {
 
     /** Takes {@code F}, {@code °f}, {@code Fahrenheit} and the like. */
     public static Optional<TemperatureScale> parse(String text) {
-        return UnitOfMeasure.parse(text).map(unit -> unit == UnitOfMeasure.CELSIUS ? C : unit == UnitOfMeasure.FAHRENHEIT ? F : null);
+        return UnitOfMeasure.parse(text).map(unit -> switch (unit) {
+            case CELSIUS -> C;
+            case FAHRENHEIT -> F;
+            default -> null;
+        });
     }
 }

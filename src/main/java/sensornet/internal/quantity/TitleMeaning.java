@@ -8,18 +8,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a title and a unit say about a column of numbers. The unit decides before the word.
+ * What a title and a unit say about a column of numbers. The unit counts more than the word: {@code Humidity (°C)} is a temperature.
  *
  * @param quantity null unless it is a temperature, a relative humidity (a percentage) or a pressure
  * @param unit of a temperature or pressure, as {@link UnitsInText} spells it; empty if it is not said
  * @param qualifiers the words that tell it from other columns of its quantity
  * @param isMeasured false for a dew point, a maximum, a set point and the like
  * @param isNamed whether a word says the quantity, and not only the unit
- * @param isUnderstood whether the whole title says so, and not only a part of it. It takes that where nobody sees a plan
+ * @param isUnderstood whether the whole title says so, and not only a part of it, as in {@code temp_wait}. Live lines need that, since
+ *        nobody checks a plan of their columns
  */
 public record TitleMeaning(Dimension quantity, String unit, List<String> qualifiers, boolean isMeasured, boolean isNamed,
                            boolean isUnderstood) {
-    private static final Pattern SCALE_LETTER = Pattern.compile("(?:deg)?[cfk]");
+    /** The last is of {@code tempinf}, a weather station's indoor temperature in °F. */
+    private static final Pattern SCALE_LETTER = Pattern.compile("(?:deg)?[cfk]|inf");
     private static final Pattern SHORT = Pattern.compile("[tp]|ta");
     /** These also stand for radio frequency and blood pressure. */
     private static final Pattern AMBIGUOUS = Pattern.compile("rf|bp");
@@ -40,17 +42,18 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
     public static TitleMeaning of(String text, String written) {
         String plain = TitleWords.plain(text);
         String title = plain.replaceAll("(?i)\\d+ ?min\\b", " ");
-        String scale = UnitsInText.temperature(written.isEmpty() && !plain.strip().equals("K") ? plain : written); // that is potassium
-        String pressure = written.equals("bar") ? written : UnitsInText.pressure(written.isEmpty() ? plain : written);
         String both = plain + ' ' + written;
-        boolean isPercent = both.contains("%");
-        boolean hasOtherUnit = written.isEmpty() ? hasUnit(plain) && !plain.matches("(?i).*[(\\[](?:deg(?:rees)?|\u00b0|in)[)\\]].*")
-                : !written.matches("(?i)deg(?:rees)?|\u00b0");
-        if (!scale.isEmpty() || pressure.isEmpty() && !isPercent && !hasOtherUnit && names(title, TitleWords.TEMPERATURE)) {
+        String scale = scale(plain, written);
+        if (!scale.isEmpty()) {
             return of(Dimension.TEMPERATURE, scale, title, TitleWords.TEMPERATURE, both);
         }
-        if (UnitsInText.isRelativeHumidity(both) || (isPercent || !hasOtherUnit || both.matches("(?i).*(?:percent|pct).*"))
-                && names(title, TitleWords.HUMIDITY) || isPercent && TitleWords.of(title).equals(List.of("h"))) {
+        String pressure = pressureUnit(plain, written);
+        boolean isPercent = both.contains("%");
+        boolean hasOtherUnit = hasOtherUnit(plain, written);
+        if (pressure.isEmpty() && !isPercent && !hasOtherUnit && names(title, TitleWords.TEMPERATURE)) {
+            return of(Dimension.TEMPERATURE, "", title, TitleWords.TEMPERATURE, both);
+        }
+        if (isHumidity(title, both, hasOtherUnit)) {
             return of(Dimension.PERCENTAGE, "", title, TitleWords.HUMIDITY, both);
         }
         if (!pressure.isEmpty() || names(title, TitleWords.PRESSURE) && !isPercent) {
@@ -59,24 +62,59 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return new TitleMeaning(null, "", List.of(), false, false, false);
     }
 
+    private static String scale(String title, String written) {
+        if (!written.isEmpty()) {
+            return UnitsInText.temperature(written);
+        }
+        return title.strip().equals("K") ? "" : UnitsInText.temperature(title); // a column "K" is potassium
+    }
+
+    /** In a title, "bar" is short for barometer. In a cell it is the unit. */
+    private static String pressureUnit(String title, String written) {
+        if (written.equals("bar")) {
+            return written;
+        }
+        return UnitsInText.pressure(written.isEmpty() ? title : written);
+    }
+
+    /** Whether there is a unit that says more than "degrees". */
+    private static boolean hasOtherUnit(String title, String written) {
+        if (!written.isEmpty()) {
+            return !written.matches("(?i)deg(?:rees)?|\u00b0");
+        }
+        return hasUnit(title) && !title.matches("(?i).*[(\\[](?:deg(?:rees)?|\u00b0|in)[)\\]].*");
+    }
+
+    private static boolean isHumidity(String title, String withUnit, boolean hasOtherUnit) {
+        if (UnitsInText.isRelativeHumidity(withUnit)) {
+            return true;
+        }
+        if (withUnit.contains("%")) {
+            return names(title, TitleWords.HUMIDITY) || TitleWords.of(title).equals(List.of("h"));
+        }
+        return (!hasOtherUnit || withUnit.matches("(?i).*(?:percent|pct).*")) && names(title, TitleWords.HUMIDITY);
+    }
+
     private static boolean names(String title, Pattern stem) {
         return TitleWords.of(title).stream().anyMatch(word -> stem.matcher(word).find());
     }
 
+    /**
+     * @param said the unit, if a sign or a word has said it. Otherwise a temperature gets that of its first bare letter
+     * @param stem finds the word for the quantity
+     */
     private static TitleMeaning of(Dimension quantity, String said, String title, Pattern stem, String withUnit) {
-        List<String> qualifiers = new ArrayList<>();
         List<String> ofSerials = new ArrayList<>(TitleWords.of(title));
         ofSerials.removeAll(TitleWords.of(TitleWords.withoutHexIds(title)));
+        List<String> qualifiers = new ArrayList<>();
         String unit = said;
         for (String word : TitleWords.of(title)) {
-            Matcher found = stem.matcher(word);
-            for (String part : found.find() ? List.of(word.substring(0, found.start()), word.substring(found.end())) : List.of(word)) {
-                boolean isLetter = SCALE_LETTER.matcher(part).matches() || part.equals("inf");
-                if (quantity == Dimension.TEMPERATURE && isLetter && !ofSerials.contains(word)) {
+            boolean maySayScale = quantity == Dimension.TEMPERATURE && !ofSerials.contains(word);
+            for (String part : around(stem, word)) {
+                if (maySayScale && SCALE_LETTER.matcher(part).matches()) {
                     unit = unit.isEmpty() ? part.substring(part.length() - 1) : unit;
                     qualifiers.addAll(part.equals("inf") ? List.of("in") : List.of());
-                } else if (!part.isEmpty() && !TitleWords.NEUTRAL.matcher(part).matches() && !SHORT.matcher(part).matches()
-                        || quantity == Dimension.PRESSURE && part.startsWith("rel")) {
+                } else if (isQualifier(part, quantity)) {
                     qualifiers.add(part);
                 }
             }
@@ -84,30 +122,63 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         if (title.matches("(?i).* in [\u00b0%(\\[]?(?:[CF%]|rh|hpa|mbar|celsius|fahrenheit)\\b.*|.* in %.*")) {
             qualifiers.remove("in"); // "Temperature in °F"
         }
-        boolean isOther = qualifiers.stream().filter(word -> !ofSerials.contains(word))
-                .anyMatch(word -> TitleWords.NOT_MEASURED.matcher(word).matches()
-                        || quantity == Dimension.PERCENTAGE && TitleWords.OTHER_HUMIDITY.matcher(word).matches());
-        TitleMeaning part = new TitleMeaning(quantity, unit, qualifiers, !isOther, names(title, stem), false);
-        return new TitleMeaning(quantity, unit, qualifiers, !isOther, part.isNamed, !isOther && part.isWhole(title, stem, withUnit));
+        boolean isMeasured = qualifiers.stream().noneMatch(word -> !ofSerials.contains(word) && makesItAnotherValue(word, quantity));
+        TitleMeaning part = new TitleMeaning(quantity, unit, qualifiers, isMeasured, names(title, stem), false);
+        return new TitleMeaning(quantity, unit, qualifiers, isMeasured, part.isNamed, isMeasured && part.isWhole(title, stem, withUnit));
+    }
+
+    /** What a word has before and behind the quantity, as "soil" and "f" in {@code soiltempf}; the word itself if it has no quantity. */
+    private static List<String> around(Pattern stem, String word) {
+        Matcher found = stem.matcher(word);
+        return found.find() ? List.of(word.substring(0, found.start()), word.substring(found.end())) : List.of(word);
+    }
+
+    private static boolean isQualifier(String word, Dimension quantity) {
+        if (quantity == Dimension.PRESSURE && word.startsWith("rel")) {
+            return true; // a station has a relative pressure beside the absolute one, while every humidity is relative
+        }
+        return !word.isEmpty() && !TitleWords.NEUTRAL.matcher(word).matches() && !SHORT.matcher(word).matches();
+    }
+
+    /** As "max" does of a temperature, and "soil" of a humidity. */
+    private static boolean makesItAnotherValue(String word, Dimension quantity) {
+        return TitleWords.NOT_MEASURED.matcher(word).matches()
+                || quantity == Dimension.PERCENTAGE && TitleWords.OTHER_HUMIDITY.matcher(word).matches();
     }
 
     /** The last noun says what a thing is: {@code wort_temp} is a temperature whatever wort may be, and {@code temp_wait} is none. */
     private boolean isWhole(String title, Pattern stem, String withUnit) {
-        if (title.strip().length() < 2 && !withUnit.contains("%") || says(SCALED)
-                || quantity == Dimension.PRESSURE && says(TitleWords.MEDIUM)) {
+        boolean isPercent = withUnit.contains("%");
+        boolean isOneLetter = title.strip().length() < 2 && !isPercent;
+        if (isOneLetter || says(SCALED) || quantity == Dimension.PRESSURE && says(TitleWords.MEDIUM)) {
             return false;
         }
+        if (unitLeavesNoDoubt(withUnit)) {
+            return true;
+        }
         List<String> words = TitleWords.of(title);
-        if (quantity == Dimension.PERCENTAGE ? UnitsInText.isRelativeHumidity(withUnit)
-                : isNamed ? !unit.isEmpty() : !unit.equals("k") && !withUnit.matches(".*[(\\[][CFcf][)\\]].*")) {
-            return true; // the unit leaves no doubt
+        if (!isPercent && words.stream().anyMatch(AMBIGUOUS.asMatchPredicate())) {
+            return false;
         }
         String before = isNamed ? words.stream().takeWhile(word -> !stem.matcher(word).find()).collect(Collectors.joining(" ")) : "";
         String prefix = words.stream().filter(word -> stem.matcher(word).find()).findFirst().map(word -> stem.split(word, 2)[0]).orElse("");
         List<String> inFront = List.of((before + ' ' + prefix).split(" "));
-        return (withUnit.contains("%") || words.stream().noneMatch(AMBIGUOUS.asMatchPredicate())) && qualifiers.stream()
-                .allMatch(word -> inFront.contains(word) || Stream.of(TitleWords.PLACE, TitleWords.MEDIUM, TitleWords.MEASURED)
-                        .anyMatch(known -> known.matcher(word).matches()));
+        return qualifiers.stream().allMatch(word -> inFront.contains(word) || mayFollowQuantity(word));
+    }
+
+    /** Without a word for the quantity, "K" and "(C)" may as well be potassium and a channel. */
+    private boolean unitLeavesNoDoubt(String withUnit) {
+        if (quantity == Dimension.PERCENTAGE) {
+            return UnitsInText.isRelativeHumidity(withUnit);
+        }
+        if (isNamed) {
+            return !unit.isEmpty();
+        }
+        return !unit.equals("k") && !withUnit.matches(".*[(\\[][CFcf][)\\]].*");
+    }
+
+    private static boolean mayFollowQuantity(String word) {
+        return Stream.of(TitleWords.PLACE, TitleWords.MEDIUM, TitleWords.MEASURED).anyMatch(known -> known.matcher(word).matches());
     }
 
     public boolean says(Pattern word) {

@@ -1,6 +1,7 @@
 package sensornet.internal.quantity;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +25,7 @@ public final class UnitsInText {
     /** Units that get no symbol: with a rare prefix, or with an ending that means other things in a name. */
     private static final Pattern OTHER = Pattern.compile("[CFK]|[kmM\u00b5\u03bcu](?:V|A|W|Wh|VA|Hz|g)|S/cm|kg/m\\^?[3\u00b3]"
             + "|(?i:ph|ms|[mls])");
+    private static final List<Pattern> WHOLE_UNITS = List.of(OTHER, SCALE, PRESSURE, RELATIVE);
 
     private UnitsInText() {
     }
@@ -43,7 +45,11 @@ public final class UnitsInText {
             group++;
         }
         char first = found.group(group).charAt(0);
-        return first == '\u2103' ? "c" : first == '\u2109' ? "f" : String.valueOf(Character.toLowerCase(first));
+        return switch (first) {
+            case '\u2103' -> "c";
+            case '\u2109' -> "f";
+            default -> String.valueOf(Character.toLowerCase(first));
+        };
     }
 
     /** The unit of pressure that the text names anywhere; otherwise empty. */
@@ -64,14 +70,16 @@ public final class UnitsInText {
     /** Whether the text is a unit and nothing else, with or without brackets. */
     public static boolean isUnit(String text) {
         String bare = bare(text);
-        return OTHER.matcher(bare).matches() || SCALE.matcher(bare).matches() || PRESSURE.matcher(bare).matches()
-                || RELATIVE.matcher(bare).matches() || UnitOfMeasure.parse(bare).filter(unit -> isSure(unit, bare)).isPresent();
+        return WHOLE_UNITS.stream().anyMatch(unit -> unit.matcher(bare).matches())
+                || UnitOfMeasure.parse(bare).filter(unit -> isSure(unit, bare)).isPresent();
     }
 
     /** In a title, "min" and "h" are mostly a minimum and a humidity, and a letter in the wrong case is a channel. */
     private static boolean isSure(UnitOfMeasure unit, String text) {
-        return unit != UnitOfMeasure.MINUTE && unit != UnitOfMeasure.HOUR && unit != UnitOfMeasure.JOULE
-                && (text.length() > 1 || text.equals(unit.symbol()));
+        return switch (unit) {
+            case MINUTE, HOUR, JOULE -> false;
+            default -> text.length() > 1 || text.equals(unit.symbol());
+        };
     }
 
     /** Without brackets around it. */
