@@ -38,7 +38,14 @@ final class AdmittedBatch {
         if (count > 0) {
             int n = count;
             count = 0;
-            outbox.put(copy == null && length == payloads.length ? payloads : Arrays.copyOf(copy == null ? payloads : copy, length), n);
+            outbox.put(admitted(), n);
         }
+    }
+
+    private byte[] admitted() {
+        if (copy != null) {
+            return Arrays.copyOf(copy, length);
+        }
+        return length == payloads.length ? payloads : Arrays.copyOf(payloads, length);
     }
 }

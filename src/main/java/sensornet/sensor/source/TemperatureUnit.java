@@ -28,6 +28,10 @@ public enum TemperatureUnit {
      * @param ofDriver the same by what is known of the driver
      */
     public int shift(int ofDriver) {
-        return this == AUTO ? ofDriver : this == CELSIUS ? 0 : -3;
+        return switch (this) {
+            case AUTO -> ofDriver;
+            case CELSIUS -> 0;
+            case MILLI_CELSIUS -> -3;
+        };
     }
 }

@@ -19,13 +19,18 @@ final class FieldTitles {
     }
 
     static TitleMeaning of(Field field) {
-        return field.path().startsWith(Meaning.FURTHER) ? OTHER : of(field.name().equalsIgnoreCase("value") ? field.path() : field.name());
+        if (field.path().startsWith(Meaning.FURTHER)) {
+            return OTHER;
+        }
+        return of(field.name().equalsIgnoreCase("value") ? field.path() : field.name());
     }
 
     /** Whether it names a main quantity so clearly that it is no chance text: alone, or with its unit. */
     static boolean isClear(Field field) {
         TitleMeaning title = of(field);
-        return title.isUnderstood() && (title.isNamed() && title.qualifiers().isEmpty() || !title.unit().isEmpty())
-                && !Character.isDigit(field.name().charAt(0)) && field.name().length() > 2;
+        if (!title.isUnderstood() || field.name().length() <= 2 || Character.isDigit(field.name().charAt(0))) {
+            return false;
+        }
+        return title.isNamed() && title.qualifiers().isEmpty() || !title.unit().isEmpty();
     }
 }

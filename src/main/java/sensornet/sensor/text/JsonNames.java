@@ -9,7 +9,7 @@ import sensornet.base.BoundedMap;
 
 /** What the members of a JSON tree are for, by their names. Any thread. */
 final class JsonNames {
-    /** What stands under such a name is wished or expected. */
+    /** The values under such a name are settings, limits or forecasts, and were not measured. */
     static final Pattern NOT_MEASURED = Pattern.compile(".*(?:forecast|schedule|config|setting|threshold|limit|alarms|alerts|rules|trigger"
             + "|setpoint|target|desired|calibration|offset).*|hourly|daily|alarm|alert");
 
@@ -55,9 +55,13 @@ final class JsonNames {
 
     /** Whether there is one anywhere in it, also in quotes or with a unit. */
     static boolean hasNumber(Object tree) {
-        return tree instanceof Map<?, ?> object ? object.values().stream().anyMatch(JsonNames::hasNumber)
-                : tree instanceof List<?> list ? list.stream().anyMatch(JsonNames::hasNumber)
-                : NUMBER.matcher(JsonFields.text(tree)).matches();
+        if (tree instanceof Map<?, ?> object) {
+            return object.values().stream().anyMatch(JsonNames::hasNumber);
+        }
+        if (tree instanceof List<?> list) {
+            return list.stream().anyMatch(JsonNames::hasNumber);
+        }
+        return NUMBER.matcher(JsonFields.text(tree)).matches();
     }
 
     static boolean hasTime(Map<?, ?> object) {
@@ -95,7 +99,7 @@ final class JsonNames {
     }
 
     static boolean namesDevice(Object key, Object value) {
-        return isId(key) && isScalar(value) && !JsonFields.text(value).isEmpty()
-                && !(value instanceof JsonFields.Digits number && number.text().contains("."));
+        boolean isMeasured = value instanceof JsonFields.Digits number && number.text().contains("."); // as in "room":21.5
+        return isId(key) && isScalar(value) && !isMeasured && !JsonFields.text(value).isEmpty();
     }
 }

@@ -31,7 +31,7 @@ final class JsonShapes {
     private static final Pattern OF_READINGS = Pattern.compile(".*(?:readings|measurements|samples|values|records|sensors|devices)"
             + "|data|tags|nodes|probes|updates|observations");
     private static final Pattern OF_DEVICES = Pattern.compile("devices|tags|nodes|zbreceived");
-    /** Numbers about the message are no reading of its sender. */
+    /** Numbers under these names describe the message, and alone make no reading of its sender. */
     private static final Pattern ENVELOPE = Pattern.compile("nonce|count|total|seq|code|status|err|.*version|source|meta");
     /** Too vague for the time of a whole message, but in one of its readings it beats the sender's. */
     private static final Pattern ITEM_TIME = Pattern.compile("(?:observed|updated?|sampled|measured|captured)(?:at)?");
@@ -50,8 +50,15 @@ final class JsonShapes {
                     all.put(key, value);
                 }
             });
-            return new Scope(inner == null ? origin : origin == null || inner.isAddress() ? inner
-                    : new JsonPart.Origin(origin.name() + '-' + inner.name(), origin.isOwnName(), origin.isAddress()), all);
+            return new Scope(inner == null ? origin : below(inner), all);
+        }
+
+        /** A device inside this one has both names, unless it has an address, which is the same everywhere. */
+        private JsonPart.Origin below(JsonPart.Origin inner) {
+            if (origin == null || inner.isAddress()) {
+                return inner;
+            }
+            return new JsonPart.Origin(origin.name() + '-' + inner.name(), origin.isOwnName(), origin.isAddress());
         }
     }
 
@@ -110,25 +117,39 @@ final class JsonShapes {
             Map<Object, Object> members = new LinkedHashMap<>(update);
             members.keySet().removeIf(key -> !key.equals("values") && !JsonNames.isTime(key));
             read(members, "updates.", sender);
-            String source = update.get("$source") instanceof String named ? named : !(update.get("source") instanceof Map<?, ?> bus) ? ""
-                    : Stream.of("label", "src", "talker").map(bus::get).filter(JsonNames::isScalar).map(JsonFields::text)
-                            .collect(Collectors.joining("."));
+            String source = instrument(update);
             parts.forEach(part -> all.add(new JsonPart(part.origin(), part.fields(), vessel, source)));
             parts.clear();
         }
         return all.isEmpty() ? List.of(new JsonPart(null, List.of())) : all;
     }
 
+    /** Empty if the update names none. */
+    private static String instrument(Map<?, ?> update) {
+        if (update.get("$source") instanceof String named) {
+            return named;
+        }
+        if (update.get("source") instanceof Map<?, ?> bus) {
+            return Stream.of("label", "src", "talker").map(bus::get).filter(JsonNames::isScalar).map(JsonFields::text)
+                    .collect(Collectors.joining("."));
+        }
+        return "";
+    }
+
     /** A quick look, which most messages fail: their inner objects have only values, no time, and names too short for an address. */
     private static boolean mayHaveParts(Map<?, ?> message) {
         for (Map.Entry<?, ?> each : message.entrySet()) {
-            if (each.getValue() instanceof List || each.getValue() instanceof Map<?, ?> inner
-                    && (((String) each.getKey()).length() >= SHORTEST_ADDRESS || JsonNames.hasTime(inner)
-                            || inner.isEmpty() || !inner.values().stream().allMatch(JsonNames::isScalar))) {
+            Object value = each.getValue();
+            if (value instanceof List || value instanceof Map<?, ?> inner && !isPlainObject((String) each.getKey(), inner)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static boolean isPlainObject(String name, Map<?, ?> object) {
+        return name.length() < SHORTEST_ADDRESS && !JsonNames.hasTime(object) && !object.isEmpty()
+                && object.values().stream().allMatch(JsonNames::isScalar);
     }
 
     private void read(Map<?, ?> object, String path, Scope around) {
@@ -158,6 +179,10 @@ final class JsonShapes {
     private Map<Object, Object> rest(Map<?, ?> object, String path, Scope around, Map<Scope, Map<Object, Object>> listed) {
         Scope scope = around.with(null, object);
         Map<Object, Object> rest = new LinkedHashMap<>();
+        if (object.isEmpty() && !senderMeasures && OF_DEVICES.matcher(last(path)).matches()) {
+            hasNoDevices = true;
+            taken++;
+        }
         Set<Object> devices = devices(object, path);
         Set<Object> backlogs = backlogs(object, path);
         object.forEach((key, value) -> {
@@ -168,8 +193,13 @@ final class JsonShapes {
                 item(inner, path + key + '.', scope, JsonPart.Origin.of((String) key));
             } else if (value instanceof Map<?, ?> inner) {
                 rest.put(key, rest(inner, path + key + '.', scope, listed));
-            } else if (!(value instanceof List<?> list) || !takeList(objects(list), path + key,
-                    backlogs.contains(key) ? scope.with(JsonPart.Origin.of((String) key), Map.of()) : scope, listed)) {
+            } else if (value instanceof List<?> list) {
+                Scope owner = backlogs.contains(key) ? scope.with(JsonPart.Origin.of((String) key), Map.of()) : scope;
+                boolean isTaken = takeList(objects(list), path + key, owner, listed);
+                if (!isTaken) {
+                    rest.put(key, value);
+                }
+            } else {
                 rest.put(key, value);
             }
         });
@@ -179,13 +209,10 @@ final class JsonShapes {
     /** The names of the members that are devices. The chips of one device are objects too, but have no address or time of their own. */
     private Set<Object> devices(Map<?, ?> object, String path) {
         boolean areAll = OF_DEVICES.matcher(last(path)).matches();
-        if (areAll && object.isEmpty() && !senderMeasures) {
-            hasNoDevices = true;
-            taken++;
-        }
         boolean haveOwnTimes = last(path).equals("sensors") || object.values().stream().filter(JsonShapes::isReading).count() > 1;
-        Set<Object> devices = object.entrySet().stream().filter(each -> each.getValue() instanceof Map
-                && (areAll || JsonPart.Origin.of((String) each.getKey()).isAddress() || haveOwnTimes && isReading(each.getValue())))
+        Set<Object> devices = object.entrySet().stream().filter(each -> each.getValue() instanceof Map)
+                .filter(each -> areAll || JsonPart.Origin.of((String) each.getKey()).isAddress()
+                        || haveOwnTimes && isReading(each.getValue()))
                 .map(Map.Entry::getKey).collect(Collectors.toSet());
         return devices.stream().anyMatch(key -> isExempt(path + key, false)) ? Set.of() : devices;
     }
@@ -193,10 +220,14 @@ final class JsonShapes {
     /** The names of the members that are devices with a list of readings each. */
     private static Set<Object> backlogs(Map<?, ?> object, String path) {
         Set<Object> names = object.keySet().stream().filter(key -> object.get(key) instanceof List<?> list
-                && JsonNames.hasMainQuantity(list, true) && !JsonNames.isMainQuantity((String) key)
-                && !OF_READINGS.matcher(JsonNames.plain(key)).matches() && !JsonNames.NOT_MEASURED.matcher(JsonNames.plain(key)).matches())
-                .collect(Collectors.toSet());
+                && JsonNames.hasMainQuantity(list, true) && mayNameDevice((String) key)).collect(Collectors.toSet());
         return names.size() > 1 || last(path).equals("sensors") || OF_DEVICES.matcher(last(path)).matches() ? names : Set.of();
+    }
+
+    /** "fridge" may, but "temperature", "readings" and "forecast" say what a list holds. */
+    private static boolean mayNameDevice(String key) {
+        return !JsonNames.isMainQuantity(key) && !OF_READINGS.matcher(JsonNames.plain(key)).matches()
+                && !JsonNames.NOT_MEASURED.matcher(JsonNames.plain(key)).matches();
     }
 
     private static boolean isReading(Object member) {
@@ -244,19 +275,26 @@ final class JsonShapes {
     /** A listed value must not push the sender's own out of its column: it may be a limit. */
     private boolean isSaidBeside(String title) {
         Unit listed = JsonNames.meaning(title).unit();
-        return listed != null && ownValues.stream().filter(each -> !MainColumns.isOfElectronics(each.path()))
+        return listed != null && ownValues.stream().filter(each -> !ColumnOffers.isOfElectronics(each.path()))
                 .map(each -> Meaning.of(each.path(), each.name()).unit())
                 .anyMatch(own -> own != null && own.quantity() == listed.quantity());
     }
 
-    /** Each has to say whose it is or of when. Beside the sender's own values, a list without devices may be a forecast. */
+    /** Each item has to name its device or its time. Beside the sender's own values, a list without devices may be a forecast. */
     private boolean areReadings(List<Map<?, ?>> items, String path) {
-        return (OF_READINGS.matcher(last(path)).matches() || JsonNames.hasMainQuantity(items, true)) && items.stream()
-                .allMatch(item -> JsonNames.origin(item) != null || !senderMeasures
-                        && (items.size() == 1 && !hidesTime(item) || JsonNames.hasTime(item) || item.get("values") instanceof List));
+        if (!OF_READINGS.matcher(last(path)).matches() && !JsonNames.hasMainQuantity(items, true)) {
+            return false;
+        }
+        boolean isAlone = items.size() == 1;
+        return items.stream().allMatch(item -> JsonNames.origin(item) != null || !senderMeasures && hasKnownTime(item, isAlone));
     }
 
-    /** It would be wrong to give such an item the time of its arrival. */
+    /** Whether it says its time, has a list of values that may, or is the only item and so of this moment. */
+    private static boolean hasKnownTime(Map<?, ?> item, boolean isAlone) {
+        return JsonNames.hasTime(item) || item.get("values") instanceof List || isAlone && !hidesTime(item);
+    }
+
+    /** Whether it has a time that cannot be read. It would be wrong to give such an item the time of its arrival. */
     private static boolean hidesTime(Map<?, ?> item) {
         return item.keySet().stream().noneMatch(key -> item.get(key) instanceof String && ITEM_TIME.matcher(JsonNames.plain(key)).matches())
                 && (item.keySet().stream().anyMatch(JsonNames::isTime) || JsonFields.hasMoment(item));
@@ -297,9 +335,16 @@ final class JsonShapes {
 
     private static boolean hasValue(Map<?, ?> object) {
         return object.entrySet().stream().anyMatch(each -> JsonNames.meaning(each.getKey()).kind() == Meaning.Kind.QUANTITY
-                && !ENVELOPE.matcher(JsonNames.plain(each.getKey())).matches() && (each.getValue() instanceof Map<?, ?> inner
-                        ? hasValue(inner) : each.getValue() instanceof List || Numbers.isNumber(JsonFields.text(each.getValue()))
-                                || StateWords.parse(JsonFields.text(each.getValue()), "").isPresent()));
+                && !ENVELOPE.matcher(JsonNames.plain(each.getKey())).matches() && isValue(each.getValue()));
+    }
+
+    /** Whether it is a number, a state or a list, or an object that has one. */
+    private static boolean isValue(Object member) {
+        if (member instanceof Map<?, ?> inner) {
+            return hasValue(inner);
+        }
+        return member instanceof List || Numbers.isNumber(JsonFields.text(member))
+                || StateWords.parse(JsonFields.text(member), "").isPresent();
     }
 
     /** Also those of lists in the list. */

@@ -13,8 +13,9 @@ import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorIds;
 
 /**
- * Tells which names must go on, however their fields would be read today: rules and spreadsheets depend on them. It answers from the
- * group's record and logbook, so the first question after a start may wait for them. Not thread-safe.
+ * Tells which columns and ids a sensor has already. They must stay, even if its fields would be read otherwise today, since rules and
+ * spreadsheets depend on them. It answers from the group's record and logbook, so the first question after a start may wait for them.
+ * Not thread-safe.
  */
 final class KeptColumns {
     private static final int MOST_SENSORS = 3000;
@@ -68,8 +69,8 @@ final class KeptColumns {
         }
     }
 
-    /** The first text that was ever offered for that subject. */
-    String first(String sensor, String subject, String offered) {
+    /** Stores the offered text unless that subject has one already, and returns the one that it has now. */
+    String keepFirst(String sensor, String subject, String offered) {
         if (!choice(sensor, subject).containsKey("first")) {
             choose(sensor, subject, Map.of("first", offered), "its " + subject + " is " + offered);
         }

@@ -50,10 +50,11 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         Object valueKey = VALUES.stream().map(keys::get).filter(Objects::nonNull).findFirst().orElse(null);
         List<Object> naming = NAMES.stream().map(keys::get).filter(key -> key != null && JsonNames.isScalar(item.get(key))
                 && !DATA_TYPE.matcher(JsonFields.text(item.get(key))).matches()).toList();
-        if (valueKey == null || naming.isEmpty() || valueKey.equals(keys.get("state")) && hasOtherValue(item)
-                || Stream.of("condition", "operator", "comparison").map(keys::get)
-                        .anyMatch(key -> key != null && item.get(key) instanceof String text && COMPARISON.matcher(text).matches())
-                || item.keySet().stream().anyMatch(key -> JsonNames.isMainQuantity((String) key))) {
+        if (valueKey == null || naming.isEmpty() || isLimit(item, keys)) {
+            return null;
+        }
+        boolean isStatusCode = valueKey.equals(keys.get("state")) && hasOtherValue(item);
+        if (isStatusCode || item.keySet().stream().anyMatch(key -> JsonNames.isMainQuantity((String) key))) {
             return null;
         }
         Object nameKey = naming.stream().filter(key -> JsonNames.isMainQuantity(JsonFields.text(item.get(key)))).findFirst()
@@ -65,21 +66,32 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         Map<Object, Object> rest = new LinkedHashMap<>(item);
         rest.keySet().removeIf(key -> key.equals(nameKey) || key.equals("id") && !idsNameDevices);
         JsonPart.Origin origin = JsonNames.origin(rest);
-        String unit = rest.entrySet().stream().filter(each -> each.getValue() instanceof String
-                && (each.getKey().equals("u") || JsonNames.meaning(each.getKey()).saysUnit())).map(each -> (String) each.getValue())
-                .findFirst().orElse("");
+        String unit = unitIn(rest);
         rest.keySet().removeIf(key -> !JsonNames.isTime(key));
         return of(origin, rest, nameKey.equals(keys.get("measurementid")) ? NUMBERED.getOrDefault(name, "measurement_" + name) : name,
                 unit, item.get(valueKey));
     }
 
-    /** Beside one, {@code state} may be a status code. */
+    /** @param keys those of the item, by their plain spelling */
+    private static boolean isLimit(Map<?, ?> item, Map<String, Object> keys) {
+        return Stream.of("condition", "operator", "comparison").map(keys::get)
+                .anyMatch(key -> key != null && item.get(key) instanceof String text && COMPARISON.matcher(text).matches());
+    }
+
+    /** Empty if no member says one. */
+    private static String unitIn(Map<?, ?> item) {
+        return item.entrySet().stream().filter(each -> each.getValue() instanceof String
+                && (each.getKey().equals("u") || JsonNames.meaning(each.getKey()).saysUnit())).map(each -> (String) each.getValue())
+                .findFirst().orElse("");
+    }
+
+    /** Whether a member other than {@code state} holds the measurement. Then {@code state} may be a status code. */
     private static boolean hasOtherValue(Map<?, ?> item) {
         return item.entrySet().stream().anyMatch(each -> JsonNames.hasNumber(each.getValue()) && !JsonNames.isId(each.getKey())
                 && (OTHER_VALUE.matcher(JsonNames.plain(each.getKey())).matches() || FieldTitles.of((String) each.getKey()).isMeasured()));
     }
 
-    /** The member that holds "temperature" in one item names the values of all, whatever it is called. */
+    /** If one item has "temperature" under an unknown key, that key names the value in every item. It gets a known name here. */
     static List<Map<?, ?>> withNames(List<Map<?, ?>> items) {
         if (items.stream().anyMatch(item -> of(item, false) != null)) {
             return items;
@@ -123,8 +135,21 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
                     celsius == null ? null : new JsonFields.Digits(celsius));
         }
         boolean isOfAir = lower.equals("pressure") && path.startsWith("environment");
-        String unit = lower.endsWith("humidity") ? "/" : lower.endsWith("pressure") ? "Pa" : lower.startsWith("speed") ? "m/s"
-                : lower.endsWith("voltage") ? "V" : "";
+        String unit = signalKUnit(lower);
         return of(origin, Map.of(), unit.equals("/") || isOfAir ? name : Meaning.FURTHER + name, unit, value);
+    }
+
+    /** {@code /} for a ratio, and empty if the name does not tell. */
+    private static String signalKUnit(String name) {
+        if (name.endsWith("humidity")) {
+            return "/";
+        }
+        if (name.endsWith("pressure")) {
+            return "Pa";
+        }
+        if (name.startsWith("speed")) {
+            return "m/s";
+        }
+        return name.endsWith("voltage") ? "V" : "";
     }
 }

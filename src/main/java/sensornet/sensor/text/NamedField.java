@@ -39,7 +39,7 @@ record NamedField(Field field, Meaning meaning) {
     /** Whether it stands in the one inner object that holds the line's measurement: its main quantities, or else all its numbers. */
     boolean isBesideMeasurement(List<NamedField> line) {
         List<NamedField> values = line.stream()
-                .filter(each -> each.meaning.kind() == Meaning.Kind.QUANTITY && !MainColumns.isOfElectronics(each.field.path())).toList();
+                .filter(each -> each.meaning.kind() == Meaning.Kind.QUANTITY && !ColumnOffers.isOfElectronics(each.field.path())).toList();
         boolean hasMain = values.stream().anyMatch(each -> JsonNames.isMainQuantity(each.field.name()));
         return values.stream().filter(each -> hasMain ? JsonNames.isMainQuantity(each.field.name()) : Numbers.isNumber(each.text()))
                 .map(each -> each.field.object()).distinct().toList().equals(List.of(field.object()));

@@ -294,7 +294,7 @@ final class NamedFields {
         List<Field> times = fields.stream().filter(each -> each.meaning().inner() && JsonNames.isTime(each.field().name())
                 && each.isBesideMeasurement(fields) && !kept.has(id, rules(id), each.meaning().name())).map(NamedField::field).toList();
         if (times.stream().anyMatch(each -> JsonFields.hasMoment(each.text())) && !kept.record().recorded().test(id)) {
-            kept.first(id, "time", "the one beside its measurement");
+            kept.keepFirst(id, "time", "the one beside its measurement");
         }
         return times.isEmpty() || kept.choice(id, "time").isEmpty() ? List.of() : times;
     }

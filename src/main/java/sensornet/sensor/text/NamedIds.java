@@ -165,8 +165,8 @@ final class NamedIds {
         }
         // The first device that speaks for itself has the sender's id. Each keeps its id, whichever others come with it later.
         boolean isSender = isAlone && kept.choice(id, "id").isEmpty() && !kept.record().recorded().test(id)
-                && kept.first(ownId, "device", id).equals(id);
-        return kept.first(id, "id", isSender ? ownId : id);
+                && kept.keepFirst(ownId, "device", id).equals(id);
+        return kept.keepFirst(id, "id", isSender ? ownId : id);
     }
 
     private String withoutSerial(List<NamedField> fields) {

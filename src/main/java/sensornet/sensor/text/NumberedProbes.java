@@ -42,22 +42,34 @@ final class NumberedProbes {
     List<Field> inPlace(String sensor, List<Field> fields) {
         Map<String, String> serials = new LinkedHashMap<>();
         for (Field each : fields) {
-            if (each.quoted() && !each.path().equals(each.name()) && JsonNames.isId(each.name()) && SERIAL.matcher(each.text()).matches()
-                    && NUMBERED.matcher(each.object()).matches()) {
+            if (isSerialOfProbe(each)) {
                 serials.putIfAbsent(each.object(), each.text().toLowerCase(Locale.ROOT).replace(":", ""));
             }
         }
         if (serials.isEmpty() || serials.values().stream().distinct().count() < serials.size()) {
-            return fields; // what two objects share names their device
+            return fields; // an id that two objects share is that of their device, and not of a probe
         }
         if (known(kept, sensor).isEmpty() && lacksOne(sensor, serials.keySet().stream().map(FieldNames::of).toList())) {
             return fields;
         }
         List<String> present = serials.values().stream().map("p"::concat).toList();
-        serials.replaceAll((object, serial) -> name(sensor, FieldNames.of(object), serial, present));
+        serials.replaceAll((object, serial) -> assignName(sensor, FieldNames.of(object), serial, present));
         serials.entrySet().removeIf(each -> each.getValue().equals(FieldNames.of(each.getKey())));
-        return serials.isEmpty() ? fields : fields.stream().map(each -> !serials.containsKey(each.object()) ? each
-                : new Field(serials.get(each.object()) + '.' + each.name(), each.name(), each.text(), each.quoted())).toList();
+        if (serials.isEmpty()) {
+            return fields;
+        }
+        return fields.stream().map(each -> serials.containsKey(each.object()) ? moved(each, serials.get(each.object())) : each).toList();
+    }
+
+    /** Whether it is an id of hex digits in an inner object whose name has a number. */
+    private static boolean isSerialOfProbe(Field field) {
+        boolean isInnerText = field.quoted() && !field.path().equals(field.name());
+        return isInnerText && JsonNames.isId(field.name()) && SERIAL.matcher(field.text()).matches()
+                && NUMBERED.matcher(field.object()).matches();
+    }
+
+    private static Field moved(Field field, String object) {
+        return new Field(object + '.' + field.name(), field.name(), field.text(), field.quoted());
     }
 
     /** Whether the file of an earlier release has a probe that is not among these. Their numbers may have moved, and prove nothing. */
@@ -66,7 +78,13 @@ final class NumberedProbes {
         return kept.inFile(sensor).stream().map(ofAProbe::matcher).anyMatch(column -> column.matches() && !sent.contains(column.group(1)));
     }
 
-    private String name(String sensor, String sent, String serial, List<String> present) {
+    /**
+     * The name that the group has for the probe. A new one gets a name here.
+     *
+     * @param sent the name of its object in this message
+     * @param present the keys of all probes in this message
+     */
+    private String assignName(String sensor, String sent, String serial, List<String> present) {
         Map<String, String> known = known(kept, sensor);
         if (known.containsKey('p' + serial)) {
             return known.get('p' + serial);

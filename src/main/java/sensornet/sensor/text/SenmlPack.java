@@ -48,15 +48,25 @@ final class SenmlPack {
         for (Map<?, ?> each : records) {
             resolved.keySet().removeIf(label -> !LABELS.contains((String) label) || !((String) label).startsWith("b"));
             resolved.putAll(each);
-            Object value = Numbers.isNumber(JsonFields.text(each.get("v"))) ? sum(resolved, "v")
-                    : each.containsKey("v") ? JsonFields.text(each.get("v")) // one failed probe must not cost the pack
-                    : each.get("s") != null ? sum(resolved, "s") : resolved.getOrDefault("vb", each.get("vs"));
+            Object value = measured(each, resolved);
             if (value != null) {
                 values.add(value(resolved, value instanceof BigDecimal number ? new JsonFields.Digits(number.toPlainString()) : value,
                         now));
             }
         }
         return values;
+    }
+
+    /** The record's value, sum, truth value or text, whichever it has first; null if it has none. */
+    private static Object measured(Map<?, ?> record, Map<Object, Object> resolved) {
+        if (record.containsKey("v")) {
+            String text = JsonFields.text(record.get("v"));
+            return Numbers.isNumber(text) ? sum(resolved, "v") : text; // one failed probe must not cost the pack
+        }
+        if (record.get("s") != null) {
+            return sum(resolved, "s");
+        }
+        return resolved.getOrDefault("vb", record.get("vs"));
     }
 
     private static ListedValue value(Map<Object, Object> resolved, Object value, Instant now) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import sensornet.base.BoundedMap;
 
-/** Finds the sensor of a part of a Signal K delta, by its vessel and its instrument. Not thread-safe. */
+/** Finds the sensor for values in a message of Signal K, the format of boats, by their vessel and instrument. Not thread-safe. */
 final class SignalKIds {
     static final String SELF = "vessels.self";
 
@@ -16,6 +16,20 @@ final class SignalKIds {
 
     /** Of one path: the sources that may have replaced one another, in the order in which they came, and those that have not. */
     private record Sources(List<String> inTurn, List<String> beside) {
+        /**
+         * An instrument gets another source when its bus is numbered anew. So a source is a second instrument only once an earlier one
+         * has spoken after it.
+         */
+        void noteTurn(String source) {
+            int place = inTurn.indexOf(source);
+            if (place >= 0) {
+                List<String> later = inTurn.subList(place + 1, inTurn.size());
+                beside.addAll(later);
+                later.clear();
+            } else if (inTurn.size() + beside.size() < MOST_SOURCES) {
+                inTurn.add(source);
+            }
+        }
     }
 
     private final NamedIds ids;
@@ -30,46 +44,41 @@ final class SignalKIds {
     /** @param isGiven whether the user has chosen the sender's id */
     String of(String sender, boolean isGiven, JsonPart part, List<NamedField> fields) {
         String id = part.origin() == null ? sender : ids.ofPart(sender, isGiven, part.origin(), false);
-        if (!isOurs(sender, part.vessel(), id, fields)) {
+        String vessel = NamedIds.checked(part.vessel().replace(':', '.'));
+        String ownVessel = mayBeOwnVessel(part.vessel(), id, fields) ? kept.keepFirst(sender, "vessel", vessel)
+                : kept.choice(sender, "vessel").get("first");
+        if (!vessel.equals(ownVessel) && !part.vessel().equals(SELF)) {
             String name = part.vessel().replaceFirst("^(?:.*:|vessels\\.)", "") + (part.origin() == null ? "" : '-' + part.origin().name());
             return ids.ofPart(sender, isGiven, new JsonPart.Origin(name, false, false), false);
         }
         String own = NamedIds.checked(id + '-' + part.source());
         boolean isBeside = false;
         for (NamedField each : fields) {
-            isBeside |= !part.source().isEmpty() && each.meaning().kind() == Meaning.Kind.QUANTITY && isBeside(id, own, each.meaning());
+            if (part.source().isEmpty() || each.meaning().kind() != Meaning.Kind.QUANTITY) {
+                continue;
+            }
+            Sources sources = paths.computeIfAbsent(id + ' ' + each.meaning().name(),
+                    key -> new Sources(new ArrayList<>(), new ArrayList<>()));
+            if (sources.beside.contains(own) || hasColumn(own, each.meaning())) {
+                isBeside = true;
+            } else {
+                sources.noteTurn(own);
+            }
         }
         return isBeside ? own : id;
     }
 
     /** AIS tells no temperatures, so a vessel that goes on with a thermometer of the record is the one that had it. */
-    private boolean isOurs(String sender, String vessel, String id, List<NamedField> fields) {
-        String name = NamedIds.checked(vessel.replace(':', '.'));
-        if (vessel.equals(SELF) || vessel.startsWith(BY_UUID) || vessel.startsWith("vessels.")
-                && fields.stream().anyMatch(each -> each.meaning().unit() != null) && kept.record().recorded().test(id)) {
-            return kept.first(sender, "vessel", name).equals(name) || vessel.equals(SELF);
-        }
-        return name.equals(kept.choice(sender, "vessel").get("first"));
-    }
-
-    /**
-     * An instrument gets another source when its bus is numbered anew. So a source is a second instrument only once an earlier one has
-     * spoken after it. From then on, its file says so.
-     */
-    private boolean isBeside(String id, String own, Meaning path) {
-        Sources sources = paths.computeIfAbsent(id + ' ' + path.name(), key -> new Sources(new ArrayList<>(), new ArrayList<>()));
-        if (sources.beside.contains(own)
-                || (path.unit() == null ? kept.inFile(own).contains(path.name()) : kept.hasMain(own, path.unit().quantity()))) {
+    private boolean mayBeOwnVessel(String vessel, String id, List<NamedField> fields) {
+        if (vessel.equals(SELF) || vessel.startsWith(BY_UUID)) {
             return true;
         }
-        int place = sources.inTurn.indexOf(own);
-        if (place >= 0) {
-            List<String> later = sources.inTurn.subList(place + 1, sources.inTurn.size());
-            sources.beside.addAll(later);
-            later.clear();
-        } else if (sources.inTurn.size() + sources.beside.size() < MOST_SOURCES) {
-            sources.inTurn.add(own);
-        }
-        return false;
+        return vessel.startsWith("vessels.") && fields.stream().anyMatch(each -> each.meaning().unit() != null)
+                && kept.record().recorded().test(id);
+    }
+
+    /** Once a source is a second instrument, its file says so after a restart too. */
+    private boolean hasColumn(String sensor, Meaning path) {
+        return path.unit() == null ? kept.inFile(sensor).contains(path.name()) : kept.hasMain(sensor, path.unit().quantity());
     }
 }

@@ -64,9 +64,7 @@ final class SketchLine {
             if (!pair.region(at, line.length()).lookingAt() || pair.group("text") == null && CLOCK.matcher(pair.group()).matches()) {
                 return null;
             }
-            String name = pair.group("name").strip();
-            fields.add(pair.group("text") != null ? new Field(name, name, pair.group("text"), true)
-                    : field(name, pair.group("number"), pair.group("unit") != null ? pair.group("unit") : pair.group("word")));
+            fields.add(field(pair));
         }
         if (hasMainQuantity(fields)) {
             return fields;
@@ -74,8 +72,13 @@ final class SketchLine {
         // Without a temperature or the like beside it, "mode:DIO" is chatter, and "sensor = 512" is a value and not an id.
         boolean isChatter = fields.stream().allMatch(Field::quoted)
                 || fields.stream().anyMatch(field -> field.quoted() && meaning(field).kind() == Meaning.Kind.QUANTITY);
-        return isChatter ? null : fields.stream().map(field -> field.quoted() || meaning(field).kind() != Meaning.Kind.OTHER_ID ? field
-                : Field.of(Meaning.FURTHER + field.name(), field.text())).toList();
+        return isChatter ? null : fields.stream().map(SketchLine::numberAsValue).toList();
+    }
+
+    /** A number under a name such as "sensor" is marked as a value, so that it does not become the sensor's id. */
+    private static Field numberAsValue(Field field) {
+        boolean looksLikeId = !field.quoted() && meaning(field).kind() == Meaning.Kind.OTHER_ID;
+        return looksLikeId ? Field.of(Meaning.FURTHER + field.name(), field.text()) : field;
     }
 
     /** The fields of a line of nothing but numbers, or of one number with its unit; null if it is neither. */
@@ -115,6 +118,14 @@ final class SketchLine {
         return Meaning.of(field.path(), field.name());
     }
 
+    private static Field field(Matcher pair) {
+        String name = pair.group("name").strip();
+        if (pair.group("text") != null) {
+            return new Field(name, name, pair.group("text"), true);
+        }
+        return field(name, pair.group("number"), pair.group("unit") != null ? pair.group("unit") : pair.group("word"));
+    }
+
     private static Field field(String label, String digits, String written) {
         String number = digits.replace(',', '.');
         String unit = written == null || !Character.isDigit(number.charAt(number.length() - 1)) ? "" : plain(written);
@@ -132,7 +143,12 @@ final class SketchLine {
 
     /** Sketches write the degree sign in many ways. Degrees of no scale say nothing. */
     private static String plain(String unit) {
-        return IS_CELSIUS.matcher(unit).matches() ? "\u00b0C" : IS_FAHRENHEIT.matcher(unit).matches() ? "\u00b0F"
-                : IS_DEGREES.matcher(unit).matches() ? "" : unit;
+        if (IS_CELSIUS.matcher(unit).matches()) {
+            return "\u00b0C";
+        }
+        if (IS_FAHRENHEIT.matcher(unit).matches()) {
+            return "\u00b0F";
+        }
+        return IS_DEGREES.matcher(unit).matches() ? "" : unit;
     }
 }

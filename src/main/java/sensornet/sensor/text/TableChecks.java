@@ -79,8 +79,8 @@ final class TableChecks {
         }
         for (NamedField cell : row) {
             String name = cell.meaning().name();
-            if (cell.meaning().kind() == Meaning.Kind.QUANTITY && wanted.takes(name) && !cell.field().path().startsWith(Meaning.FURTHER)
-                    && (TIME_TITLE.matcher(name).matches() || CLOCK.matcher(cell.text()).matches())) {
+            boolean isValue = cell.meaning().kind() == Meaning.Kind.QUANTITY && !cell.field().path().startsWith(Meaning.FURTHER);
+            if (isValue && wanted.takes(name) && (TIME_TITLE.matcher(name).matches() || CLOCK.matcher(cell.text()).matches())) {
                 throw new IllegalArgumentException(cell.shown() + " " + Texts.shown(cell.text()) + " is not a whole time. If the row is of"
                         + " this moment, add --sensor-option drop=" + name + IMPORT);
             }

@@ -109,8 +109,8 @@ public final class TextReadings {
     }
 
     /**
-     * The name of a field of the last text that held its measurements and could not be read. Success for the battery beside it would
-     * let the device delete them.
+     * The name of a field of the last text that held its measurements and could not be read. Such a request must be refused even
+     * if its battery level was read: after an answer of success, the device would delete the measurements.
      */
     public Optional<String> unread() {
         return Optional.ofNullable(parser.takeUnread())
@@ -124,8 +124,7 @@ public final class TextReadings {
         if (!isLong || line.length() <= JsonFields.MAX_MESSAGE && line.matches("(?s)\\s*+[{\\[].*")) {
             for (Reading reading = parse.apply(line); reading != null; reading = parser.next()) {
                 all.add(reading);
-                hasSure = hasSure || !reading.temperature().isEmpty() || !reading.humidity().isEmpty() || !reading.pressure().isEmpty()
-                        || measured(reading).anyMatch(each -> each.isTemperature() || each.unit() != UnitOfMeasure.NONE);
+                hasSure = hasSure || isSurelyMeasured(reading);
                 hasMeasured = hasMeasured || hasSure || measured(reading).findAny().isPresent();
             }
         }
@@ -133,6 +132,12 @@ public final class TextReadings {
             throw new IllegalArgumentException("longer than " + LinePump.MAX_LINE + " characters");
         }
         return all;
+    }
+
+    /** Whether it has a main quantity, another temperature, or a value with a unit that is not about the device itself. */
+    private static boolean isSurelyMeasured(Reading reading) {
+        boolean hasMain = !reading.temperature().isEmpty() || !reading.humidity().isEmpty() || !reading.pressure().isEmpty();
+        return hasMain || measured(reading).anyMatch(each -> each.isTemperature() || each.unit() != UnitOfMeasure.NONE);
     }
 
     private static Stream<ColumnMeaning> measured(Reading reading) {
