@@ -75,7 +75,7 @@ final class Decisions {
     }
 
     private void raise(Alarm alarm, long steps, long unansweredMs, boolean isLate) {
-        tell(alarm, Notice.State.RAISED, 0, isLate, false, unansweredMs);
+        tell(steps > 0 ? alarm.withText("It got worse: " + alarm.text()) : alarm, Notice.State.RAISED, 0, isLate, false, unansweredMs);
         Map<String, String> fields = alarm.fields();
         fields.putAll(Map.of("step", Long.toString(steps * Worsening.STEP), Notice.UNANSWERED, Long.toString(unansweredMs)));
         edits.add(book.raised.put(alarm.id(), fields));

@@ -12,11 +12,6 @@ final class Judge {
     /** A temperature that is bad for this share of the time is an excursion, until the share has fallen to {@link #SELDOM}. */
     private static final double MOSTLY = 0.8;
     private static final double SELDOM = 0.5;
-    /** An episode is a relapse if the good time before it was no longer than this, and than a quarter of the last episode. */
-    private static final long LONGEST_RESPITE_MS = Spans.HOUR;
-    private static final int RESPITES = 4;
-    /** The rows of so long before an episode tell whether it is one. */
-    static final long RELAPSE_MS = (RESPITES + 1) * LONGEST_RESPITE_MS;
 
     /** The start of an excursion that has good readings in it. It is over only after a longer good time than those. */
     private record Intermittent(Sample first, long from, long neededMs, long clearingMs) {
@@ -51,10 +46,6 @@ final class Judge {
 
     /** Null unless the rule was broken, and readings have not been good for long enough since. */
     private Episode episode;
-    /** Of the present episode, or else of the last. */
-    private long brokenFrom;
-    private long brokenTo;
-    private long respiteMs;
     private Sample beforeRelapse;
 
     private boolean isDoubted;
@@ -94,9 +85,6 @@ final class Judge {
         stand(step, limitMs, sample.heard());
         slowPaceMs = firstBad != null && step > limitMs ? step : 0;
         boolean hasRecovered = hasRecovered(elapsed + Math.min(step, limitMs));
-        // While the all-clear is held back, a shorter good time is only flapping.
-        boolean wasGoodForLong = hasRecovered
-                || firstGood != null && elapsed + Math.min(step, limitMs) >= Math.max(goodEnoughAt(), goodFrom + Alarm.FLAPPING_MS);
         Excursion over = null;
         if (intermittent != null && (hasRecovered || share.at(elapsed + step) < SELDOM)) {
             over = intermittent(steady(badTo));
@@ -107,8 +95,10 @@ final class Judge {
         }
         elapsed += step;
         previous = sample;
+        if (hasRecovered && rule.condition() instanceof Condition.Limits limits && !limits.isGood(sample.value())) {
+            beforeRelapse = before;
+        }
         if (rule.isBad(sample.value())) {
-            beforeRelapse = wasGoodForLong ? before : beforeRelapse;
             firstGood = null;
             bad(sample, elapsed, before != null);
             weigh(sample.value());
@@ -163,12 +153,6 @@ final class Judge {
         if (present == null || !present.isIntermittent() && !isLongEnough(badTo)) {
             return;
         }
-        if (episode == null) {
-            long respite = elapsed - (previous.heard() - present.since()) - brokenTo;
-            respiteMs = respite <= longestRespite() ? respite : 0;
-            brokenFrom = brokenTo + respite;
-        }
-        brokenTo = badTo;
         if (episode == null || episode.due() == Now.NEVER) {
             long due = present.due(rule, epoch);
             episode = new Episode(Episode.Kind.BAD, present.since(), due <= steady(badTo) ? due : Now.NEVER, Now.NEVER,
@@ -178,10 +162,6 @@ final class Judge {
 
     private boolean isLongEnough(long time) {
         return time - badFrom - unknownMs >= rule.forMs();
-    }
-
-    private long longestRespite() {
-        return Math.min(LONGEST_RESPITE_MS, (brokenTo - brokenFrom) / RESPITES);
     }
 
     private boolean hasRecovered(long time) {
@@ -285,17 +265,12 @@ final class Judge {
         return steady(goodFrom);
     }
 
-    /** The steady time at which an alarm clears if readings stay good. After a relapse, they must outlast the good time before it. */
+    /** The steady time at which an alarm clears if readings stay good. */
     long clearsAt() {
-        boolean isHeldBack = respiteMs > 0 && rule.condition() instanceof Condition.Limits;
-        return steady(isHeldBack ? Math.max(goodEnoughAt(), brokenTo + 2 * respiteMs) : goodEnoughAt());
+        return steady(goodFrom + Math.max(rule.clearingMs(), intermittent == null ? 0 : intermittent.clearingMs()));
     }
 
-    private long goodEnoughAt() {
-        return goodFrom + Math.max(rule.clearingMs(), intermittent == null ? 0 : intermittent.clearingMs());
-    }
-
-    /** The last good reading before it went bad again after a recovery, however long the all-clear waits; null if it never did. */
+    /** The last good reading of a recovery that has not lasted; null if there was none. */
     Sample beforeRelapse() {
         return beforeRelapse;
     }
@@ -342,6 +317,6 @@ final class Judge {
     /** Whether it holds nothing that the next reading could not tell. */
     boolean isIdle() {
         return firstBad == null && !hasAlarm && episode == null && rule.condition() instanceof Condition.Limits
-                && (share == null || share.at(elapsed) == 0 && share.oldest() == null) && elapsed - brokenTo >= longestRespite();
+                && (share == null || share.at(elapsed) == 0 && share.oldest() == null);
     }
 }

@@ -27,6 +27,8 @@ record Renewals(SeriesReader record, Assessment result, Stamped<Alarm> open, Lis
             result.renew(probe.alarm(since, result), "it has passed the other limit", 0);
         } else if (hasRelapsed(probe.judge(), ack)) {
             result.renew(probe.alarm(excursion.since(), result), "it had recovered, and is bad again", 0);
+            // No all-clear gives the worst value of the old alarm, so the check of late rows has to look for an untold peak.
+            probe.series().spans.add(before.newest().time(), probe.judge().beforeRelapse().time(), result.now.steady(), 0);
         } else if (ack != null && joinsAnother(probe)) {
             result.renew(probe.alarm(excursion.since(), result), "another of its probes is bad too", 0);
         } else if (probe.rule().isBad(probe.series().newest().value())) {

@@ -139,7 +139,7 @@ final class SeriesReader {
     private Optional<Judge> replayed(WatchedSeries series, Rule rule, long alarmFrom, Now now) {
         long newest = series.newest().time();
         long standsMs = series.standsMs(now);
-        long span = Math.max(Judge.memoryMs(rule), alarmFrom <= newest ? newest - alarmFrom + Judge.RELAPSE_MS : 0);
+        long span = newest - Math.min(alarmFrom, newest) + Judge.memoryMs(rule);
         boolean mayWiden = true;
         for (int i = 0; span > 0; i++) {
             Judge judge = new Judge(rule, now);

@@ -23,15 +23,17 @@ final class FreezerStory {
     private final Random random;
     /** The rule's {@code for} in minutes. */
     private final int delay;
+    private final boolean hasUntil;
     private final List<Stretch> stretches = new ArrayList<>();
 
-    private FreezerStory(Random random, long delayMs) {
+    private FreezerStory(Random random, long delayMs, boolean hasUntil) {
+        this.hasUntil = hasUntil;
         this.random = random;
         delay = (int) (delayMs / MINUTE);
     }
 
-    static List<Stretch> draw(Random random, long delayMs, boolean isHealthy) {
-        FreezerStory story = new FreezerStory(random, delayMs);
+    static List<Stretch> draw(Random random, long delayMs, boolean isHealthy, boolean hasUntil) {
+        FreezerStory story = new FreezerStory(random, delayMs, hasUntil);
         Plot plot = Plot.values()[random.nextInt(isHealthy ? 2 : Plot.values().length)];
         story.tell(plot);
         long calm = story.minutes(150, 300);
@@ -63,13 +65,21 @@ final class FreezerStory {
         }
     }
 
-    /** A long thaw makes the alarm wary of the good times that follow, so the first of them is a short one. */
+    /** A long thaw, and relapses after it. */
     private void hover() {
         stay(120, 300, -9, Link.ONLINE);
-        stay(25, 60, -16.5, Link.ONLINE);
+        recover(25, 60);
         for (int left = 2 + random.nextInt(3); left > 0; left--) {
             stay(delay / 2, delay + 120, oneOf(-14.5, -12, -10.5), Link.ONLINE);
-            stay(10, random.nextInt(3) == 0 ? 240 : 100, -16.5, Link.ONLINE);
+            recover(10, random.nextInt(3) == 0 ? 240 : 100);
+        }
+    }
+
+    /** Under a rule with {@code until}, -16.5 is neither good nor bad, and the way back into a thaw leads through it. */
+    private void recover(int leastMinutes, int mostMinutes) {
+        stay(leastMinutes, mostMinutes, hasUntil ? oneOf(-18, -18, -16.5) : -16.5, Link.ONLINE);
+        if (hasUntil) {
+            stay(5, 20, -16.5, Link.ONLINE);
         }
     }
 

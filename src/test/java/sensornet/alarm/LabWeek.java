@@ -59,7 +59,7 @@ final class LabWeek {
     /** @param isHealthy only packets are lost, doors opened, coils defrosted, hosts rebooted and sensors renamed */
     LabWeek(long seed, Kind kind, boolean isHealthy) {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
-        List<String> rules = kind == Kind.RADIOS ? installRadios(isHealthy) : installLoggers(isHealthy);
+        List<String> rules = kind == Kind.RADIOS ? installRadios(isHealthy) : installLoggers(seed, isHealthy);
         freezers.forEach(freezer -> record.courses().add(freezer.course()));
         g.names = names;
         g.start("a", "b", "c");
@@ -87,13 +87,13 @@ final class LabWeek {
         return List.of(RadioFreezer.RULE);
     }
 
-    /** Every week has each kind of owner. */
-    private List<String> installLoggers(boolean isHealthy) {
+    /** Every week has each kind of owner, and rules with and without {@code until}. */
+    private List<String> installLoggers(long seed, boolean isHealthy) {
         List<String> rules = new ArrayList<>();
         int owner = random.nextInt(Owner.values().length);
         for (LoggedFreezer.Model model : LoggedFreezer.Model.values()) {
             LoggedFreezer freezer = new LoggedFreezer(g, new Random(random.nextLong()), model, anyHost(), this::edit,
-                    BEGIN + SHIFTS * SHIFT, isHealthy);
+                    BEGIN + SHIFTS * SHIFT, isHealthy, (seed + model.ordinal()) % 2 == 1);
             install(freezer, Owner.values()[owner++ % Owner.values().length]);
             rules.add(freezer.rule());
         }

@@ -9,6 +9,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,7 +165,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void aRecoveryEndsTheAcknowledgementAlsoWhileTheAllClearIsHeldBack() throws RuleException {
+    void aRecoveryAfterARelapseEndsTheAcknowledgement() throws RuleException {
         watch();
         online(5 * HOUR, -9);
         online(55 * MINUTE, -17);
@@ -176,6 +177,55 @@ class LaterNewsTest {
         assertTold("raised", "is at -10.5 °C");
         online(3 * HOUR, -20);
         assertTold("cleared", "after 24 h above -15 °C; the worst was -10.5 °C");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRelapseThatPassesBetweenTheLimitAndUntilEndsTheAcknowledgement(boolean isUploaded) throws RuleException {
+        online(2 * HOUR, -20);
+        g.add(RULE + " until -17");
+        online(5 * HOUR, -9);
+        online(55 * MINUTE, -18);
+        online(HOUR, -12);
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        BiConsumer<Long, Double> measure = isUploaded ? this::offline : this::online;
+        measure.accept(85 * MINUTE, -18.0);
+        measure.accept(10 * MINUTE, -16.0);
+        online(HOUR, -10.5);
+        assertTold("raised", "is at -10.5 °C");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 15, 0", "10, 0, 30"})
+    void thePeakOfABacklogIsToldAlthoughTwoRelapsesFollow(long relapse, long recovery, long afterUpload) throws RuleException {
+        watch();
+        online(HOUR, -13);
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        offline(3 * HOUR, 8);
+        offline(30 * MINUTE, -20);
+        offline(relapse * MINUTE, -13);
+        offline(recovery * MINUTE, -20);
+        upload();
+        online(afterUpload * MINUTE, -13);
+        online(15 * MINUTE, -20);
+        online(40 * MINUTE, -13);
+        online(HOUR, -20);
+        List<String> news = g.news();
+        assertTrue(news.stream().anyMatch(message -> message.contains(" 8 °C")), news.toString());
+    }
+
+    @Test
+    void openDoorsAfterAThawAreNoPartOfIt() throws RuleException {
+        watch();
+        online(5 * HOUR, -9);
+        online(55 * MINUTE, -20);
+        online(50 * MINUTE, -9);
+        for (int door = 0; door < 2; door++) {
+            online(30 * MINUTE, -20);
+            online(5 * MINUTE, -12);
+        }
+        online(3 * HOUR, -20);
+        assertTold("cleared", "after 50 min above -15 °C");
     }
 
     private void watchUploads(long errorSeconds) throws RuleException {
@@ -249,16 +299,16 @@ class LaterNewsTest {
     }
 
     @Test
-    void aValueThatFlapsAroundItsLimitDoesNotRingAfterEveryTap() throws RuleException {
+    void untilKeepsAValueThatFlapsAroundItsLimitFromRingingAfterEveryTap() throws RuleException {
         online(HOUR, -20);
-        g.add("freezer above -15");
+        g.add("freezer above -15 until -17");
         online(4 * HOUR, -10);
         for (int i = 0; i < 12; i++) {
             g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
             online(INTERVAL, -15.1);
             online(2 * INTERVAL, -14.9);
         }
-        assertEquals(2, rings().size(), "the thaw, and its first relapse");
+        assertEquals(1, rings().size());
     }
 
     @Test
@@ -319,7 +369,7 @@ class LaterNewsTest {
         online(3 * HOUR, -13);
         online(HOUR, -20);
         assertEquals(List.of("freezer is at -13 °C, above -15 °C since 09:05",
-                "freezer is at -13 °C, above -15 °C since 06:05; it was reported at -13 °C, and has reached 8 °C"), rings());
+                "It got worse: freezer is at -13 °C, above -15 °C since 06:05; it was reported at -13 °C, and has reached 8 °C"), rings());
         assertTold("cleared", "after 6 h 30 min above -15 °C; the worst was 8 °C");
     }
 

@@ -28,11 +28,14 @@ final class LoggedFreezer implements WeekFreezer {
         boolean edit(String rule, String newRule);
     }
 
+    private static final int UNTIL = -17;
+
     private final AlarmGroup g;
     private final Random random;
     private final Editor editor;
     private final long storiesEnd;
     private final boolean isHealthy;
+    private final boolean hasUntil;
     private final long interval;
     private final Device device;
     private final Course course;
@@ -46,12 +49,14 @@ final class LoggedFreezer implements WeekFreezer {
     private int limit = LIMIT;
 
     /** @param storiesEnd from then on it is cold, so that every alarm can end within the week */
-    LoggedFreezer(AlarmGroup g, Random random, Model model, String host, Editor editor, long storiesEnd, boolean isHealthy) {
+    LoggedFreezer(AlarmGroup g, Random random, Model model, String host, Editor editor, long storiesEnd, boolean isHealthy,
+            boolean hasUntil) {
         this.g = g;
         this.random = random;
         this.editor = editor;
         this.storiesEnd = storiesEnd;
         this.isHealthy = isHealthy;
+        this.hasUntil = hasUntil;
         String sensor = model.name().toLowerCase(Locale.ROOT);
         interval = model == Model.EVERY_MINUTE ? MINUTE : 5 * MINUTE;
         // A value stands until the next upload, so with rare uploads the rule itself lets a defrost ring.
@@ -69,7 +74,7 @@ final class LoggedFreezer implements WeekFreezer {
     }
 
     private String rule(int above) {
-        return device.sensor() + " above " + above + " for " + device.delay() / MINUTE + "m";
+        return device.sensor() + " above " + above + " for " + device.delay() / MINUTE + "m" + (hasUntil ? " until " + UNTIL : "");
     }
 
     @Override
@@ -80,7 +85,7 @@ final class LoggedFreezer implements WeekFreezer {
     @Override
     public void beginShift(long now) {
         if (story.isEmpty()) {
-            List<Stretch> next = FreezerStory.draw(random, device.delay(), isHealthy);
+            List<Stretch> next = FreezerStory.draw(random, device.delay(), isHealthy, hasUntil);
             stretchBegan = now;
             if (now + next.stream().mapToLong(Stretch::ms).sum() <= storiesEnd) {
                 story.addAll(next);
@@ -99,7 +104,7 @@ final class LoggedFreezer implements WeekFreezer {
             editRule(now);
         }
         if (now % interval == 0) {
-            buffer.add(new Measured(now, 0, temperature(now), limit));
+            buffer.add(new Measured(now, 0, temperature(now), limit, hasUntil ? UNTIL : limit));
         }
         if (link == Link.ONLINE && g.member(device.host()) != null) {
             if (now % device.period() == 0) {
@@ -145,7 +150,7 @@ final class LoggedFreezer implements WeekFreezer {
     private void send(List<Measured> rows, long now) {
         for (Measured row : rows) {
             g.record(device.host(), device.sensor(), row.time() + device.clockError(), "temperature_c", row.value());
-            course.rows().add(new Measured(row.time(), now, row.value(), row.limit()));
+            course.rows().add(new Measured(row.time(), now, row.value(), row.limit(), row.until()));
         }
         rows.clear();
     }

@@ -116,17 +116,18 @@ class NewsTest {
     }
 
     @Test
-    void aFreezerThatIsMostlyBadStaysOneAlarmAndIsEscalated() throws RuleException {
+    void withUntilAFreezerThatIsMostlyBadStaysOneAlarmAndIsEscalated() throws RuleException {
         g.reports("freezer", -20);
-        g.add("freezer above -15");
+        g.add("freezer above -15 until -17");
         for (int i = 0; i < 10; i++) {
             g.reports("freezer", -5);
             g.run(17 * MINUTE);
             g.reports("freezer", -16);
             g.run(3 * MINUTE);
         }
+        g.reports("freezer", -20);
         g.run(7 * MINUTE);
-        assertEquals(Map.of("1 raised", 2L, "1 cleared", 2L, "1 reminder", 3L), counted("phone"));
+        assertEquals(Map.of("1 raised", 1L, "1 cleared", 1L, "1 reminder", 3L), counted("phone"));
         assertEquals(List.of("1 raised", "1 reminder", "1 reminder", "1 reminder", "1 cleared"), got("boss"));
     }
 

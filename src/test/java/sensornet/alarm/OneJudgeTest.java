@@ -103,7 +103,7 @@ class OneJudgeTest extends FreezerScenario {
 
     @ParameterizedTest
     @CsvSource({"20m, 34, 6", "20m, 51, 9", "10m, 170, 30", "0s, 17, 3"})
-    void aFreezerThatIsBadMostOfTheTimeGetsOneAllClearBeforeItsLast(String delay, int bad, int good) throws RuleException {
+    void aFreezerThatKeepsRelapsingGetsAnAlarmAndAnAllClearEachTime(String delay, int bad, int good) throws RuleException {
         minutes(10, -20);
         g.add("freezer above -15 for " + delay);
         for (int cycle = 0; cycle < 10; cycle++) {
@@ -114,12 +114,12 @@ class OneJudgeTest extends FreezerScenario {
             }
             minutes(good - 1 + cycle % 2, -20);
         }
-        assertEquals(1, ofTheRule(Notice.State.CLEARED).size());
+        assertEquals(10, ofTheRule(Notice.State.RAISED).size());
+        assertEquals(10, ofTheRule(Notice.State.CLEARED).size());
         minutes(good, -20);
-        assertEquals(2, ofTheRule(Notice.State.CLEARED).size());
         minutes(2, -10);
         minutes(10, -20);
-        assertEquals(delay.equals("0s") ? 3 : 2, ofTheRule(Notice.State.RAISED).size(), "a door after it is not more of it");
+        assertEquals(delay.equals("0s") ? 11 : 10, ofTheRule(Notice.State.RAISED).size(), "a door after it is not more of it");
     }
 
     @Test

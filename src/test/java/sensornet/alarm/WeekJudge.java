@@ -104,7 +104,7 @@ final class WeekJudge {
     private void justify(Heard one) {
         Measured newest = course.newest(one.time());
         long error = Math.abs(device.clockError());
-        boolean isWell = one.time() - newest.arrived() <= course.silenceLimit(newest.arrived()) && !newest.isBad();
+        boolean isWell = one.time() - newest.arrived() <= course.silenceLimit(newest.arrived()) && newest.isGood();
         if (one.tone() == Tone.ALL_CLEAR) {
             check(Label.FALSE_ALL_CLEAR, one, isWell);
         } else if (one.ends()) {

@@ -63,9 +63,9 @@ final class WeekNewsJudge {
         Measured runStart = null;
         long recovered = 0;
         for (Measured row : rows.stream().filter(one -> one.time() > ack).toList()) {
-            runStart = runStart == null || runStart.isBad() != row.isBad() ? row : runStart;
+            runStart = runStart == null || runStart.isBad() != row.isBad() || runStart.isGood() != row.isGood() ? row : runStart;
             long run = row.time() - runStart.time();
-            if (!row.isBad() && recovered == 0 && run >= Math.max(RECOVERY, delay)) {
+            if (row.isGood() && recovered == 0 && run >= Math.max(RECOVERY, delay)) {
                 recovered = row.time();
             } else if (row.isBad() && recovered != 0 && run >= delay) {
                 // A backlog that is not told at all has labels of its own.

@@ -24,8 +24,17 @@ record WeekRecord(List<Course> courses, List<Heard> heard, List<Interval> cuts, 
      * A usable temperature in the record.
      *
      * @param limit of the rule at the moment of measuring
+     * @param until only a value up to this ends an excursion
      */
-    record Measured(long time, long arrived, double value, double limit) {
+    record Measured(long time, long arrived, double value, double limit, double until) {
+        Measured(long time, long arrived, double value, double limit) {
+            this(time, arrived, value, limit, limit);
+        }
+
+        boolean isGood() {
+            return value <= until;
+        }
+
         boolean isBad() {
             return value > limit;
         }

@@ -89,10 +89,17 @@ final class WeekTextJudge {
         return known.stream().anyMatch(row -> row.isBad() && Math.abs(row.time() - time) <= ROUNDING);
     }
 
-    /** An excursion ends with a good reading, or anywhere in the pause before it, of which nobody knows more. */
+    /**
+     * An excursion ends with a reading that is not bad, or with the first that has reached {@code until}; or anywhere in the pause before
+     * it, of which nobody knows more.
+     */
     private static boolean isEnd(List<Measured> known, long time) {
-        return IntStream.range(1, known.size()).anyMatch(i -> known.get(i - 1).isBad() && !known.get(i).isBad()
+        return IntStream.range(1, known.size()).anyMatch(i -> isBetter(known.get(i), known.get(i - 1))
                 && new Interval(known.get(i - 1).time() - ROUNDING, known.get(i).time() + ROUNDING).has(time));
+    }
+
+    private static boolean isBetter(Measured row, Measured before) {
+        return before.isBad() && !row.isBad() || !before.isGood() && row.isGood();
     }
 
     /** It is no better than any reading of the time that is told, and was really measured. */
