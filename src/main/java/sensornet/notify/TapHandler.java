@@ -20,8 +20,12 @@ import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.DoneMark;
 
 /**
- * Acts when somebody taps a button of a message. Anybody who knows the topic can make a tap up, and the service replays old ones. So each
- * tap counts once, and all that is not expected is counted and ignored.
+ * Acts when somebody taps a button of a message on their phone. This class then acknowledges an alarm, answers a test or a request for the
+ * status, or marks a summary as checked.
+ *
+ * <p>A tap cannot be trusted. The push service ntfy delivers taps through a topic, a named mailbox to which anybody who knows the name can
+ * post, and ntfy also delivers old taps again. So each tap takes effect at most once. A tap that is repeated, is unreadable or concerns
+ * nothing open is ignored, and adds one to the counter {@code replies_ignored}.
  */
 final class TapHandler {
     private static final Logger LOG = LoggerFactory.getLogger(TapHandler.class);

@@ -21,8 +21,11 @@ import sensornet.alarm.Notice;
 import sensornet.base.text.UserText;
 
 /**
- * The parts of {@code scheme://user:password@host:port/a/b?key=value}, decoded. More lenient than {@link URI}, as Apprise is: the
- * user may hold an {@code @}, and a host may be a token. Errors quote nothing of the URL, because any part may be a misplaced secret.
+ * Splits the URL of a channel, {@code scheme://user:password@host:port/a/b?key=value}, into its parts and decodes their percent escapes.
+ * The URLs follow those of the notification tool Apprise, so this class accepts more than {@link URI} does. The user name may contain an
+ * {@code @}, and a service's access token may stand in the place of the host, as in {@code tgram://BOT_TOKEN/CHAT_ID}.
+ *
+ * <p>Error messages quote no value from the URL, because any part may be a secret in the wrong place.
  */
 final class ChannelUrl {
     private static final String ESCAPES = "in a password, write / as %2F, ? as %3F, & as %26 and % as %25";

@@ -7,8 +7,12 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 
 /**
- * A team's chat, such as Slack. The logbook calls it a webhook, as peers of release 0.3.0 do for its {@code https://} URL: so old and new
- * peers give the channel the same name, and take turns at it.
+ * The base class of the senders that post messages to a team's chat: Slack, Discord and Teams. This class holds the URL to post to, checks
+ * that the server can be reached, and turns the server's reply into success or failure. Each subclass builds the message in the format of
+ * its service.
+ *
+ * <p>In the logbook, such a channel has the kind "webhook", because peers of release 0.3.0 treat the same {@code https://} URL as a
+ * webhook. So old and new peers give the channel the same name, and know that they share one channel when they take turns at sending.
  */
 abstract class ChatSender extends ReadableSender {
     final URI uri;

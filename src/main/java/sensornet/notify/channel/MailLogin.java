@@ -7,7 +7,11 @@ import java.util.Map;
 import sensornet.base.Internal;
 import sensornet.notify.delivery.SendResult;
 
-/** What the receivers of one mail account share. A server bans a host after a few failed logins, so one login stands for all. */
+/**
+ * Checks the connection for all receivers of one mail account with a single login to the mail server. Each receiver is checked as a channel
+ * of its own, but a server may ban a host after a few failed logins: with five receivers, a wrong password must not cause five failures. So
+ * the first check asks the server about every receiver in one session, and the checks of the next few seconds reuse those results.
+ */
 @Internal
 public final class MailLogin {
     /** For so long the result of a check holds. It is less than the pause before a refused mail is tried again. */

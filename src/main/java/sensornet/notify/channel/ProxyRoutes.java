@@ -16,8 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The ways to a server, in the order of trying: by {@code https_proxy}, {@code http_proxy} and {@code no_proxy}, and by Java's own
- * settings. The way without the variables always stays, since they may have been set for other programs.
+ * Lists the ways to reach a web server, directly or through a proxy, in the order in which to try them. One way comes from Java's own proxy
+ * settings, and is a direct connection if no proxy is set there. The environment variable {@code https_proxy} or {@code http_proxy} adds a
+ * second way, unless {@code no_proxy} covers the server.
+ *
+ * <p>Java's way is in the list even when the variables name a proxy. The variables may have been set for other programs, and a proxy that
+ * does not work must not stop an alarm message.
  */
 final class ProxyRoutes {
     private static final Pattern PROXY = Pattern.compile("(?i:http://)?(?:([^:/]*)(?::(?!//)(.*))?@)?([^@/]+)/?");

@@ -23,8 +23,12 @@ import javax.net.ssl.SSLSocketFactory;
 import sensornet.base.Fuse;
 
 /**
- * A connection for one HTTP request. Java's own clients try only a server's first address, send a proxy no login for a tunnel unless the
- * whole JVM is told to, and do not say whether a request has left, which decides if another way may be tried.
+ * Connects to a web server, sends one HTTP request and returns the response. The connection is direct or goes through a proxy, as
+ * {@link ProxyRoutes} lists, uses TLS for an {@code https} URL, and is closed when its time limit has passed.
+ *
+ * <p>Java's own HTTP clients are not used, for three reasons. They try only the first address of a server. They send a proxy no login for a
+ * tunnel unless a setting of the whole JVM allows the login. And after a failure they do not tell whether the request was sent, although
+ * another route may be tried only if the request was not sent.
  */
 final class WebConnection implements Closeable {
     private static final int ADDRESS_MS = 3_000;

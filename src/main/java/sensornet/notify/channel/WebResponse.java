@@ -11,7 +11,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads an HTTP/1 response: the head at once, and the body as a stream. It reads no further than it must, so TLS may follow the head. */
+/**
+ * Reads an HTTP/1 response. The constructor reads the head, which is the status line and the headers, and the caller then reads the body
+ * from this stream.
+ *
+ * <p>This class never reads ahead. When a proxy has answered a {@code CONNECT} request, the next bytes on the same socket belong to the TLS
+ * handshake with the server, and must be left for the TLS code to read.
+ */
 final class WebResponse extends InputStream {
     private static final Pattern STATUS = Pattern.compile("(?s)HTTP/\\d(?:\\.\\d)? +([1-9]\\d\\d)(?: .*)?");
     private static final int MAX_HEAD = 128 * 1024;

@@ -8,7 +8,12 @@ import sensornet.base.BoundedMap;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorIds;
 
-/** Keeps the ids that earlier releases made of a line, where their files exist. Not thread-safe. */
+/**
+ * Lets a sensor keep the sensor id that an earlier release gave it, so that its readings go on in the same CSV file after an upgrade. A
+ * sensor id is made from the fields of an input line, and releases differ in which fields they use. For example, release 0.3.0 left some
+ * serial numbers out of the id. If the record has a sensor under the old id, this class can return the old id in place of the new one. Each
+ * method gives the conditions for one kind of id. Not thread-safe.
+ */
 final class ContinuedIds {
     private static final int MOST = 2000;
 

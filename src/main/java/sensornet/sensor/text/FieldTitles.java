@@ -5,7 +5,11 @@ import java.util.Map;
 import sensornet.base.BoundedMap;
 import sensornet.internal.quantity.TitleMeaning;
 
-/** Reads the names of live fields as the import reads titles. That is slow, and devices repeat their names. Any thread. */
+/**
+ * Tells what the name of a field in a device's message means: {@code Box temp}, for example, is a temperature. The name is read by
+ * {@link TitleMeaning}, with the rules that {@code peer import} applies to a title, which is the heading of a column in a file. Those rules
+ * are slow and devices repeat their field names, so the results are cached. Any thread may call this class.
+ */
 final class FieldTitles {
     private static final int MOST = 4000;
     private static final TitleMeaning OTHER = TitleMeaning.of("", "");

@@ -3,7 +3,11 @@ package sensornet.sensor.text;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/** The points of a request. A text field may be long and have line ends in it; it would not be recorded, so it is cut out here. */
+/**
+ * Splits the body of a request in InfluxDB's line protocol into points. A point is one line, such as {@code room temp=21.5,note="ok"},
+ * except that a quoted value may contain line breaks. A quoted value that has line breaks or is very long would not be recorded, so this
+ * class replaces the value with {@code "..."}. The other fields of the point are kept.
+ */
 final class InfluxBatch implements Iterator<String> {
     /** A longer text is no number, state or id. */
     private static final int LONGEST_TEXT = 256;

@@ -7,7 +7,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import sensornet.base.BoundedMap;
 
-/** What the members of a JSON tree are for, by their names. Any thread. */
+/**
+ * Tells from the keys of a JSON message what their values are: a time, the id of a device, a measurement, a setting, or a detail of the
+ * message itself. For example, {@code temperature} holds a measurement, {@code setpoint} holds a setting, and {@code firmware} only
+ * describes the sender. Any thread may call this class.
+ */
 final class JsonNames {
     /** The values under such a name are settings, limits or forecasts, and were not measured. */
     static final Pattern NOT_MEASURED = Pattern.compile(".*(?:forecast|schedule|config|setting|threshold|limit|alarms|alerts|rules|trigger"

@@ -13,9 +13,12 @@ import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorIds;
 
 /**
- * Tells which columns and ids a sensor has already. They must stay, even if its fields would be read otherwise today, since rules and
- * spreadsheets depend on them. It answers from the group's record and logbook, so the first question after a start may wait for them.
- * Not thread-safe.
+ * Looks up what is already settled about a sensor: whether the record has its id, which columns its CSV file has, and which choices about
+ * its fields are in the logbook. New choices are stored through this class too. Alarm rules and spreadsheets depend on ids and columns, so
+ * the parser keeps the existing ones, even where this release would name the fields of a new sensor differently.
+ *
+ * <p>A peer that has just started may not have received the group's record yet, and would take every sensor for a new one. So the first
+ * lookup waits, for a limited time, until the peer has the record. Not thread-safe.
  */
 final class KeptColumns {
     private static final int MOST_SENSORS = 3000;

@@ -4,7 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The grammar of live lines such as {@code Humidity: 52.3% Temperature: 19.4°C}, for files that hold them. */
+/**
+ * Lets {@code peer import} read a line of names and values, such as {@code Humidity: 52.3% Temperature: 19.4°C}, from a file. The parsing
+ * is done by {@link SketchLine}, which also reads such lines when a device sends them, but is not visible outside this package. This class
+ * is the public entry to that parser, and returns a plain map from each name to its value.
+ */
 public final class LabelledFields {
     private static final int LONGEST = 2_000;
 

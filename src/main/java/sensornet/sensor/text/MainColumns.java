@@ -29,9 +29,14 @@ import sensornet.sensor.text.ColumnOffers.Rank;
 import sensornet.sensor.text.ColumnOffers.Reason;
 
 /**
- * Chooses the fields of a line that are its sensor's temperature, humidity and pressure. Fields come and go with the probes of a
- * device, and a column must not pass from one probe to another. So a choice is remembered, that of a title by the whole group, and
- * a field that has a column of its own stays there. Not thread-safe.
+ * Chooses which fields of an input line fill the sensor's three main columns: temperature, humidity and pressure. A field may qualify by a
+ * well-known name such as {@code temp}, or by a <em>title</em>: a freely worded name such as {@code Box temp}, which {@link FieldTitles}
+ * interprets.
+ *
+ * <p>Fields come and go as the probes of a device are plugged in or fail, and a column must not pass from one probe to another. So this
+ * class remembers which field it chose. A choice by title is also written to the logbook, so that every peer of the group uses the same
+ * field, even after a restart. As a rule, a field that already has an extra column in the sensor's CSV file stays in that column. Not
+ * thread-safe.
  */
 final class MainColumns {
     private static final int MOST_REMEMBERED = 9000;

@@ -9,7 +9,12 @@ import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
 
-/** Recognises tables that cannot be read line by line without a guess. {@code peer import} sees the whole file, and reads them. */
+/**
+ * Checks a CSV table that a peer reads line by line from standard input. The checks find lines for which the peer would have to guess the
+ * meaning of the columns, the unit of a temperature or the time of a row. For example, a note above the header speaks of Fahrenheit, but
+ * the temperature column names no unit. Such a line is refused with a message that recommends {@code peer import}, because the import sees
+ * the whole file before it decides.
+ */
 final class TableChecks {
     static final String IMPORT = "; for the file of a logger or a spreadsheet, use peer import";
 

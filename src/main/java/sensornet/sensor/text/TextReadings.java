@@ -17,8 +17,12 @@ import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SourceSetup;
 
 /**
- * Turns a whole piece of text, such as the body of a request, into readings and reasons. It reads all that {@code follow} reads,
- * with the same options, ranges and offsets. A CSV header holds only within its text. Not thread-safe.
+ * Parses a whole text, such as the body of an HTTP request. The result is the readings in the text, and the number of each bad line with
+ * the reason why the line was refused.
+ *
+ * <p>This class accepts the same formats and sensor options as the source {@code follow}, which reads a growing file. As there, a
+ * calibration offset is added to the value that it corrects, and a value outside the sensor's plausible range is left out. A CSV header
+ * applies only to the text that contains the header, and not to the next text. Not thread-safe.
  */
 public final class TextReadings {
     /** After so many bad lines, the rest of a text is not read. */

@@ -3,7 +3,11 @@ package sensornet.sensor.text;
 import java.util.Optional;
 import sensornet.sensor.source.Quantity;
 
-/** Converts values of one unit as live lines are converted, so that a reading has the same digits whichever way it comes. */
+/**
+ * Converts a temperature, humidity or pressure from one unit to the unit of the record, for example from °F to °C. Through this class,
+ * {@code peer import} uses the same arithmetic and rounding as the parser of device messages. So a value is recorded with the same digits
+ * whether a device sent it or it was imported from a file.
+ */
 public final class UnitConversion {
     private final Unit unit;
 
