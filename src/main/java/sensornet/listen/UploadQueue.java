@@ -276,7 +276,7 @@ final class UploadQueue implements AutoCloseable {
     private void addUnlessAnotherHostHasIt(Ticket ticket, int index, SharedBatch batch) {
         if (ticket.isShared && ticket.port.isShared(ticket.upload.sensor(index))) {
             Duration dedup = ticket.port.dedup(ticket.upload.sensor(index));
-            boolean isRecorded = sharing.cancels(ticket.upload.payload(index), ticket.arrived, dedup); // this uses the other row up
+            boolean isRecorded = sharing.tryToCancel(ticket.upload.payload(index), ticket.arrived, dedup);
             if (isRecorded) {
                 return;
             }

@@ -41,7 +41,7 @@ public final class PostedCopies {
         receivers = List.copyOf(ranked);
     }
 
-    /** How long a request waits here before {@link #cancels} is asked. */
+    /** How long a request waits here before {@link #tryToCancel} is called. */
     public synchronized long holdMs() {
         return hold(self);
     }
@@ -58,12 +58,13 @@ public final class PostedCopies {
     }
 
     /**
-     * Whether another host's row stands for this copy, and from now on for no other. A row that was delayed stands for none.
+     * Cancels this copy if another host's row stands for it, and uses that row up, so that the row cancels no second copy. A row that was
+     * delayed stands for no copy. Returns whether the copy was cancelled.
      *
      * @param copy as the row that it would become
      * @param dedupMs the sensor's {@code dedup}, or 0. For so long its newest row counts: an older one would hide a change of the value
      */
-    public synchronized boolean cancels(SeenRow copy, MessageKey key, long arrived, long dedupMs) {
+    public synchronized boolean tryToCancel(SeenRow copy, MessageKey key, long arrived, long dedupMs) {
         List<Row> newest = rows.getOrDefault(copy.sensor(), List.of());
         for (int i = 0; i < newest.size(); i++) {
             Row row = newest.get(i);

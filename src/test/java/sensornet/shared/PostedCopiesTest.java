@@ -26,8 +26,8 @@ class PostedCopiesTest {
         return new SeenRow(host, "door", Instant.ofEpochMilli(millis + 1).toString(), millis);
     }
 
-    private boolean cancels(MessageKey key, long arrived, long dedupMs) {
-        return posted.cancels(row("b", arrived), key, arrived, dedupMs);
+    private boolean tryToCancel(MessageKey key, long arrived, long dedupMs) {
+        return posted.tryToCancel(row("b", arrived), key, arrived, dedupMs);
     }
 
     @Test
@@ -42,37 +42,37 @@ class PostedCopiesTest {
     @Test
     void oneRowOfAnotherHostCancelsOneEqualCopy() {
         List.of("", "b", "a").forEach(host -> posted.committed(row(host, 0), OPEN, 0));
-        assertFalse(cancels(SHUT, 100, 0));
-        assertTrue(cancels(OPEN, 100, 0));
-        assertFalse(cancels(OPEN, 100, 0));
+        assertFalse(tryToCancel(SHUT, 100, 0));
+        assertTrue(tryToCancel(OPEN, 100, 0));
+        assertFalse(tryToCancel(OPEN, 100, 0));
     }
 
     @Test
     void anEqualMeasurementOfAnotherMomentIsKept() {
         posted.committed(row("a", 10_000), OPEN, 10_000);
-        assertFalse(cancels(OPEN, 12_001, 0));
-        assertFalse(cancels(OPEN, 7_000, 0), "it has waited through a stall");
-        assertTrue(cancels(OPEN, 12_000, 0));
+        assertFalse(tryToCancel(OPEN, 12_001, 0));
+        assertFalse(tryToCancel(OPEN, 7_000, 0), "it has waited through a stall");
+        assertTrue(tryToCancel(OPEN, 12_000, 0));
     }
 
     @Test
     void dedupWidensThatButHidesNoChange() {
         posted.committed(row("a", 0), OPEN, 0);
         posted.committed(row("a", 100), SHUT, 100);
-        assertFalse(cancels(OPEN, 30_000, 60_000));
-        assertTrue(cancels(SHUT, 30_000, 60_000));
+        assertFalse(tryToCancel(OPEN, 30_000, 60_000));
+        assertTrue(tryToCancel(SHUT, 30_000, 60_000));
     }
 
     @Test
     void aWrongClockOrASlowCommitDoesNoHarmButABacklogCancelsNothing() {
         posted.committed(row("a", HOUR), OPEN, 0);
         posted.committed(row("a", HOUR + 10_000), OPEN, 10_000);
-        assertTrue(cancels(OPEN, 10_100, 0));
+        assertTrue(tryToCancel(OPEN, 10_100, 0));
 
         posted.committed(row("c", 20_000), OPEN, 20_000);
         posted.committed(row("c", 30_000), OPEN, 31_000);
-        assertTrue(cancels(OPEN, 31_100, 0));
+        assertTrue(tryToCancel(OPEN, 31_100, 0));
         posted.committed(row("c", 40_000), OPEN, HOUR);
-        assertFalse(cancels(OPEN, HOUR + 100, 0));
+        assertFalse(tryToCancel(OPEN, HOUR + 100, 0));
     }
 }

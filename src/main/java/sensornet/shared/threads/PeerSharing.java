@@ -93,15 +93,16 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
     }
 
     /**
-     * Whether every member has this posted reading from another host: see {@link PostedCopies#cancels}.
+     * Cancels this posted reading if every member has it from another host, and returns whether it was cancelled. This uses the other
+     * host's row up: see {@link PostedCopies#tryToCancel}.
      *
      * @param arrived as {@link #now}
      * @param dedup null if the sensor has none
      */
-    public boolean cancels(byte[] payload, long arrived, Duration dedup) {
+    public boolean tryToCancel(byte[] payload, long arrived, Duration dedup) {
         List<String> fields = SharedReceiver.fields(new String(payload, StandardCharsets.ISO_8859_1));
         String time = fields.get(Payload.TIME);
-        return posted.cancels(new SeenRow(self, fields.get(Payload.SENSOR), time, Instant.parse(time).toEpochMilli()),
+        return posted.tryToCancel(new SeenRow(self, fields.get(Payload.SENSOR), time, Instant.parse(time).toEpochMilli()),
                 SharedReceiver.key(fields), arrived, dedup == null ? 0 : dedup.toMillis());
     }
 
