@@ -138,7 +138,10 @@ final class AlarmBook {
 
     /** The word by which people name it. */
     static String subject(Alarm.Source source, SensorNames names) {
-        return !source.sensor().isEmpty() ? names.name(source.sensor()) : source.host().isEmpty() ? "group" : source.host();
+        if (!source.sensor().isEmpty()) {
+            return names.name(source.sensor());
+        }
+        return source.host().isEmpty() ? "group" : source.host();
     }
 
     /** What a snooze is for, in words. */

@@ -85,15 +85,9 @@ public final class AlarmDesk {
         Predicate<Alarm> isMeant = alarm -> alarm.id().equals(subject) || AlarmBook.concerns(selector, alarm.source(), names);
         List<Alarm> chosen = open.stream().filter(isMeant).toList();
         if (chosen.isEmpty()) {
-            Predicate<AlarmRecords.PastAlarm> isUnseen = past -> past.ending() != null
-                    && (past.acknowledgements().isEmpty() || past.alarm().id().equals(subject));
-            Alarm ended = AlarmRecords.outlines(watcher.logbook, isMeant, MAX_ENDED, isUnseen).stream().filter(isUnseen)
-                    .map(AlarmRecords.PastAlarm::ending).reduce((earlier, later) -> later).orElse(null);
-            if (ended == null || comment.isEmpty() && !ended.id().equals(subject)) {
-                throw new RuleException("no alarm is open for " + selector + ": " + (ended != null
-                        ? "give a --comment to acknowledge the one that has ended"
-                        : Nearest.of(subject, open.stream().map(alarm -> AlarmBook.subject(alarm.source(), names)).toList())
-                                .map(name -> "did you mean " + new Selector(name) + "?").orElse("none is open at all")));
+            Alarm ended = lastEndedUnseen(subject, isMeant).orElseThrow(() -> noAlarm(selector, nearestOpen(subject, open)));
+            if (comment.isEmpty() && !ended.id().equals(subject)) {
+                throw noAlarm(selector, "give a --comment to acknowledge the one that has ended");
             }
             chosen = List.of(ended);
         }
@@ -117,6 +111,23 @@ public final class AlarmDesk {
             answers.add(answer);
         }
         return new Accepted(edits, String.join("\n", answers));
+    }
+
+    /** An alarm that is named by its id may be acknowledged again. */
+    private Optional<Alarm> lastEndedUnseen(String subject, Predicate<Alarm> isMeant) {
+        Predicate<AlarmRecords.PastAlarm> isUnseen = past -> past.ending() != null
+                && (past.acknowledgements().isEmpty() || past.alarm().id().equals(subject));
+        return AlarmRecords.outlines(watcher.logbook, isMeant, MAX_ENDED, isUnseen).stream().filter(isUnseen)
+                .map(AlarmRecords.PastAlarm::ending).reduce((earlier, later) -> later);
+    }
+
+    private String nearestOpen(String subject, List<Alarm> open) {
+        return Nearest.of(subject, open.stream().map(alarm -> AlarmBook.subject(alarm.source(), names)).toList())
+                .map(name -> "did you mean " + new Selector(name) + "?").orElse("none is open at all");
+    }
+
+    private static RuleException noAlarm(Selector selector, String advice) {
+        return new RuleException("no alarm is open for " + selector + ": " + advice);
     }
 
     /** Puts the value that the person saw into the fields of an acknowledgement. Returns what the answer has to add. */

@@ -74,9 +74,11 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
     /** An acknowledgement ends the reminders, and not the thaw. */
     private Finding alarm(AlarmBoard.Open open) {
         String subject = AlarmBook.subject(open.alarm().source(), result.names);
+        String handling = open.isSnoozed() ? " (snoozed)" : "";
         AlarmBoard.Acknowledgement ack = open.acknowledgement();
-        String handling = (open.isSnoozed() ? " (snoozed)" : "") + (ack == null ? ""
-                : " (acknowledged by " + ack.author() + (ack.comment().isEmpty() ? "" : ": " + ack.comment()) + ")");
+        if (ack != null) {
+            handling += " (acknowledged by " + ack.author() + (ack.comment().isEmpty() ? "" : ": " + ack.comment()) + ")";
+        }
         return new Finding("alarm_" + open.alarm().source().kind().word(), Finding.Severity.ALARM, subject, open.alarm().text() + handling,
                 handling.isEmpty() ? "see to it, and say so with peer alarm ack \"" + subject + "\""
                         : "the alarm stays until its cause is mended, or its rule is removed");
@@ -98,10 +100,13 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
         double value = series.newest().value();
         boolean isCelsius = ColumnMeaning.of(series.rules().quantity()).isCelsius();
         boolean isFar = isCelsius && limits.areFarFrom(value);
-        boolean isSlip = limits.allowEveryPercent(series.rules().quantity()) || isCelsius && limits.lackMinus(value)
-                || isFar && value <= FREEZER_CELSIUS && high > 0 && !Double.isFinite(low);
-        return limits.isBad(value) || !isSlip && !isFar ? Optional.empty() : Optional.of(new Finding("limit_far",
-                isSlip ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, name, name + " can hardly ring, since it is far from "
+        boolean letsFreezerThaw = isFar && value <= FREEZER_CELSIUS && high > 0 && !Double.isFinite(low);
+        boolean isSlip = letsFreezerThaw || isCelsius && limits.lackMinus(value) || limits.allowEveryPercent(series.rules().quantity());
+        if (limits.isBad(value) || !isSlip && !isFar) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding("limit_far", isSlip ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, name,
+                name + " can hardly ring, since it is far from "
                         + Sentences.some(rules.stream().map(rule -> "'" + rule.textFor(name) + "'").toList()),
                 "check sign and unit with peer alarm edit, or add a nearer limit"));
     }

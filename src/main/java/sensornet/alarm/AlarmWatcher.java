@@ -81,7 +81,10 @@ public final class AlarmWatcher {
         }
         // By its own time, the first reading of a clock that is behind would have used up every timer.
         Arrival dated = arrival.kind() == Arrival.Kind.UNDATED ? new Arrival(Arrival.Kind.UNDATED, now.wall()) : arrival;
-        boolean isAwaited = arrival.isPresent() && recording.take(reading.sensor(), reading.sequence(), now.toSteady(dated.heard()));
+        boolean isAwaited = false;
+        if (arrival.isPresent()) {
+            isAwaited = recording.take(reading.sensor(), reading.sequence(), now.toSteady(dated.heard()));
+        }
         long next = watched.take(reading, dated, presence.isCatchingUp(now), now);
         return isAwaited ? now.steady() : next;
     }
@@ -104,11 +107,7 @@ public final class AlarmWatcher {
         expected = Now.NEVER;
         Checked checked = check(now);
         Assessment result = checked.result();
-        if (limitsRenewed <= now.steady() - LONGEST_REST_MS || !rulesOfLimits.equals(book.rules.keys())) {
-            gapLimits = new BoardBuilder(watched, result).gapLimits();
-            limitsRenewed = watched.record.isLearning() ? Now.LONG_AGO : now.steady();
-            rulesOfLimits = Set.copyOf(book.rules.keys());
-        }
+        renewGapLimits(result);
         List<Edit> edits = new ArrayList<>();
         if (roster.caughtUp() && !logbook.all(AlarmBook.CHANNELS).isEmpty()) {
             edits.addAll(own.edits(roster.self(), book, now));
@@ -116,7 +115,9 @@ public final class AlarmWatcher {
             result.lookAgainAt(own.nextLook(now));
         }
         AllClear allClear = new AllClear(watched, presence, result);
+        deputy.see(roster);
         boolean decides = deputy.takesPart(roster);
+        result.lookAgainAt(presence.informedFrom());
         if (result.isDue(presence.informedFrom()) && roster.caughtUp()) {
             List<Assessment.Late> gaps = channels.get().isEmpty() ? List.of()
                     : outage.run(result, allClear, roster).stream().toList();
@@ -133,10 +134,21 @@ public final class AlarmWatcher {
         return expected;
     }
 
+    private void renewGapLimits(Assessment result) {
+        long now = result.now.steady();
+        if (limitsRenewed <= now - LONGEST_REST_MS || !rulesOfLimits.equals(book.rules.keys())) {
+            gapLimits = new BoardBuilder(watched, result).gapLimits();
+            limitsRenewed = watched.record.isLearning() ? Now.LONG_AGO : now;
+            rulesOfLimits = Set.copyOf(book.rules.keys());
+        }
+    }
+
     /** Each stage builds on what the one before has written, so a step makes only the first that has anything to say. */
     private List<Edit> decide(Checked checked, AllClear allClear) {
         Assessment result = checked.result();
-        if (presence.isAway() || !result.isDue(presence.settledFrom())) {
+        long settled = presence.isAway() ? Now.NEVER : presence.settledFrom();
+        result.lookAgainAt(settled);
+        if (!result.isDue(settled)) {
             result.findings.values().removeIf(alarm -> !isOfThisView(alarm.source()));
         }
         deputy.yieldSilences(watched, result);
@@ -146,7 +158,9 @@ public final class AlarmWatcher {
             edits = new Decisions(result, allClear).make(presence, checked.missed());
         }
         boolean isWatcher = roster.isWatcher();
-        if (!isWatcher && !deputy.isOverdue(edits, result)) {
+        long writesFrom = isWatcher ? Now.LONG_AGO : deputy.noteOwed(edits, result);
+        result.lookAgainAt(writesFrom);
+        if (!result.isDue(writesFrom)) {
             if (edits.stream().anyMatch(Deputy::matters)) {
                 return List.of();
             }
@@ -156,9 +170,12 @@ public final class AlarmWatcher {
         }
         if (edits.isEmpty()) {
             edits = new Decisions(result, allClear).make(new LateCheck(watched, logbook, result)
-                    .run((series, untold) -> isWatcher || deputy.isOverdue(series, untold, result.now)));
+                    .run((series, untold) -> deputy.leaveToWatcher(series, untold, result.now)));
         }
-        return !isWatcher ? deputy.signed(edits) : edits.isEmpty() ? watched.memoEdits(presence::isMember, result.now) : edits;
+        if (!isWatcher) {
+            return deputy.signed(edits);
+        }
+        return edits.isEmpty() ? watched.memoEdits(presence::isMember, result.now) : edits;
     }
 
     private boolean isOfThisView(Alarm.Source source) {
@@ -201,10 +218,13 @@ public final class AlarmWatcher {
         Set<String> hushed = new HashSet<>();
         for (Stamped<Alarm> open : book.raised.all()) {
             endIfUnwatched(open, result);
-            if (result.isAwake(open.value())) {
-                renewAfterSnooze(open.value(), result);
-            } else {
+            // What a snooze or the hours of a rule hold back is decided when they allow it.
+            result.lookAgainAt(result.snoozedUntil(open.value()));
+            result.lookAgainAt(result.inForceFrom(open.value()));
+            if (result.isSnoozed(open.value())) {
                 hushed.add(open.value().id());
+            } else {
+                renewAfterSnooze(open.value(), result);
             }
         }
         snoozed = hushed;

@@ -8,22 +8,32 @@ record AllClear(WatchList watched, Presence presence, Assessment result) {
     /** The message that a host is back waits so long for its sensors. */
     private static final long WAIT_MS = 10_000;
 
-    /** Whether the ending is that of a host whose sensors may be heard in a moment. */
-    boolean waits(Alarm.Source source) {
-        return !source.host().isEmpty() && awaitsSensors(source) && !result.isDue(presence.came(source.host()) + WAIT_MS);
+    /** Runs the action, unless the alarm is about a host whose sensors may be heard in a moment. */
+    void whenHostIsHeard(Alarm.Source source, Runnable action) {
+        if (source.host().isEmpty() || hasHeardAllSensors(source)) {
+            action.run();
+        } else {
+            awaitSensors(source);
+            result.whenDue(presence.came(source.host()) + WAIT_MS, action);
+        }
     }
 
-    /** Whether one of its sensors has not been heard yet. Its next reading then leads to a step. */
-    boolean awaitsSensors(Alarm.Source source) {
-        List<WatchedSeries> unheard = concerned(source).filter(series -> series.isQuiet(result.now)).toList();
-        unheard.forEach(series -> series.awaitNextValue());
-        return !unheard.isEmpty();
+    boolean hasHeardAllSensors(Alarm.Source source) {
+        return concerned(source).noneMatch(series -> series.isQuiet(result.now));
+    }
+
+    /** Lets the next reading of each sensor that has not been heard yet lead to a step. */
+    void awaitSensors(Alarm.Source source) {
+        concerned(source).filter(series -> series.isQuiet(result.now)).forEach(WatchedSeries::awaitNextValue);
     }
 
     /** What is still wrong, to be added to the sentence; empty if all is clear. */
     String objection(Alarm.Source source) {
         List<String> all = concerned(source).map(this::objection).filter(text -> !text.isEmpty()).distinct().toList();
-        return all.isEmpty() ? "" : "; but " + all.get(0) + (all.size() > 1 ? ", and more is wrong" : "");
+        if (all.isEmpty()) {
+            return "";
+        }
+        return "; but " + all.get(0) + (all.size() > 1 ? ", and more is wrong" : "");
     }
 
     private Stream<WatchedSeries> concerned(Alarm.Source source) {

@@ -96,24 +96,41 @@ final class Assessment {
         return book.raised.all().stream().filter(alarm -> alarm.value().source().kind() == kind).toList();
     }
 
-    /** Whether that steady time has come. If not, the next assessment is made then. */
+    /** Whether that steady time has come. Whoever waits for it also has to call {@link #lookAgainAt}. */
     boolean isDue(long time) {
-        if (time > now.steady()) {
-            lookAgainAt(time);
-        }
         return time <= now.steady();
     }
 
+    /** Asks for another assessment at that steady time, unless it has come already. */
     void lookAgainAt(long time) {
-        wake = Math.min(wake, time);
+        if (!isDue(time)) {
+            wake = Math.min(wake, time);
+        }
+    }
+
+    void lookAgainAtOnce() {
+        wake = now.steady();
+    }
+
+    /** Runs the action now if that steady time has come. Otherwise it only asks for another assessment at that time. */
+    void whenDue(long time, Runnable action) {
+        if (isDue(time)) {
+            action.run();
+        } else {
+            lookAgainAt(time);
+        }
     }
 
     long wake() {
         return wake;
     }
 
-    /** Call it before {@link #found}, so that no sentence is made for an alarm that cannot be raised. */
-    boolean admits(Topic topic) {
+    /**
+     * Call it before {@link #found}, so that no sentence is made for an alarm that cannot be raised.
+     *
+     * @return false if too many alarms are open
+     */
+    boolean reserveRoom(Topic topic) {
         if (open.containsKey(topic) || findings.containsKey(topic)) {
             return true;
         }
@@ -151,9 +168,8 @@ final class Assessment {
         return endings.containsKey(alarm.id());
     }
 
-    /** Whether no snooze holds it back. */
-    boolean isAwake(Alarm alarm) {
-        return isDue(snoozedUntil(alarm));
+    boolean isSnoozed(Alarm alarm) {
+        return !isDue(snoozedUntil(alarm));
     }
 
     /** Whether an ending of the topic already took that reading of that id into account. */
@@ -249,11 +265,15 @@ final class Assessment {
     }
 
     private void endWithoutAllClear(Stamped<Alarm> alarm, Alarm.Evidence evidence, String why) {
-        Alarm.Source source = alarm.value().source();
-        String subject = !source.sensor().isEmpty() ? names.name(source.sensor()) : source.host().isEmpty() ? "the group"
-                : "host " + source.host();
-        end(alarm, now.steady(), evidence, "The alarm for " + subject + " has ended after " + lasted(alarm, now.steady())
-                + " without an all-clear: " + why, false);
+        end(alarm, now.steady(), evidence, "The alarm for " + subject(alarm.value().source()) + " has ended after "
+                + lasted(alarm, now.steady()) + " without an all-clear: " + why, false);
+    }
+
+    private String subject(Alarm.Source source) {
+        if (!source.sensor().isEmpty()) {
+            return names.name(source.sensor());
+        }
+        return source.host().isEmpty() ? "the group" : "host " + source.host();
     }
 
     private void end(Stamped<Alarm> open, long at, Alarm.Evidence evidence, String text, boolean isRecovery) {
@@ -300,13 +320,21 @@ final class Assessment {
     /** The steady time from which the rule has applied without a break, or when it next applies. */
     long inForceFrom(Rule rule) {
         DailyWindow during = rule.during();
+        if (during == null) {
+            return Now.LONG_AGO;
+        }
         long wall = now.wall();
-        return during == null ? Now.LONG_AGO : now.toSteady(during.contains(wall) ? during.opening(wall) : during.nextOpening(wall));
+        return now.toSteady(during.contains(wall) ? during.opening(wall) : during.nextOpening(wall));
+    }
+
+    /** The same for the rule of that alarm. A built-in alarm is always in force. */
+    long inForceFrom(Alarm alarm) {
+        return book.ruleOf(alarm.source()).map(this::inForceFrom).orElse(Now.LONG_AGO);
     }
 
     /** False outside the hours of its rule. */
     boolean isInForce(Alarm alarm) {
-        return book.ruleOf(alarm.source()).map(rule -> isDue(inForceFrom(rule))).orElse(true);
+        return isDue(inForceFrom(alarm));
     }
 
     /** The time of day for a steady time. */

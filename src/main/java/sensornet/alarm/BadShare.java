@@ -16,6 +16,7 @@ final class BadShare {
     private final Deque<Stretch> stretches = new ArrayDeque<>(2);
     private final Rule rule;
     private final long windowMs;
+    private long windowFrom;
     private long badMs;
 
     BadShare(Rule rule) {
@@ -35,13 +36,25 @@ final class BadShare {
         badMs += to - from;
     }
 
-    /** From 0 to 1, for the window that ends then. It forgets what lies before. */
-    double at(long time) {
-        while (!stretches.isEmpty() && oldest().to() <= time - windowMs) {
+    /** Lets the window end at that time, and forgets what lies before it. */
+    void moveTo(long time) {
+        windowFrom = time - windowMs;
+        while (!stretches.isEmpty() && oldest().to() <= windowFrom) {
             badMs -= stretches.remove().badMs();
         }
-        return stretches.isEmpty() ? 0
-                : (badMs - Math.min(oldest().badMs(), Math.max(0, time - windowMs - oldest().from()))) / (double) windowMs;
+    }
+
+    /** From 0 to 1. */
+    double fraction() {
+        if (isEmpty()) {
+            return 0;
+        }
+        long beforeWindowMs = Math.min(oldest().badMs(), Math.max(0, windowFrom - oldest().from()));
+        return (badMs - beforeWindowMs) / (double) windowMs;
+    }
+
+    boolean isEmpty() {
+        return stretches.isEmpty();
     }
 
     /** Null if nothing in the window was bad. */

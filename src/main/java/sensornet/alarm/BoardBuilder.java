@@ -73,7 +73,10 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
 
     /** Without rules about its values it rings only by its rules {@code silent}, be that in other hours. */
     private long ringsAfter(WatchedSeries series) {
-        return !series.rules().onValues().isEmpty() ? series.silence(now).millis() : series.rules().onSilence().stream()
+        if (!series.rules().onValues().isEmpty()) {
+            return series.silence(now).millis();
+        }
+        return series.rules().onSilence().stream()
                 .mapToLong(rule -> rule.forMs() > 0 ? rule.forMs() : series.silence().millis()).min().orElseThrow();
     }
 

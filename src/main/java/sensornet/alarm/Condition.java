@@ -34,6 +34,11 @@ public sealed interface Condition {
             return !isBad(celsius) && (lackMinus(celsius) || areFarFrom(celsius));
         }
 
+        /** Whether one of the two values of a state is bad and the other is not, as under {@code door open}. */
+        boolean separateZeroFromOne() {
+            return isBad(0) != isBad(1);
+        }
+
         boolean allowEveryPercent(String quantity) {
             return quantity.endsWith("_pct") && !isBad(0) && !isBad(100);
         }

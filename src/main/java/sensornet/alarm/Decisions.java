@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import sensornet.logbook.Edit;
 
 /**
@@ -50,17 +51,15 @@ final class Decisions {
         book.raised.all().forEach(this::follow);
         result.renewals.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), renewal.unansweredMs(), false));
         result.findings.forEach((topic, alarm) -> {
-            if (result.open(topic).isEmpty() && result.isDue(result.heldUntil(alarm))) {
-                raise(alarm, 0, 0, false);
+            if (result.open(topic).isEmpty()) {
+                result.whenDue(result.heldUntil(alarm), () -> raise(alarm, 0, 0, false));
             }
         });
-        recall();
+        tellStillOpen();
         if (result.hasGivenGrace()) {
             edits.add(book.graces.put(Long.toString(now.wall()), Map.of()));
         }
-        book.starts.keys().stream().filter(host -> !presence.isMember(host) && !book.permanent.has(host)
-                && (book.starts.keys().size() > MAX_STARTS || result.isDue(presence.went(host, now) + Spans.DAY)))
-                .forEach(host -> edits.add(book.starts.forget(host)));
+        forgetStarts(presence);
         forget();
         return edits;
     }
@@ -88,13 +87,20 @@ final class Decisions {
         tell(alarm, Notice.State.CLEARED, 0, isLate, !isRecovery || !objection.isEmpty(), 0);
         Map<String, String> fields = alarm.fields();
         fields.putAll(more);
-        // Rows that come later can show that it went on most of the time. That alarm has the same first reading, and needs another id.
-        boolean mayGoOn = book.ruleOf(alarm.source()).filter(Judge::canBeIntermittent).isPresent();
-        if (!isRecovery || mayGoOn || isLate && alarm.source().sensor().isEmpty() || result.names.ids(alarm.source().sensor()).size() > 1) {
+        if (!isRecovery || mayRingAgainWithItsId(alarm.source(), isLate)) {
             edits.add(book.spent.put(alarm.id(), Map.of()));
         }
         edits.add(book.cleared.put(alarm.id(), fields));
         edits.add(book.raised.forget(alarm.id()));
+    }
+
+    /** An id follows from what began the alarm, and may be used only once. */
+    private boolean mayRingAgainWithItsId(Alarm.Source source, boolean isLate) {
+        // Rows that come later can show that it went on most of the time. That alarm has the same first reading.
+        boolean mayGoOn = book.ruleOf(source).filter(Judge::canBeIntermittent).isPresent();
+        boolean isPastOutage = isLate && source.sensor().isEmpty();
+        boolean hasSeveralProbes = result.names.ids(source.sensor()).size() > 1;
+        return mayGoOn || isPastOutage || hasSeveralProbes;
     }
 
     private void follow(Stamped<Alarm> open) {
@@ -105,53 +111,71 @@ final class Decisions {
             edits.add(book.raised.forget(open.event().key()));
         } else if (ending == null) {
             if (result.open(topic).get(0) == open) {
-                remind(open);
+                remindWhenDue(open);
             }
-        } else if (!ending.isRecovery() || result.isDue(result.allClearHeldUntil(topic)) && !allClear.waits(open.value().source())) {
-            clear(ending.alarm(), ending.isRecovery(),
-                    Map.of("open", Long.toString(now.steady() - open.at(now)), "recovered", Boolean.toString(ending.isRecovery())));
+        } else if (ending.isRecovery()) {
+            result.whenDue(result.allClearHeldUntil(topic), () -> allClear.whenHostIsHeard(open.value().source(), () -> end(open, ending)));
+        } else {
+            end(open, ending);
         }
+    }
+
+    private void end(Stamped<Alarm> open, Assessment.Ending ending) {
+        clear(ending.alarm(), ending.isRecovery(),
+                Map.of("open", Long.toString(now.steady() - open.at(now)), "recovered", Boolean.toString(ending.isRecovery())));
+    }
+
+    private void remindWhenDue(Stamped<Alarm> open) {
+        Alarm alarm = open.value();
+        if (result.acknowledgement(result.topic(alarm)) == null && result.isInForce(alarm)) {
+            result.whenDue(nextReminder(open), () -> remind(open));
+        }
+    }
+
+    private long nextReminder(Stamped<Alarm> open) {
+        Stamped<?> told = book.lastMessage(open);
+        long snoozed = result.snoozedUntil(open.value());
+        if (snoozed > told.at(now)) {
+            return snoozed;
+        }
+        // The end of an older excursion, whose rows came late, has just switched a siren off.
+        boolean wasSirenStopped = result.cleared(result.topic(open.value()))
+                .anyMatch(other -> !other.event().field("late").isEmpty() && other.event().clock() > told.event().clock());
+        return wasSirenStopped ? told.at(now) : told.at(now) + REMINDER_MS;
     }
 
     private void remind(Stamped<Alarm> open) {
         Alarm alarm = open.value();
-        if (result.acknowledgement(result.topic(alarm)) != null || !result.isInForce(alarm)) {
-            return;
-        }
         Stamped<Long> last = book.reminders.get(alarm.id());
-        Stamped<?> told = book.lastMessage(open);
-        long snoozed = result.snoozedUntil(alarm);
-        // The end of an older excursion has just switched a siren off.
-        boolean wasDrowned = result.cleared(result.topic(alarm))
-                .anyMatch(other -> !other.event().field("late").isEmpty() && other.event().clock() > told.event().clock());
-        if (result.isDue(snoozed > told.at(now) ? snoozed : told.at(now) + (wasDrowned ? 0 : REMINDER_MS))) {
-            long number = last == null ? 1 : last.value() + 1;
-            Alarm present = result.present(open);
-            String text = (result.isFound(alarm) ? "Reminder: "
-                    : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ") + present.text();
-            tell(present.withText(text), Notice.State.REMINDER, number, false, false, 0);
-            // A worse value stays news if people may not get this reminder. And a good moment takes nothing back.
-            Alarm before = book.lastTold(open).value();
-            boolean counts = result.isFound(alarm) && (number <= Notice.HOURLY_REMINDERS || book.ruleOf(alarm.source())
-                    .filter(rule -> rule.excess(present.evidence().value()) < rule.excess(before.evidence().value())).isPresent());
-            Map<String, String> fields = (counts ? present : before).withText(text).fields();
-            fields.put("number", Long.toString(number));
-            edits.add(book.reminders.put(alarm.id(), fields));
-        }
+        long number = last == null ? 1 : last.value() + 1;
+        Alarm present = result.present(open);
+        String text = (result.isFound(alarm) ? "Reminder: " : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ")
+                + present.text();
+        tell(present.withText(text), Notice.State.REMINDER, number, false, false, 0);
+        // The entry holds the value that people know. They do not get each late reminder, so a worse value in one is still news.
+        // A moment within the limits takes nothing back.
+        Alarm before = book.lastTold(open).value();
+        boolean isBetter = book.ruleOf(alarm.source())
+                .filter(rule -> rule.excess(present.evidence().value()) < rule.excess(before.evidence().value())).isPresent();
+        boolean isKnownNow = result.isFound(alarm) && (number <= Notice.HOURLY_REMINDERS || isBetter);
+        Map<String, String> fields = (isKnownNow ? present : before).withText(text).fields();
+        fields.put("number", Long.toString(number));
+        edits.add(book.reminders.put(alarm.id(), fields));
     }
 
     /** Once a day people are told what is acknowledged and still open. Those due within half a day join in, so that it is one message. */
-    private void recall() {
+    private void tellStillOpen() {
         Map<Stamped<Alarm>, Long> told = new LinkedHashMap<>();
         for (Stamped<Alarm> open : book.raised.all()) {
             Alarm alarm = open.value();
             Stamped<Alarm> ack = book.acks.get(alarm.id());
-            if (ack != null && !result.isEnding(alarm) && result.isInForce(alarm)
-                    && result.isAwake(alarm)) {
+            if (ack != null && !result.isEnding(alarm) && result.isInForce(alarm) && !result.isSnoozed(alarm)) {
                 told.put(open, (book.lasting.has(alarm.id()) ? book.lasting.get(alarm.id()) : ack).at(now));
             }
         }
-        if (!told.isEmpty() && result.isDue(Collections.min(told.values()) + Spans.DAY)) {
+        long due = told.isEmpty() ? Now.NEVER : Collections.min(told.values()) + Spans.DAY;
+        result.lookAgainAt(due);
+        if (result.isDue(due)) {
             told.values().removeIf(at -> now.steady() - at < Spans.DAY / 2);
             told.keySet().forEach(open -> edits.add(book.lasting.put(open.value().id(), Map.of("text", result.present(open).text()
                     + "; acknowledged by " + book.acks.get(open.value().id()).event().author()))));
@@ -161,11 +185,23 @@ final class Decisions {
     private void tell(Alarm alarm, Notice.State state, long number, boolean isLate, boolean isUnresolved, long unansweredMs) {
         Alarm.Source source = alarm.source();
         double value = alarm.evidence().value();
-        long waitMs = isLate || isUnresolved || state == Notice.State.REMINDER ? 0
-                : state == Notice.State.RAISED ? gathering.forAlarm(alarm) : gathering.forAllClear(alarm);
+        long waitMs = isLate || isUnresolved ? 0 : switch (state) {
+            case RAISED -> gathering.forAlarm(alarm);
+            case CLEARED -> gathering.forAllClear(alarm);
+            case REMINDER, TEST -> 0;
+        };
         edits.add(new Notice(alarm.id(), state, number, source.rule(), source.sensor(), source.host(),
                 Double.isNaN(value) ? null : BigDecimal.valueOf(value), alarm.since(), alarm.text(), source.channel(), isLate,
                 isUnresolved, waitMs, unansweredMs).edit());
+    }
+
+    private void forgetStarts(Presence presence) {
+        boolean areTooMany = book.starts.keys().size() > MAX_STARTS;
+        for (String host : book.starts.keys()) {
+            if (!presence.isMember(host) && !book.permanent.has(host)) {
+                editAt(areTooMany ? Now.LONG_AGO : presence.went(host, now) + Spans.DAY, () -> book.starts.forget(host));
+            }
+        }
     }
 
     /** The logbook keeps in memory whatever is not removed. */
@@ -174,24 +210,28 @@ final class Decisions {
         result.findings.values().forEach(finding -> current.add(finding.id()));
         for (Register<?> register : List.of(book.cleared, book.reminders, book.acks, book.lasting)) {
             for (Stamped<?> value : register.all()) {
-                if (!current.contains(value.event().key()) && result.isDue(value.at(now) + Alarm.FLAPPING_MS)) {
-                    edits.add(register.forget(value.event().key()));
+                if (!current.contains(value.event().key())) {
+                    editAt(value.at(now) + Alarm.FLAPPING_MS, () -> register.forget(value.event().key()));
                 }
             }
         }
         int surplus = book.spent.keys().size() - MAX_SPENT;
         for (Stamped<String> spent : book.spent.all()) {
-            if (surplus-- > 0 || result.isDue(spent.at(now) + SPENT_MS)) {
-                edits.add(book.spent.forget(spent.value()));
-            }
+            editAt(surplus > 0 ? Now.LONG_AGO : spent.at(now) + SPENT_MS, () -> book.spent.forget(spent.value()));
+            surplus--;
         }
-        book.graces.all().stream().filter(grace -> result.isDue(grace.at(now) + Grace.REMEMBERED_MS))
-                .forEach(grace -> edits.add(book.graces.forget(grace.value())));
+        for (Stamped<String> grace : book.graces.all()) {
+            editAt(grace.at(now) + Grace.REMEMBERED_MS, () -> book.graces.forget(grace.value()));
+        }
         for (Stamped<Long> snooze : book.snoozes.all()) {
-            if (result.isDue(snooze.at(now) + snooze.value()) && !result.owedSnoozes.contains(snooze.event().key())) {
-                edits.add(book.snoozes.remove(snooze.event().key(),
+            if (!result.owedSnoozes.contains(snooze.event().key())) {
+                editAt(snooze.at(now) + snooze.value(), () -> book.snoozes.remove(snooze.event().key(),
                         "The snooze for " + AlarmBook.snoozed(snooze.event(), result.names) + " has ended"));
             }
         }
+    }
+
+    private void editAt(long time, Supplier<Edit> edit) {
+        result.whenDue(time, () -> edits.add(edit.get()));
     }
 }

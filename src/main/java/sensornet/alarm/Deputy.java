@@ -17,32 +17,37 @@ import sensornet.logbook.Roster;
  * members that disagree then cannot raise and end an alarm in turn without a pause.
  */
 final class Deputy {
-    private final DegradedHosts lapses;
+    private final DegradedHosts degraded;
     private final Overdue present = new Overdue();
     /** Only for series with spans to recheck. Weak, since a series that is no longer watched keeps them. */
     private final Map<WatchedSeries, Overdue> late = new WeakHashMap<>();
     private Roster roster;
 
-    Deputy(DegradedHosts lapses) {
-        this.lapses = lapses;
+    Deputy(DegradedHosts degraded) {
+        this.degraded = degraded;
     }
 
-    /** Call it first in each step. Returns whether this member decides at all, as the watcher or after it. */
-    boolean takesPart(Roster next) {
+    /** Call it first in each step. */
+    void see(Roster next) {
         roster = next;
         late.keySet().removeIf(series -> series.spans.isEmpty());
-        // Without readings every sensor looks silent. That is told only if nobody knows better and would stand in.
-        boolean isBlind = lapses.isStalled(roster.self(), Part.FEED)
-                && roster.deputies().stream().anyMatch(host -> !lapses.isStalled(host, Part.FEED) && !lapses.isStalled(host, Part.ALARM));
-        // A watcher of release 0.3.0 reaches other findings, and would end what this member raises.
-        boolean takesPart = !isBlind && !roster.keepers().isEmpty()
-                && roster.older().contains(watcher()) == roster.older().contains(roster.self());
-        if (!takesPart || roster.isWatcher()) {
+        if (!takesPart(roster) || roster.isWatcher()) {
             present.clear();
             late.keySet().forEach(series -> series.spans.postpone(Now.LONG_AGO)); // a new watcher tells them at once
             late.clear();
         }
-        return takesPart;
+    }
+
+    /** Whether this member decides at all in that view, as the watcher or after it. */
+    boolean takesPart(Roster view) {
+        // Without readings every sensor looks silent. That is told only if nobody knows better and would take over.
+        boolean isBlind = degraded.isStalled(view.self(), Part.FEED)
+                && view.deputies().stream().anyMatch(host -> !degraded.isStalled(host, Part.FEED) && !degraded.isStalled(host, Part.ALARM));
+        if (isBlind || view.keepers().isEmpty()) {
+            return false;
+        }
+        // A watcher of release 0.3.0 reaches other findings, and would end what this member raises.
+        return view.older().contains(view.keepers().get(0)) == view.older().contains(view.self());
     }
 
     /** A watcher of 0.4.0 takes a gateway's repeat for a sign of life, and a contact's device for none. It would undo each such word. */
@@ -69,20 +74,26 @@ final class Deputy {
                 || edit.action() == Edit.Action.PUT && List.of(Notice.KIND, AlarmBook.RAISED, AlarmBook.GONE).contains(edit.kind());
     }
 
-    /** Whether the watcher should long have made one of these edits. */
-    boolean isOverdue(List<Edit> edits, Assessment result) {
+    /** Notes that the watcher should make these edits. Returns the steady time from which this member makes them itself. */
+    long noteOwed(List<Edit> edits, Assessment result) {
         List<Object> owed = new ArrayList<>(edits.stream().filter(Deputy::matters).map(edit -> edit.kind() + " " + edit.key()).toList());
         if (!owed.isEmpty()) { // short alarms may follow each other, so that none gets old: then any next decision is owed
             owed.add(Stream.concat(result.book.raised.all().stream(), result.book.cleared.all().stream())
                     .mapToLong(alarm -> alarm.event().clock()).max().orElse(0));
         }
-        return result.isDue(present.at(owed, waitMs(), result.now.steady()));
+        return present.at(owed, waitMs(), result.now.steady());
     }
 
-    /** The same for what a pass of {@link LateCheck} has found in one series. The passes go on while they find anything. */
-    boolean isOverdue(WatchedSeries series, List<Assessment.Late> untold, Now now) {
+    /** Empties the list of what {@link LateCheck} has found in one series, while the watcher still has time to tell it. */
+    void leaveToWatcher(WatchedSeries series, List<Assessment.Late> untold, Now now) {
+        if (roster.isWatcher()) {
+            return;
+        }
         List<String> owed = untold.stream().map(each -> each.raised().id()).toList();
-        return late.computeIfAbsent(series, any -> new Overdue()).at(owed, waitMs(), now.steady()) <= now.steady();
+        long takesOver = late.computeIfAbsent(series, any -> new Overdue()).at(owed, waitMs(), now.steady());
+        if (now.steady() < takesOver) {
+            untold.clear();
+        }
     }
 
     /** Adds who wrote them in whose place. */

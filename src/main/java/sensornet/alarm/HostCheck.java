@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Finds hosts that are missing, disks that are filling up, and what they have lost of the logbook. */
@@ -11,7 +12,8 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
 
     /** Returns the absent hosts whose going the logbook has to remember. {@code silence} has run, and knows their watched sensors. */
     List<String> run(SilenceCheck silence) {
-        List<String> missed = presence.absent().stream().filter(host -> judge(host, silence)).toList();
+        List<String> missed = presence.absent().stream().filter(host -> isMissed(host, silence)).toList();
+        missed.forEach(host -> judge(host, silence));
         for (Stamped<String> disk : book.disks.all()) {
             String host = disk.event().key();
             if (hasChannel && !book.retired.has(host)) {
@@ -29,8 +31,11 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
     private void judgeLosses() {
         long fetched = presence.absent().isEmpty() ? presence.viewChanged() + FETCH_MS : Now.NEVER;
         List<Stamped<Alarm>> open = result.open(Topic.of(LOSS, result.names));
-        List<Stamped<String>> due = book.losses.all().stream().filter(loss -> isTold(loss, open)
-                || result.isDue(Math.min(fetched, presence.came(loss.value()) + RuleParser.MISSING_MS))).toList();
+        List<Stamped<String>> due = new ArrayList<>();
+        for (Stamped<String> loss : book.losses.all()) {
+            long rings = isTold(loss, open) ? Now.LONG_AGO : Math.min(fetched, presence.came(loss.value()) + RuleParser.MISSING_MS);
+            result.whenDue(rings, () -> due.add(loss));
+        }
         if (book.losses.keys().isEmpty()) {
             open.forEach(alarm -> result.unwatched(alarm, book.acks.has(alarm.value().id()) ? "the loss was acknowledged"
                     : "what was lost has come back from another host"));
@@ -52,13 +57,21 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
         return open.stream().anyMatch(alarm -> alarm.event().clock() > loss.event().clock());
     }
 
-    /** Returns whether it is missed. */
-    private boolean judge(String host, SilenceCheck silence) {
-        List<String> sensors = silence.unwatchedOn(host);
-        List<Rule> rules = book.ruleList().stream().filter(rule -> rule.isAboutHosts() && rule.subject().matches(host)).toList();
-        if (book.retired.has(host) || rules.isEmpty() && !silence.hasSensorsOn(host) && !(hasChannel && book.permanent.has(host))) {
+    /** A laptop that only looked on may leave without an alarm. */
+    private boolean isMissed(String host, SilenceCheck silence) {
+        if (book.retired.has(host)) {
             return false;
         }
+        return !rulesAbout(host).isEmpty() || silence.hasSensorsOn(host) || hasChannel && book.permanent.has(host);
+    }
+
+    private List<Rule> rulesAbout(String host) {
+        return book.ruleList().stream().filter(rule -> rule.isAboutHosts() && rule.subject().matches(host)).toList();
+    }
+
+    private void judge(String host, SilenceCheck silence) {
+        List<String> sensors = silence.unwatchedOn(host);
+        List<Rule> rules = rulesAbout(host);
         rules.forEach(rule -> judge(rule.source("", host), book.identity(rule), rule.forMs(), sensors));
         boolean isToldAlready = result.findings.values().stream().map(Alarm::source)
                 .anyMatch(source -> source.host().equals(host) && source.channel().isEmpty());
@@ -66,12 +79,13 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
         if ((rules.isEmpty() || silence.hasOverdueOn(host)) && !isToldAlready) {
             judge(Alarm.Source.builtIn(Alarm.Kind.HOST, "host " + host + " missing", host), "", RuleParser.MISSING_MS, sensors);
         }
-        return true;
     }
 
     private void judge(Alarm.Source source, String salt, long forMs, List<String> sensors) {
         Stamped<Long> gone = book.gone.get(source.host());
-        if (gone != null && result.isDue(presence.missingFor(source.host(), forMs, result.now))) {
+        long rings = gone == null ? Now.NEVER : presence.missingFor(source.host(), forMs, result.now);
+        result.lookAgainAt(rings);
+        if (result.isDue(rings)) {
             long since = presence.went(source.host(), result.now);
             result.found(result.alarm(source, salt + " " + gone.event().id(), since, Alarm.Evidence.NONE,
                     Sentences.missing(source.host(), result.clock(since), sensors, presence.travellers())));

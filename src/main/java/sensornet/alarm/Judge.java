@@ -13,8 +13,62 @@ final class Judge {
     private static final double MOSTLY = 0.8;
     private static final double SELDOM = 0.5;
 
-    /** The start of an excursion that has good readings in it. It is over only after a longer good time than those. */
-    private record Intermittent(Sample first, long from, long neededMs, long clearingMs) {
+    /** Bad readings in a row. */
+    private static final class BadRun {
+        private final Sample first;
+        private final long from;
+        /** Whether a reading that is not bad is known before {@link #first}. */
+        private final boolean hasSeenStart;
+        private Sample last;
+        /** Up to when a bad value has stood. */
+        private long to;
+        /** For how much of it no value stood, because the sensor was silent. */
+        private long unknownMs;
+        /** The pause before {@link #last}, if that was longer than the silence limit; else 0. */
+        private long slowPaceMs;
+        private double worst = Double.NaN;
+
+        BadRun(Sample first, long from, boolean hasSeenStart) {
+            this.first = first;
+            this.from = from;
+            this.hasSeenStart = hasSeenStart;
+        }
+
+        long knownBadMs(long time) {
+            return time - from - unknownMs;
+        }
+    }
+
+    /** Good readings in a row. */
+    private record GoodRun(Sample first, long from) {
+    }
+
+    /** An excursion that has good readings in it, as of a freezer that is too warm for nine minutes in ten. */
+    private static final class Intermittent {
+        private final Sample first;
+        private final long from;
+        private final long neededMs;
+        /** It is over only after this good time, which is longer than those in it. */
+        private final long clearingMs;
+        private BadRun newestRun;
+        private double worst;
+
+        Intermittent(BadShare share, long time, Rule rule) {
+            first = share.oldest().first();
+            from = share.oldest().from();
+            neededMs = Math.min(time - from, BadShare.WINDOWS * rule.forMs());
+            clearingMs = share.longestGoodMs() * 3 / 2;
+            worst = share.worst();
+        }
+    }
+
+    /** What the judge knows of the alarm of its rule and sensor. */
+    private static final class FollowedAlarm {
+        private boolean isOpen;
+        /** The start of the first alarm that it has followed since one was open, in wall time. */
+        private long since = Now.NEVER;
+        /** While no alarm is open, this is the worst value that a new one would begin with. */
+        private double worst = Double.NaN;
     }
 
     final Rule rule;
@@ -24,34 +78,19 @@ final class Judge {
     /** Null unless the rule has a {@code for} and is about a temperature. */
     private final BadShare share;
     private final SeriesClock clock = new SeriesClock();
-    /** The judge's own time at {@link #previous}. All further times in fields are on this scale. */
+    private final FollowedAlarm alarm = new FollowedAlarm();
+    /** The judge's own time at {@link #previous}. The times of runs are on this scale too. */
     private long elapsed;
     private Sample previous;
 
-    /** The run of bad readings that goes on, and for how much of it no value stood. */
-    private Sample firstBad;
-    private Sample lastBad;
-    private long badFrom;
-    private long badTo;
-    private long unknownMs;
-    /** The pause before {@link #previous}, if that followed a bad value and was longer than the limit; else 0. */
-    private long slowPaceMs;
-    private double worst = Double.NaN;
-    /** Whether a reading that is not bad is known before {@link #firstBad}. */
-    private boolean hasSeenStart;
+    /** Each of these three is null unless it is going on. */
+    private BadRun bad;
+    private GoodRun good;
     private Intermittent intermittent;
-    private double worstOfIntermittent;
-    private Sample firstGood;
-    private long goodFrom;
-
     /** Null unless the rule was broken, and readings have not been good for long enough since. */
     private Episode episode;
     private Sample beforeRelapse;
-
     private boolean isDoubted;
-    private boolean hasAlarm;
-    private long alarmSince = Now.NEVER;
-    private double worstOfAlarm = Double.NaN;
 
     Judge(Rule rule, Now epoch, Consumer<Episode> ended) {
         this.rule = rule;
@@ -80,14 +119,18 @@ final class Judge {
      */
     Excursion take(Sample sample, long limitMs) {
         Sample before = previous;
-        long from = elapsed;
         long step = before == null ? 0 : clock.step(before, sample);
         stand(step, limitMs, sample.heard());
-        slowPaceMs = firstBad != null && step > limitMs ? step : 0;
+        if (bad != null) {
+            bad.slowPaceMs = step > limitMs ? step : 0;
+        }
+        if (share != null) {
+            share.moveTo(elapsed + step);
+        }
         boolean hasRecovered = hasRecovered(elapsed + Math.min(step, limitMs));
-        Excursion over = null;
-        if (intermittent != null && (hasRecovered || share.at(elapsed + step) < SELDOM)) {
-            over = intermittent(steady(badTo));
+        Excursion endedIntermittent = null;
+        if (intermittent != null && (hasRecovered || share.fraction() < SELDOM)) {
+            endedIntermittent = intermittent(steady(intermittent.newestRun.to));
             intermittent = null;
         }
         if (hasRecovered && episode != null) {
@@ -95,29 +138,40 @@ final class Judge {
         }
         elapsed += step;
         previous = sample;
-        if (hasRecovered && rule.condition() instanceof Condition.Limits limits && !limits.isGood(sample.value())) {
-            beforeRelapse = before;
+        Excursion endedRun = rule.condition() instanceof Condition.Limits limits ? judgeValue(limits, before, hasRecovered)
+                : judgeChange(before, step);
+        return endedIntermittent != null ? endedIntermittent : endedRun;
+    }
+
+    /** Holds the newest value against the limits. One between a limit and {@code until} ends both kinds of run, and begins none. */
+    private Excursion judgeValue(Condition.Limits limits, Sample before, boolean hasRecovered) {
+        double value = previous.value();
+        if (!limits.isGood(value)) {
+            beforeRelapse = hasRecovered ? before : beforeRelapse;
+            good = null;
+        } else if (good == null) {
+            good = new GoodRun(previous, elapsed);
         }
-        if (rule.isBad(sample.value())) {
-            firstGood = null;
-            bad(sample, elapsed, before != null);
-            weigh(sample.value());
-            return over;
+        if (!limits.isBad(value)) {
+            return endBadRun();
         }
-        if (rule.condition() instanceof Condition.Unchanged && before != null && Double.compare(before.value(), sample.value()) == 0) {
-            beforeRelapse = firstGood;
-            bad(before, from, firstGood != null);
+        extendBadRun(previous, elapsed, before != null);
+        weigh(value);
+        return null;
+    }
+
+    /** Under {@code unchanged}, a value that repeats is bad from the reading before it on, and each change is good. */
+    private Excursion judgeChange(Sample before, long step) {
+        if (before == null) {
             return null;
         }
-        if (rule.condition() instanceof Condition.Limits limits) {
-            goodFrom = firstGood == null ? elapsed : goodFrom;
-            firstGood = !limits.isGood(sample.value()) ? null : firstGood == null ? sample : firstGood;
-        } else {
-            firstGood = before == null ? null : sample;
-            goodFrom = elapsed;
+        if (rule.condition() instanceof Condition.Unchanged && Double.compare(before.value(), previous.value()) == 0) {
+            beforeRelapse = firstGood();
+            extendBadRun(before, elapsed - step, good != null);
+            return null;
         }
-        Excursion run = endRun();
-        return over != null ? over : run;
+        good = new GoodRun(previous, elapsed);
+        return endBadRun();
     }
 
     /**
@@ -143,29 +197,29 @@ final class Judge {
         if (silent != Now.NEVER && silent < previous.heard() + ms) {
             ended.accept(new Episode(Episode.Kind.UNKNOWN, previous.heard(), silent, until, Double.NaN));
         }
-        if (firstBad != null) {
-            badTo = elapsed + (ms <= 2 * slowPaceMs ? ms : Math.min(ms, limitMs));
+        if (bad != null) {
+            bad.to = elapsed + (ms <= 2 * bad.slowPaceMs ? ms : Math.min(ms, limitMs));
             if (share != null) {
-                share.add(previous, elapsed, badTo);
+                share.add(previous, elapsed, bad.to);
             }
         }
-        Excursion present = present();
-        if (present == null || !present.isIntermittent() && !isLongEnough(badTo)) {
-            return;
-        }
-        if (episode == null || episode.due() == Now.NEVER) {
+        boolean breaksRule = intermittent != null || bad != null && isLongEnough(bad.to);
+        if (breaksRule && (episode == null || episode.due() == Now.NEVER)) {
+            Excursion present = present();
             long due = present.due(rule, epoch);
-            episode = new Episode(Episode.Kind.BAD, present.since(), due <= steady(badTo) ? due : Now.NEVER, Now.NEVER,
-                    present.worst());
+            long badTo = steady(bad != null ? bad.to : intermittent.newestRun.to);
+            episode = new Episode(Episode.Kind.BAD, present.since(), due <= badTo ? due : Now.NEVER, Now.NEVER, present.worst());
         }
     }
 
+    /** Whether the run of bad readings has lasted for the rule's {@code for} at that time. */
     private boolean isLongEnough(long time) {
-        return time - badFrom - unknownMs >= rule.forMs();
+        return bad.knownBadMs(time) >= rule.forMs();
     }
 
     private boolean hasRecovered(long time) {
-        return firstGood != null && steady(time) >= clearsAt() && (firstBad == null || !(rule.condition() instanceof Condition.Unchanged));
+        boolean isStuckAgain = bad != null && rule.condition() instanceof Condition.Unchanged;
+        return good != null && steady(time) >= clearsAt() && !isStuckAgain;
     }
 
     private void close(long until) {
@@ -178,49 +232,50 @@ final class Judge {
         }
     }
 
-    private void bad(Sample first, long from, boolean isStart) {
-        if (firstBad == null) {
-            firstBad = first;
-            badFrom = from;
-            unknownMs = 0;
-            hasSeenStart = isStart;
+    private void extendBadRun(Sample first, long from, boolean hasSeenStart) {
+        if (bad == null) {
+            bad = new BadRun(first, from, hasSeenStart);
         } else {
-            unknownMs += elapsed - badTo;
+            bad.unknownMs += elapsed - bad.to;
         }
-        badTo = elapsed;
-        lastBad = previous;
-        worst = rule.worse(worst, previous.value());
+        bad.to = elapsed;
+        bad.last = previous;
+        bad.worst = rule.worse(bad.worst, previous.value());
     }
 
-    /** Takes a bad value into the share of bad time, and into the worst values. */
+    /** Takes a bad value into an intermittent excursion, which it may begin, and into the worst values. */
     private void weigh(double value) {
-        if (share != null && intermittent == null && !isLongEnough(elapsed) && share.at(elapsed) >= MOSTLY) {
-            BadShare.Stretch oldest = share.oldest();
-            intermittent = new Intermittent(oldest.first(), oldest.from(),
-                    Math.min(elapsed - oldest.from(), BadShare.WINDOWS * rule.forMs()), share.longestGoodMs() * 3 / 2);
-            worstOfIntermittent = share.worst();
+        if (share != null && intermittent == null && !isLongEnough(elapsed) && share.fraction() >= MOSTLY) {
+            intermittent = new Intermittent(share, elapsed, rule);
         }
-        worstOfIntermittent = rule.worse(worstOfIntermittent, value);
-        worstOfAlarm = hasAlarm ? rule.worse(worstOfAlarm, value) : intermittent != null ? worstOfIntermittent : worst;
+        if (intermittent != null) {
+            intermittent.newestRun = bad;
+            intermittent.worst = rule.worse(intermittent.worst, value);
+        }
+        if (alarm.isOpen) {
+            alarm.worst = rule.worse(alarm.worst, value);
+        } else {
+            alarm.worst = intermittent != null ? intermittent.worst : bad.worst;
+        }
         if (episode != null) {
             episode = new Episode(Episode.Kind.BAD, episode.since(), episode.due(), Now.NEVER, rule.worse(episode.worst(), value));
         }
     }
 
-    private Excursion endRun() {
-        Excursion over = firstBad != null && isLongEnough(badTo) ? run(steady(badTo)) : null;
-        firstBad = null;
-        worst = Double.NaN;
+    /** Returns the run if it was long enough; else null. */
+    private Excursion endBadRun() {
+        Excursion over = bad != null && isLongEnough(bad.to) ? badRun(steady(bad.to)) : null;
+        bad = null;
         return over;
     }
 
-    private Excursion run(long end) {
-        return new Excursion(firstBad, lastBad, worst, steady(badFrom), end, rule.forMs() + unknownMs, false);
+    private Excursion badRun(long end) {
+        return new Excursion(bad.first, bad.last, bad.worst, steady(bad.from), end, rule.forMs() + bad.unknownMs, false);
     }
 
     private Excursion intermittent(long end) {
-        return new Excursion(intermittent.first(), lastBad, worstOfIntermittent, steady(intermittent.from()), end,
-                intermittent.neededMs(), true);
+        return new Excursion(intermittent.first, intermittent.newestRun.last, intermittent.worst, steady(intermittent.from), end,
+                intermittent.neededMs, true);
     }
 
     private long steady(long own) {
@@ -229,8 +284,8 @@ final class Judge {
 
     /** The excursion that goes on, long enough or not; null if there is none. */
     Excursion present() {
-        if (firstBad != null && (intermittent == null || isLongEnough(elapsed))) {
-            return run(Now.NEVER);
+        if (bad != null && (intermittent == null || isLongEnough(elapsed))) {
+            return badRun(Now.NEVER);
         }
         return intermittent == null ? null : intermittent(Now.NEVER);
     }
@@ -249,25 +304,29 @@ final class Judge {
         return isDoubted;
     }
 
-    /** The one to go on with, of this and a judge that has read the record up to the same reading, as far back as it could. */
-    Judge or(Judge replayed) {
+    /**
+     * Returns the judge to go on with. That is the replayed one, which has read the record up to the same reading, unless this one has seen
+     * the excursion begin earlier than the replay could reach.
+     */
+    Judge settleDoubt(Judge replayed) {
         isDoubted = false;
-        return replayed.firstBad == null || replayed.hasSeenStart || !covers(replayed.firstBad.time()) ? replayed : this;
+        boolean mayLackStart = replayed.bad != null && !replayed.bad.hasSeenStart;
+        return mayLackStart && covers(replayed.bad.first.time()) ? this : replayed;
     }
 
     /** The first of the good readings that have come since the last other one; null if there is none. */
     Sample firstGood() {
-        return firstGood;
+        return good == null ? null : good.first();
     }
 
-    /** When {@link #firstGood} was measured, in steady time. */
+    /** When {@link #firstGood} was measured, in steady time. There has to be one. */
     long goodSince() {
-        return steady(goodFrom);
+        return steady(good.from());
     }
 
-    /** The steady time at which an alarm clears if readings stay good. */
+    /** The steady time at which an alarm clears if readings stay good. There has to be a {@link #firstGood}. */
     long clearsAt() {
-        return steady(goodFrom + Math.max(rule.clearingMs(), intermittent == null ? 0 : intermittent.clearingMs()));
+        return goodSince() + Math.max(rule.clearingMs(), intermittent == null ? 0 : intermittent.clearingMs);
     }
 
     /** The last good reading of a recovery that has not lasted; null if there was none. */
@@ -276,47 +335,59 @@ final class Judge {
     }
 
     /** While an alarm is open, its worst value is kept across good readings. */
-    void hasAlarm(boolean isOpen) {
-        if (hasAlarm ? !isOpen : isOpen && present() == null) { // the worst of an earlier episode is not this alarm's
-            worstOfAlarm = worst;
+    void noteAlarm(boolean isOpen) {
+        boolean ends = alarm.isOpen && !isOpen;
+        boolean beginsWhileCalm = !alarm.isOpen && isOpen && present() == null;
+        if (ends || beginsWhileCalm) { // the worst of an earlier episode is not the next alarm's
+            alarm.worst = bad == null ? Double.NaN : bad.worst;
         }
-        hasAlarm = isOpen;
-        alarmSince = isOpen ? alarmSince : Now.NEVER;
+        if (!isOpen) {
+            alarm.since = Now.NEVER;
+        }
+        alarm.isOpen = isOpen;
     }
 
     void follow(Alarm open) {
-        hasAlarm(true);
-        alarmSince = alarmSince == Now.NEVER ? open.since() : alarmSince;
+        noteAlarm(true);
+        if (alarm.since == Now.NEVER) {
+            alarm.since = open.since();
+        }
     }
 
     boolean hasAlarm() {
-        return hasAlarm;
+        return alarm.isOpen;
     }
 
     /** Whether it has seen all of that alarm, and holds nothing of one that it has replaced. */
     boolean covers(Alarm open) {
-        return open.since() <= alarmSince && covers(open.evidence().from());
+        return open.since() <= alarm.since && covers(open.evidence().from());
     }
 
     private boolean covers(long from) {
-        return hasAlarm || present() != null && present().first().time() <= from;
+        return alarm.isOpen || present() != null && present().first().time() <= from;
     }
 
     double worstOfAlarm() {
-        return worstOfAlarm;
+        return alarm.worst;
     }
 
     /** The earliest steady time at which the newest reading can raise or clear an alarm. */
     long nextDecision() {
-        if (hasAlarm) {
-            return firstGood == null ? Now.NEVER : clearsAt();
+        if (alarm.isOpen) {
+            return good == null ? Now.NEVER : clearsAt();
         }
-        return intermittent != null ? previous.heard() : firstBad == null ? Now.NEVER : steady(badFrom) + rule.forMs() + unknownMs;
+        if (intermittent != null) {
+            return previous.heard();
+        }
+        return bad == null ? Now.NEVER : steady(bad.from) + rule.forMs() + bad.unknownMs;
     }
 
     /** Whether it holds nothing that the next reading could not tell. */
     boolean isIdle() {
-        return firstBad == null && !hasAlarm && episode == null && rule.condition() instanceof Condition.Limits
-                && (share == null || share.at(elapsed) == 0 && share.oldest() == null);
+        if (!(rule.condition() instanceof Condition.Limits)) {
+            return false; // it needs the last value to see a change
+        }
+        boolean remembersBadTime = share != null && !share.isEmpty();
+        return bad == null && episode == null && !alarm.isOpen && !remembersBadTime;
     }
 }

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import sensornet.internal.past.Tenure;
 import sensornet.logbook.Logbook;
@@ -49,20 +49,20 @@ final class LateCheck {
         this.now = result.now;
     }
 
-    /** @param isToTell whether this member tells now what a pass has found in one series; if not, the next pass finds it again */
-    List<Assessment.Late> run(BiPredicate<WatchedSeries, List<Assessment.Late>> isToTell) {
-        watched.series().filter(series -> series.newest() != null && result.isDue(series.spans.due())).forEach(series -> {
-            if (values < VALUES_A_STEP && found.size() < ALARMS_A_STEP) {
-                int before = found.size();
-                series.spans.postpone(watched.record.orElse(() -> judge(series), () -> now.steady() + Spans.MINUTE, now));
-                List<Assessment.Late> untold = found.subList(before, found.size());
-                if (!isToTell.test(series, untold)) {
-                    untold.clear();
-                }
-            }
-            result.lookAgainAt(Math.max(series.spans.due(), now.steady() + REST_MS));
-        });
+    /** @param holdBack may empty the list of what a pass has found in one series; then the next pass finds it again */
+    List<Assessment.Late> run(BiConsumer<WatchedSeries, List<Assessment.Late>> holdBack) {
+        watched.series().filter(series -> series.newest() != null)
+                .forEach(series -> result.whenDue(series.spans.due(), () -> recheck(series, holdBack)));
         return found;
+    }
+
+    private void recheck(WatchedSeries series, BiConsumer<WatchedSeries, List<Assessment.Late>> holdBack) {
+        if (values < VALUES_A_STEP && found.size() < ALARMS_A_STEP) {
+            int before = found.size();
+            series.spans.postpone(watched.record.orElse(() -> judge(series), () -> now.steady() + Spans.MINUTE, now));
+            holdBack.accept(series, found.subList(before, found.size()));
+        }
+        result.lookAgainAt(Math.max(series.spans.due(), now.steady() + REST_MS));
     }
 
     /** A span stays until a pass finds nothing to tell, so a failed append loses nothing. Returns the earliest time of the next pass. */
@@ -168,8 +168,8 @@ final class LateCheck {
     private void adopt(WatchedSeries series, Judge replayed) {
         Judge live = series.judges.of(replayed.rule);
         if (live == null ? replayed.present() != null && !watched.isFull() : live.isDoubted() && !live.hasAlarm()) {
-            series.judges.put(live == null ? replayed : live.or(replayed));
-            result.lookAgainAt(now.steady());
+            series.judges.put(live == null ? replayed : live.settleDoubt(replayed));
+            result.lookAgainAtOnce();
         }
     }
 
@@ -202,8 +202,7 @@ final class LateCheck {
         Excursion first = Collections.min(group, Comparator.comparingLong(Excursion::since));
         Excursion last = group.get(group.size() - 1);
         double worst = group.stream().mapToDouble(Excursion::worst).reduce(Double.NaN, rule::worse);
-        String often = group.size() > 1 ? " " + group.size() + " times" : first.isIntermittent() ? Sentences.MOSTLY : "";
-        String text = series.subject() + Sentences.past(rule, worst, often + " from " + result.clock(first.since()) + " to "
+        String text = series.subject() + Sentences.past(rule, worst, howOften(group) + " from " + result.clock(first.since()) + " to "
                 + result.clock(last.end()), result.scale);
         Alarm.Source source = rule.source(series.owner.id, "");
         Alarm alarm = result.alarm(source, term.identity() + " late " + first.first().time(), first.since(),
@@ -212,5 +211,12 @@ final class LateCheck {
                 new Alarm.Evidence(series.newest().value(), worst, first.first().time(), last.last().mark()),
                 text + "; now it is " + Sentences.at(series.newest().value(), rule.quantity(), result.scale));
         return new Assessment.Late(alarm, ending, told.follows(source, first));
+    }
+
+    private static String howOften(List<Excursion> group) {
+        if (group.size() > 1) {
+            return " " + group.size() + " times";
+        }
+        return group.get(0).isIntermittent() ? Sentences.MOSTLY : "";
     }
 }

@@ -75,14 +75,30 @@ final class OutageCheck {
         boolean isJudged = Math.abs(now.toWall(started) - judgedWall) < Spans.MINUTE
                 || judgedWall != Now.LONG_AGO && now.steady() - started > CLOCK_SET_MS;
         boolean hasMetAll = book.permanent.keys().stream().allMatch(host -> presence.hasSeen(host) || book.retired.has(host));
-        if (!isJudged && result.isDue(Math.max(presence.viewChanged() + CATCH_UP_MS, hasMetAll ? started : started + MEETING_MS))) {
-            judgedWall = now.toWall(started);
-            untold = find(result, roster.members()).orElse(untold);
-            tellBy = now.steady() + SENSORS_MS + (roster.isWatcher() ? 0 : CATCH_UP_MS);
+        if (!isJudged) {
+            long informed = Math.max(presence.viewChanged() + CATCH_UP_MS, hasMetAll ? started : started + MEETING_MS);
+            result.whenDue(informed, () -> judge(result, roster));
         }
-        untold = untold != null && book.spent.has(untold.raised().id()) ? null : untold;
-        return Optional.ofNullable(untold).filter(gap -> presence.isRecording()
-                && (roster.isWatcher() && !allClear.awaitsSensors(gap.raised().source()) || result.isDue(tellBy)));
+        if (untold != null && book.spent.has(untold.raised().id())) {
+            untold = null;
+        }
+        if (untold == null || !presence.isRecording()) {
+            return Optional.empty();
+        }
+        if (roster.isWatcher()) {
+            if (allClear.hasHeardAllSensors(untold.raised().source())) {
+                return Optional.of(untold);
+            }
+            allClear.awaitSensors(untold.raised().source());
+        }
+        result.lookAgainAt(tellBy);
+        return result.isDue(tellBy) ? Optional.of(untold) : Optional.empty();
+    }
+
+    private void judge(Assessment result, Roster roster) {
+        judgedWall = result.now.toWall(started);
+        untold = find(result, roster.members()).orElse(untold);
+        tellBy = result.now.steady() + SENSORS_MS + (roster.isWatcher() ? 0 : CATCH_UP_MS);
     }
 
     private Optional<Assessment.Late> find(Assessment result, List<String> members) {

@@ -37,15 +37,13 @@ final class RecordingCheck {
     /** @param explainedFrom the last steady time at which a host went or a watched sensor was heard: those have alarms of their own */
     void run(Assessment result, boolean hasChannel, long explainedFrom) {
         long changed = presence.recordingChanged();
-        if (hasChannel && !presence.isRecording() && result.isDue(changed + LEAST_MS)) {
-            found(result, Alarm.Kind.QUORUM, changed, "too few hosts are running for its --quorum");
-        }
-        long from = Math.max(lastHeard, changed);
-        if (hasChannel && presence.isRecording() && result.isDue(from + LEAST_MS) && result.isDue(from + usualMs(result.now))
-                && (explainedFrom == Now.LONG_AGO || explainedFrom < lastHeard - usualMs(result.now))) {
-            found(result, Alarm.Kind.IDLE, lastSensor == null ? changed : lastHeard, "no sensor reports");
-        }
         if (hasChannel) {
+            if (presence.isRecording()) {
+                result.whenDue(Math.max(lastHeard, changed) + LEAST_MS, () -> judgeIdle(result, explainedFrom));
+            } else {
+                result.whenDue(changed + LEAST_MS,
+                        () -> found(result, Alarm.Kind.QUORUM, changed, "too few hosts are running for its --quorum"));
+            }
             result.lookAgainAt(result.now.steady() + LEAST_MS); // readings may come and stop again, and none of them wakes the watcher
         }
         for (Stamped<Alarm> open : result.open(Alarm.Kind.QUORUM)) {
@@ -60,6 +58,18 @@ final class RecordingCheck {
             } else {
                 isAwaited = true;
             }
+        }
+    }
+
+    /** Only after {@link #LEAST_MS} without a reading, since it has to read the last sensor's pace from the record. */
+    private void judgeIdle(Assessment result, long explainedFrom) {
+        long changed = presence.recordingChanged();
+        long usual = usualMs(result.now);
+        long rings = Math.max(lastHeard, changed) + usual;
+        result.lookAgainAt(rings);
+        boolean hasAlarmOfItsOwn = explainedFrom != Now.LONG_AGO && explainedFrom >= lastHeard - usual;
+        if (result.isDue(rings) && !hasAlarmOfItsOwn) {
+            found(result, Alarm.Kind.IDLE, lastSensor == null ? changed : lastHeard, "no sensor reports");
         }
     }
 

@@ -1,6 +1,7 @@
 package sensornet.alarm;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * News is whatever differs from what people were last told. This finds it in an open alarm about values, and raises that anew.
@@ -9,7 +10,7 @@ import java.util.List;
  */
 record Renewals(SeriesReader record, Assessment result, Stamped<Alarm> open, List<Breach> all) {
     void review() {
-        if (result.isAwake(open.value())) {
+        if (!result.isSnoozed(open.value())) {
             all.stream().filter(probe -> probe.isDue() && !result.isEnding(open.value())).forEach(this::renewIfNew);
         }
     }
@@ -22,7 +23,9 @@ record Renewals(SeriesReader record, Assessment result, Stamped<Alarm> open, Lis
         if (seen.compare(excursion.last(), before.newest()) < 0) {
             return;
         }
-        if (hasChangedSides(probe.rule(), before.value()) && (ack != null || result.isDue(open.at(result.now) + Alarm.FLAPPING_MS))) {
+        long otherLimitRings = otherLimitRingsAt(probe.rule(), before.value(), ack != null);
+        result.lookAgainAt(otherLimitRings);
+        if (result.isDue(otherLimitRings)) {
             long since = excursion.first().time() > before.newest().time() ? excursion.since() : excursion.last().heard();
             result.renew(probe.alarm(since, result), "it has passed the other limit", 0);
         } else if (hasRelapsed(probe.judge(), ack)) {
@@ -33,18 +36,33 @@ record Renewals(SeriesReader record, Assessment result, Stamped<Alarm> open, Lis
             result.renew(probe.alarm(excursion.since(), result), "another of its probes is bad too", 0);
         } else if (probe.rule().isBad(probe.series().newest().value())) {
             Worsening course = probe.series().worsening(seen, probe.rule(), () -> fromRecord(seen, probe));
-            if (result.isDue(course.due())) {
-                Alarm next = probe.alarm(hasUntoldPeak(seen, probe) && excursion.first().time() < open.value().evidence().from()
-                        ? excursion.since() : result.since(open), result);
-                result.renew(next.withText(next.text() + course.remark(result.scale)), "it has got worse", 2 * Worsening.steps(open));
-            }
+            result.whenDue(course.due(), () -> renewAsWorse(probe, seen, course));
         }
+    }
+
+    private void renewAsWorse(Breach probe, Stamped<Alarm> seen, Worsening course) {
+        Excursion excursion = probe.excursion();
+        boolean beganEarlier = hasUntoldPeak(seen, probe) && excursion.first().time() < open.value().evidence().from();
+        Alarm next = probe.alarm(beganEarlier ? excursion.since() : result.since(open), result);
+        result.renew(next.withText(next.text() + course.remark(result.scale)), "it has got worse", 2 * Worsening.steps(open));
+    }
+
+    /** When a fridge that was too warm rings for being too cold, or the other way round; {@link Now#NEVER} if that is not the case. */
+    private long otherLimitRingsAt(Rule rule, double seen, boolean isAcknowledged) {
+        if (!hasChangedSides(rule, seen)) {
+            return Now.NEVER;
+        }
+        return isAcknowledged ? Now.LONG_AGO : open.at(result.now) + Alarm.FLAPPING_MS;
     }
 
     private boolean hasChangedSides(Rule rule, double seen) {
         double before = rule.isBad(seen) ? seen : open.value().evidence().value();
-        return rule.condition() instanceof Condition.Limits limits && limits.isBad(before)
-                && all.stream().allMatch(one -> one.value() > limits.high() != before > limits.high());
+        if (!(rule.condition() instanceof Condition.Limits limits) || !limits.isBad(before)) {
+            return false;
+        }
+        Predicate<Breach> isTooHigh = probe -> probe.value() > limits.high();
+        boolean wasTooHigh = before > limits.high();
+        return wasTooHigh ? all.stream().noneMatch(isTooHigh) : all.stream().allMatch(isTooHigh);
     }
 
     /** Whether it has recovered since that acknowledgement, which may be null, and has then been bad again. */

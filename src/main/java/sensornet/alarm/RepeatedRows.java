@@ -14,13 +14,13 @@ final class RepeatedRows {
     private List<CommittedReading.Value> values = List.of();
     private boolean isRepeat;
 
-    /** Takes the readings of one id. Returns whether this one says nothing new; the gateway's own signal and uptime do not count. */
-    boolean take(CommittedReading reading, long millis) {
+    /** Takes the next reading of one id. */
+    void take(CommittedReading reading, long millis) {
         if (millis != time || millis == CommittedReading.NO_TIME) {
             time = millis;
             values = reading.values();
             isRepeat = false;
-            return false;
+            return;
         }
         List<CommittedReading.Value> news = reading.values().stream().filter(value -> !values.contains(value)).toList();
         isRepeat = news.isEmpty() || news.size() < reading.values().size() && news.stream().allMatch(value ->
@@ -32,9 +32,9 @@ final class RepeatedRows {
                     .forEach(all::add);
             values = all;
         }
-        return isRepeat;
     }
 
+    /** Whether the last reading said nothing new. The gateway's own signal and uptime do not count. */
     boolean isRepeating() {
         return isRepeat;
     }

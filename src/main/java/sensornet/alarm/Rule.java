@@ -24,6 +24,9 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     /** The bounds of a temperature's step in °C: 5 suits a freezer, and 2 a fridge. */
     private static final double MOST_DEGREES = 5;
     private static final double LEAST_DEGREES = 2;
+    /** Both are less than any temperature {@linkplain #weight weighs}. */
+    private static final double WEIGHT_OF_OTHER_LIMITS = -1;
+    private static final double WEIGHT_OF_A_BATTERY = -3;
 
     public boolean isAboutHosts() {
         return condition instanceof Condition.Missing;
@@ -63,7 +66,10 @@ public record Rule(String text, Selector subject, String quantity, Condition con
 
     /** For sorting what is beyond limits: temperatures by how far out they are, then other limits, and at last batteries. */
     double weight(double value) {
-        return ColumnMeaning.of(quantity).isHousekeeping() ? -3 : isAboutTemperature() ? Math.max(0, excess(value)) : -1;
+        if (ColumnMeaning.of(quantity).isHousekeeping()) {
+            return WEIGHT_OF_A_BATTERY;
+        }
+        return isAboutTemperature() ? Math.max(0, excess(value)) : WEIGHT_OF_OTHER_LIMITS;
     }
 
     boolean appliesAt(long wallTime) {
@@ -89,19 +95,33 @@ public record Rule(String text, Selector subject, String quantity, Condition con
 
     /** What its alarms for that sensor or host are about. */
     Alarm.Source source(String sensor, String host) {
-        Alarm.Kind kind = condition instanceof Condition.Limits ? Alarm.Kind.LIMIT : isAboutHosts() ? Alarm.Kind.MISSING
-                : condition instanceof Condition.Silent ? Alarm.Kind.SILENT : Alarm.Kind.UNCHANGED;
-        return new Alarm.Source(kind, text, sensor, sensor.isEmpty() ? "" : quantity, host, channel == null ? "" : channel);
+        return new Alarm.Source(kind(), text, sensor, sensor.isEmpty() ? "" : quantity, host, channel == null ? "" : channel);
+    }
+
+    private Alarm.Kind kind() {
+        if (condition instanceof Condition.Limits) {
+            return Alarm.Kind.LIMIT;
+        }
+        if (condition instanceof Condition.Unchanged) {
+            return Alarm.Kind.UNCHANGED;
+        }
+        return isAboutHosts() ? Alarm.Kind.MISSING : Alarm.Kind.SILENT;
     }
 
     /** Whether a value is further out than another by so many steps. A value within the limits counts as the limit itself. */
     boolean isWorseBy(long steps, double value, double other) {
-        if (!(condition instanceof Condition.Limits limits) || limits.isBad(0) != limits.isBad(1) && (value == 0 || value == 1)
-                && (other == 0 || other == 1)) { // a door is open or not
+        if (!(condition instanceof Condition.Limits limits)) {
             return false;
+        }
+        if (limits.separateZeroFromOne() && isState(value) && isState(other)) {
+            return false; // a door is open or not
         }
         double further = limits.excess(value) - Math.max(0, limits.excess(other));
         return further > 0 && further >= steps * step(limits, value, other) * (1 - 1e-9);
+    }
+
+    private static boolean isState(double value) {
+        return value == 0 || value == 1;
     }
 
     /** What is a clear change under this rule, in the unit of its quantity. Without a second limit, the size of the first has to tell. */
@@ -117,12 +137,17 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         }
         double size = Math.max(Math.abs(limit), limits.isBad(other) ? Math.abs(other) : 0);
         double room = value > limits.high() ? 100 - limit : limit;
-        double step = hasRange ? third : switch (meaning.unit()) {
+        double step = hasRange ? third : stepOfOneLimit(meaning.unit(), size, value);
+        return meaning.unit() == UnitOfMeasure.PERCENT && room > 0 ? Math.min(step, room / 3) : step;
+    }
+
+    /** @param size of the limit, or of the earlier value if that is greater */
+    private static double stepOfOneLimit(UnitOfMeasure unit, double size, double value) {
+        return switch (unit) {
             case VOLT, MILLIVOLT, KILOVOLT -> size / 20; // these are never far from their usual value
             case HECTOPASCAL, MILLIBAR, HERTZ -> size / 100;
             default -> (size > 0 ? size : Math.abs(value)) / 5;
         };
-        return meaning.unit() == UnitOfMeasure.PERCENT && room > 0 ? Math.min(step, room / 3) : step;
     }
 
     /** Whether both say the same, however they are spelled. */

@@ -40,7 +40,13 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
             List<String> columns = lookback.watched(id, rule.quantity(), given);
             List<String> recorded = columns.stream().map(column -> names.column(id, column)).toList();
             boolean isBroken = !WatchedId.measures(given) && WatchedId.measures(List.of(rule.quantity()));
-            (!columns.isEmpty() ? watched : isBroken ? broken : lacking).add(names.name(id));
+            if (!columns.isEmpty()) {
+                watched.add(names.name(id));
+            } else if (isBroken) {
+                broken.add(names.name(id));
+            } else {
+                lacking.add(names.name(id));
+            }
             columns.forEach(column -> rows.stream().mapToDouble(row -> lookback.value(row, rule.quantity(), column))
                     .filter(Double::isFinite).reduce((older, newer) -> newer).ifPresent(values));
             for (CommittedReading row : rows) {
@@ -91,11 +97,15 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
             return "\nWarning: it can hardly ring, since all from 0 to 100 % is within its limits.";
         }
         double nearest = limits.worse(values.getMin(), values.getMax());
-        boolean lacksMinus = limits.lackMinus(values.getMin());
-        return !meaning.isCelsius() || !lacksMinus && !limits.areFarFrom(nearest) ? ""
-                : "\nWarning: it can hardly ring, since the limit is far from the present "
-                        + meaning.amount(lacksMinus ? values.getMin() : nearest, watcher.scale()) + ". "
-                        + (lacksMinus ? "Did you mean " + meaning.amount(-limits.high(), watcher.scale()) + "?" : "Check sign and unit.");
+        if (!meaning.isCelsius()) {
+            return "";
+        }
+        String warning = "\nWarning: it can hardly ring, since the limit is far from the present ";
+        TemperatureScale scale = watcher.scale();
+        if (limits.lackMinus(values.getMin())) {
+            return warning + meaning.amount(values.getMin(), scale) + ". Did you mean " + meaning.amount(-limits.high(), scale) + "?";
+        }
+        return limits.areFarFrom(nearest) ? warning + meaning.amount(nearest, scale) + ". Check sign and unit." : "";
     }
 
     /** What keeps the rule itself from ringing, or from being heard. */
@@ -120,9 +130,7 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
      * @param all the rules as they will be
      */
     String hours(Rule changed, List<Rule> all) {
-        List<Rule> alike = all.stream().filter(rule -> rule.quantity().equals(changed.quantity())
-                && rule.condition() instanceof Condition.Limits own && changed.condition() instanceof Condition.Limits other
-                && (Double.isFinite(own.high() + other.high()) || Double.isFinite(own.low() + other.low()))).toList();
+        List<Rule> alike = all.stream().filter(rule -> rule.quantity().equals(changed.quantity()) && limitSameSide(rule, changed)).toList();
         if (alike.stream().allMatch(rule -> rule.during() == null)) {
             return "";
         }
@@ -132,6 +140,15 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         byRules.keySet().removeIf(rules -> rules.isEmpty() || rules.stream().anyMatch(rule -> rule.during() == null));
         return byRules.entrySet().stream().map(each -> gaps(each.getValue(), each.getKey().stream().map(Rule::during).toList()))
                 .filter(text -> !text.isEmpty()).findFirst().orElse("");
+    }
+
+    /** Whether both have an upper limit, or both a lower one. */
+    private static boolean limitSameSide(Rule one, Rule other) {
+        if (!(one.condition() instanceof Condition.Limits first) || !(other.condition() instanceof Condition.Limits second)) {
+            return false;
+        }
+        return Double.isFinite(first.high()) && Double.isFinite(second.high())
+                || Double.isFinite(first.low()) && Double.isFinite(second.low());
     }
 
     private String gaps(Set<String> sensors, List<DailyWindow> windows) {

@@ -40,11 +40,24 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         List<String> ids = rule.isAboutHosts() ? hosts(rule.subject()) : subjects.of(rule, now);
         String bearer = rule.isAboutHosts() || rule.subject().isPattern() ? "" : ids.get(0);
         checkChannels(rule);
-        String matches = !rule.isAboutHosts() ? advice.sensors(rule, ids, scale)
-                : rule.subject().isPattern() ? "\nIt now matches " + Sentences.some(ids) + "." : "";
-        return new AlarmDesk.Accepted(old != null ? RuleEdit.edits(book, book.rules.get(old.text()), rule, bearer)
-                : List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, "Added the rule " + rule.text(), "bearer", bearer))),
-                words + matches + advice.hours(rule, all) + advice.general(rule));
+        return new AlarmDesk.Accepted(edits(old, rule, bearer),
+                words + matches(rule, ids, scale) + advice.hours(rule, all) + advice.general(rule));
+    }
+
+    /** @param old null if the rule replaces none */
+    private List<Edit> edits(Rule old, Rule rule, String bearer) {
+        if (old != null) {
+            return RuleEdit.edits(book, book.rules.get(old.text()), rule, bearer);
+        }
+        return List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, "Added the rule " + rule.text(), "bearer", bearer)));
+    }
+
+    /** The lines of the answer that say which sensors or hosts the rule watches. */
+    private String matches(Rule rule, List<String> ids, TemperatureScale scale) {
+        if (!rule.isAboutHosts()) {
+            return advice.sensors(rule, ids, scale);
+        }
+        return rule.subject().isPattern() ? "\nIt now matches " + Sentences.some(ids) + "." : "";
     }
 
     private Rule read(String text, TemperatureScale seen) throws RuleException {

@@ -53,8 +53,10 @@ final class RuleEdit {
     /** Other channels have not been told, so for them it is a new alarm. */
     private static boolean stillBreaks(Rule rule, Alarm.Source old, WatchList watched, Assessment result) {
         Alarm.Source source = rule.source(old.sensor(), old.host());
-        return source.kind() == old.kind() && source.quantity().equals(old.quantity()) && source.channel().equals(old.channel())
-                && (result.findings.containsKey(Topic.of(source, result.names)) || watched.series(old.sensor()).stream()
-                        .map(series -> series.judges.of(rule)).anyMatch(judge -> judge != null && judge.present() != null));
+        if (source.kind() != old.kind() || !source.quantity().equals(old.quantity()) || !source.channel().equals(old.channel())) {
+            return false;
+        }
+        return result.findings.containsKey(Topic.of(source, result.names)) || watched.series(old.sensor()).stream()
+                .map(series -> series.judges.of(rule)).anyMatch(judge -> judge != null && judge.present() != null);
     }
 }

@@ -140,8 +140,9 @@ public final class RuleParser {
     private int wordsBeforeCondition() {
         for (int i = 0; i < words.left(); i++) {
             String next = words.peek(i + 1);
-            if (CONDITIONS.contains(words.peek(i)) && !CONDITIONS.contains(next)
-                    || STATES.containsKey(words.peek(i)) && (next.isEmpty() || CLAUSES.contains(next))) {
+            boolean isCondition = CONDITIONS.contains(words.peek(i)) && !CONDITIONS.contains(next);
+            boolean isState = STATES.containsKey(words.peek(i)) && (next.isEmpty() || CLAUSES.contains(next));
+            if (isCondition || isState) {
                 return i;
             }
         }

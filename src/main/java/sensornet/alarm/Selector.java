@@ -33,7 +33,10 @@ public record Selector(String text, String bearer) {
 
     /** What its sensor is called now; for a pattern or a host, its own text. */
     String presentName(SensorNames names) {
-        return bearer.isEmpty() ? text : names.name(names.isName(text) ? text : bearer);
+        if (bearer.isEmpty()) {
+            return text;
+        }
+        return names.name(names.isName(text) ? text : bearer);
     }
 
     /** As it stands in a rule. */

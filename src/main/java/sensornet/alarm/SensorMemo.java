@@ -39,7 +39,7 @@ record SensorMemo(String host, long uploadMs, Set<String> columns, boolean isTwi
         boolean hasMoved = !next.host.equals(host) && (!isInService.test(host) || ageMs >= Spans.DAY);
         boolean uploadsOtherwise = Math.max(next.uploadMs, uploadMs) > 2 * Math.min(next.uploadMs, uploadMs)
                 && (uploadMs == 0 || ageMs >= Spans.HOUR);
-        return hasMoved || uploadsOtherwise || next.isTwin != isTwin
-                || columns.size() < MOST_COLUMNS && next.columns.size() > columns.size();
+        boolean hasNewColumn = columns.size() < MOST_COLUMNS && next.columns.size() > columns.size();
+        return hasMoved || uploadsOtherwise || hasNewColumn || next.isTwin != isTwin;
     }
 }

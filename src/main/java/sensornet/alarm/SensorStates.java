@@ -24,10 +24,16 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
     Map<String, PresentState> all() {
         Map<String, PresentState> states = new HashMap<>();
         watched.sensors().stream().filter(sensor -> sensor.series().stream().anyMatch(WatchedSeries::exists))
-                .forEach(sensor -> states.put(sensor.name, sensor.series().stream().anyMatch(this::isPastLimit) ? PresentState.PAST_LIMIT
-                        : isSilent(sensor) ? PresentState.SILENT : PresentState.OK));
+                .forEach(sensor -> states.put(sensor.name, stateWithoutAlarm(sensor)));
         alarms.forEach(open -> states.put(open.name(), PresentState.ALARM));
         return states;
+    }
+
+    private PresentState stateWithoutAlarm(WatchedSensor sensor) {
+        if (sensor.series().stream().anyMatch(this::isPastLimit)) {
+            return PresentState.PAST_LIMIT;
+        }
+        return isSilent(sensor) ? PresentState.SILENT : PresentState.OK;
     }
 
     private boolean isPastLimit(WatchedSeries series) {
@@ -74,10 +80,13 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
         double value = series.newest().value();
         String breach = series.subject() + Sentences.breach(past.rule(), value, false, value, result.scale);
         long now = result.now.steady();
-        String text = series.isQuiet(result.now)
-                ? Sentences.inThePast(breach) + ", and has been silent since " + result.clock(series.newest().heard())
-                : breach + " for " + roughly(now - past.since())
-                        + (past.rings() == Now.NEVER ? "" : "; it rings in " + roughly(past.rings() - now));
+        String text;
+        if (series.isQuiet(result.now)) {
+            text = Sentences.inThePast(breach) + ", and has been silent since " + result.clock(series.newest().heard());
+        } else {
+            text = breach + " for " + roughly(now - past.since())
+                    + (past.rings() == Now.NEVER ? "" : "; it rings in " + roughly(past.rings() - now));
+        }
         return Finding.trouble(Finding.PAST_LIMIT, series.owner.sensor().name, text, "");
     }
 

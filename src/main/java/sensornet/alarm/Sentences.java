@@ -38,9 +38,7 @@ public final class Sentences {
     public static String describe(Rule rule, String subject, TemperatureScale scale) {
         ColumnMeaning meaning = ColumnMeaning.of(rule.quantity());
         String lasting = rule.forMs() == 0 ? "" : " for " + Spans.words(rule.forMs());
-        String who = rule.isAboutHosts() ? (rule.subject().isPattern() ? "a host that matches " : "host ") + subject
-                : subject(rule.subject().isPattern() ? "a sensor that matches " + subject : subject, rule.quantity());
-        String text = "Alarm when " + who;
+        String text = "Alarm when " + who(rule, subject);
         if (rule.condition() instanceof Condition.Limits limits) {
             text += " is " + badState(rule).orElseGet(() -> beyond(limits, meaning, scale)) + lasting;
             if (limits.goodLow() > limits.low() || limits.goodHigh() < limits.high()) {
@@ -57,6 +55,14 @@ public final class Sentences {
                 + (rule.channel() == null ? "." : "; tell only " + some(rule.channels()) + ".");
     }
 
+    private static String who(Rule rule, String subject) {
+        boolean isPattern = rule.subject().isPattern();
+        if (rule.isAboutHosts()) {
+            return (isPattern ? "a host that matches " : "host ") + subject;
+        }
+        return subject(isPattern ? "a sensor that matches " + subject : subject, rule.quantity());
+    }
+
     private static String beyond(Condition.Limits limits, ColumnMeaning meaning, TemperatureScale scale) {
         String below = Double.isFinite(limits.low()) ? "below " + meaning.amount(limits.low(), scale) : "";
         String above = Double.isFinite(limits.high()) ? "above " + meaning.amount(limits.high(), scale) : "";
@@ -65,20 +71,32 @@ public final class Sentences {
 
     /** Such as "open", if the rule's limit lies between the two values of a state. */
     private static Optional<String> badState(Rule rule) {
-        return rule.condition() instanceof Condition.Limits limits && limits.isBad(0) != limits.isBad(1)
-                ? state(limits.isBad(0) ? 0 : 1, rule.quantity()) : Optional.empty();
+        if (rule.condition() instanceof Condition.Limits limits && limits.separateZeroFromOne()) {
+            return state(limits.isBad(0) ? 0 : 1, rule.quantity());
+        }
+        return Optional.empty();
     }
 
     private static Optional<String> state(double value, String quantity) {
         ColumnMeaning meaning = ColumnMeaning.of(quantity);
-        return meaning.states().flatMap(words -> words.word(value)).map(word -> meaning.isBattery() && word.equals("not OK") ? "low"
-                : word.endsWith("contact") || word.endsWith("motion") ? "showing " + word : word);
+        return meaning.states().flatMap(words -> words.word(value)).map(word -> afterIs(word, meaning));
+    }
+
+    /** The word for a state as it can follow "is": a battery is "low", and a detector is "showing motion". */
+    private static String afterIs(String word, ColumnMeaning meaning) {
+        if (meaning.isBattery() && word.equals("not OK")) {
+            return "low";
+        }
+        return word.endsWith("contact") || word.endsWith("motion") ? "showing " + word : word;
     }
 
     /** What is wrong with this bad value: "above -15 °C", "open" or "unchanged". */
     static String passed(Rule rule, double value, TemperatureScale scale) {
+        if (!(rule.condition() instanceof Condition.Limits limits)) {
+            return "unchanged";
+        }
         ColumnMeaning meaning = ColumnMeaning.of(rule.quantity());
-        return !(rule.condition() instanceof Condition.Limits limits) ? "unchanged" : badState(rule).orElseGet(() -> value > limits.high()
+        return badState(rule).orElseGet(() -> value > limits.high()
                 ? "above " + meaning.amount(limits.high(), scale) : "below " + meaning.amount(limits.low(), scale));
     }
 
@@ -102,8 +120,10 @@ public final class Sentences {
     /** What stands between the sensor and "since 03:12". */
     static String breach(Rule rule, double lastBad, boolean isIntermittent, double newest, TemperatureScale scale) {
         String passed = passed(rule, lastBad, scale);
-        return badState(rule).isPresent() ? " has been " + passed
-                : " is " + at(newest, rule, scale) + ", " + passed + (isIntermittent ? MOSTLY : "");
+        if (badState(rule).isPresent()) {
+            return " has been " + passed;
+        }
+        return " is " + at(newest, rule, scale) + ", " + passed + (isIntermittent ? MOSTLY : "");
     }
 
     /** Such as ", rising 4 °C an hour"; empty for NaN, and for anything but a temperature. */
@@ -130,9 +150,11 @@ public final class Sentences {
     /** What follows the sensor when its alarm clears. */
     static String recovery(Rule rule, double value, double worst, String lasted, TemperatureScale scale) {
         String at = at(value, rule, scale);
-        return (rule.condition() instanceof Condition.Unchanged ? " changes again and is " + at + ","
-                : badState(rule).isPresent() ? " is " + at + " again" : " is back " + at) + " after " + lasted
-                + (Double.isNaN(worst) ? "" : " " + passed(rule, worst, scale) + worst(rule, worst, scale));
+        String after = " after " + lasted + (Double.isNaN(worst) ? "" : " " + passed(rule, worst, scale) + worst(rule, worst, scale));
+        if (rule.condition() instanceof Condition.Unchanged) {
+            return " changes again and is " + at + "," + after;
+        }
+        return (badState(rule).isPresent() ? " is " + at + " again" : " is back " + at) + after;
     }
 
     private static String worst(Rule rule, double worst, TemperatureScale scale) {
@@ -155,10 +177,13 @@ public final class Sentences {
         while (bytes > SENSORS_BYTES && most > 2) {
             bytes -= (", " + sensors.get(--most)).getBytes(StandardCharsets.UTF_8).length;
         }
-        return "Host " + host + " has been missing since " + since
-                + (travellers.isEmpty() ? "" : " (as seen from " + some(travellers) + ", which may have been away)")
-                + (sensors.isEmpty() ? "" : ". That leaves " + sensors.size() + (sensors.size() == 1 ? " sensor" : " sensors")
-                        + " unwatched: " + some(sensors, most));
+        String headline = "Host " + host + " has been missing since " + since
+                + (travellers.isEmpty() ? "" : " (as seen from " + some(travellers) + ", which may have been away)");
+        if (sensors.isEmpty()) {
+            return headline;
+        }
+        return headline + ". That leaves " + sensors.size() + (sensors.size() == 1 ? " sensor" : " sensors") + " unwatched: "
+                + some(sensors, most);
     }
 
     /** With its unit, such as "-12.5 °C". */
@@ -170,8 +195,12 @@ public final class Sentences {
     static String clock(long time, long now, ZoneId zone) {
         ZonedDateTime then = Instant.ofEpochMilli(time).atZone(zone);
         ZonedDateTime today = Instant.ofEpochMilli(now).atZone(zone);
-        String form = then.toLocalDate().equals(today.toLocalDate()) ? "HH:mm" : then.getYear() == today.getYear() ? "d MMM HH:mm"
-                : "d MMM yyyy HH:mm";
+        String form = "d MMM yyyy HH:mm";
+        if (then.toLocalDate().equals(today.toLocalDate())) {
+            form = "HH:mm";
+        } else if (then.getYear() == today.getYear()) {
+            form = "d MMM HH:mm";
+        }
         return DateTimeFormatter.ofPattern(form, Locale.ENGLISH).format(then);
     }
 

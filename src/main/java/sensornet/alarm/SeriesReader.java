@@ -146,12 +146,13 @@ final class SeriesReader {
             LongSummaryStatistics times = new LongSummaryStatistics();
             boolean isWhole = replay(series, newest - span, sample -> {
                 times.accept(sample.time());
-                judge.hasAlarm(sample.time() >= alarmFrom);
+                judge.noteAlarm(sample.time() >= alarmFrom);
                 judge.take(sample, standsMs);
                 return true;
             });
             boolean mayBeLonger = times.getCount() == 1 || judge.present() != null && judge.present().first().time() == times.getMin();
-            if (isWhole && (!mayBeLonger || !mayWiden || times.getCount() >= ENOUGH || i == WIDENINGS)) {
+            boolean looksFurtherBack = mayBeLonger && mayWiden && times.getCount() < ENOUGH && i != WIDENINGS;
+            if (isWhole && !looksFurtherBack) {
                 return Optional.of(judge);
             }
             mayWiden = isWhole;

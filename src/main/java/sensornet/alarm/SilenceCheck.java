@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import sensornet.base.text.DurationText;
 import sensornet.internal.quantity.ColumnMeaning;
@@ -80,33 +81,40 @@ final class SilenceCheck {
         if (isStranded) {
             stranded.computeIfAbsent(host, any -> new LinkedHashSet<>()).add(series.owner.sensor());
         }
-        if (!presence.isRecording() || !result.isDue(heard + series.rules().leastSilenceMs())) {
+        long earliest = presence.isRecording() ? heard + series.rules().leastSilenceMs() : Now.NEVER;
+        result.lookAgainAt(earliest);
+        if (!result.isDue(earliest)) {
             return;
         }
         long usual = series.silence().millis();
         for (Rule rule : series.rules().onSilence()) {
-            if (!isOverdue(series, Math.max(heard, result.inForceFrom(rule)), rule.forMs() > 0 ? rule.forMs() : usual)) {
-                continue;
-            }
-            if (!isStranded) {
-                found(rule, series);
-            } else {
-                silentOnHost.computeIfAbsent(new OnHost(rule, host), key -> new ArrayList<>()).add(series);
-            }
+            whenOverdue(series, Math.max(heard, result.inForceFrom(rule)), rule.forMs() > 0 ? rule.forMs() : usual, () -> {
+                if (isStranded) {
+                    silentOnHost.computeIfAbsent(new OnHost(rule, host), key -> new ArrayList<>()).add(series);
+                } else {
+                    found(rule, series);
+                }
+            });
         }
-        if (!series.rules().onValues().isEmpty() && !isRetired(series.owner) && isOverdue(series, heard, usual)
-                && series.rules().settingRules(series.settingSets(), now.wall()).findAny().isEmpty()) {
-            if (!isStranded) {
-                foundWithoutRule(series);
-            } else {
+        if (series.rules().onValues().isEmpty() || isRetired(series.owner)) {
+            return;
+        }
+        whenOverdue(series, heard, usual, () -> {
+            if (series.rules().settingRules(series.settingSets(), now.wall()).findAny().isPresent()) {
+                return; // a rule "silent" has set another limit
+            }
+            if (isStranded) {
                 overdueHosts.add(host);
+            } else {
+                foundWithoutRule(series);
             }
-        }
+        });
     }
 
-    private boolean isOverdue(WatchedSeries series, long from, long limitMs) {
+    /** Runs the action if a silence from that steady time on has passed the limit. */
+    private void whenOverdue(WatchedSeries series, long from, long limitMs, Runnable action) {
         long due = series.overdueAt(from, limitMs);
-        return result.isDue(Math.max(due, series.lastSign().countsFrom())) && !grace.covers(series, due, limitMs);
+        result.whenDue(Math.max(due, series.lastSign().countsFrom()), () -> grace.whenOver(series, due, limitMs, action));
     }
 
     /** Whether it went out of service with its host. One that has reported since is back in service. */
@@ -166,7 +174,10 @@ final class SilenceCheck {
     private void found(Alarm.Source source, String salt, WatchedSeries series, boolean namesQuantity, long limitMs) {
         Topic topic = Topic.of(source, result.names);
         Sample last = series.lastSign();
-        if (result.isOutdated(topic, series.owner.id, last) || !result.admits(topic)) {
+        if (result.isOutdated(topic, series.owner.id, last)) {
+            return;
+        }
+        if (!result.reserveRoom(topic)) {
             return;
         }
         double value = series.column.isEmpty() ? Double.NaN : last.value();
@@ -179,7 +190,7 @@ final class SilenceCheck {
         result.found(alarm);
         Stamped<Alarm> ack = result.acknowledgement(topic);
         if (ack != null && series.newest() != null && last.time() > ack.value().evidence().newest().time()
-                && result.isAwake(ack.value())) {
+                && !result.isSnoozed(ack.value())) {
             result.renew(alarm, "it had reported, and is silent again", 0);
         }
     }
@@ -190,20 +201,23 @@ final class SilenceCheck {
             return;
         }
         WatchedId id = watched.id(source.sensor());
-        WatchedSeries own = id == null ? null : id.series().stream()
+        Optional<WatchedSeries> own = id == null ? Optional.empty() : id.series().stream()
                 .filter(series -> series.column.equals(source.quantity()) || series.rules().quantity().equals(source.quantity()))
-                .findFirst().orElse(null);
-        if (own == null) {
-            if (source.kind() == Alarm.Kind.QUIET && (id != null || result.book.ruleList().stream()
-                    .noneMatch(rule -> !rule.isAboutHosts() && result.names.selects(rule.subject(), source.sensor())))) {
-                result.unwatched(open, result.names.isHidden(source.sensor()) ? "it was hidden" : "no rule names it any more");
-            }
-        } else if (source.kind() == Alarm.Kind.QUIET && isRetired(id)) {
+                .findFirst();
+        if (own.isPresent()) {
+            review(open, own.get());
+        } else if (source.kind() == Alarm.Kind.QUIET && (id != null || !isNamedByARule(source.sensor()))) {
+            result.unwatched(open, result.names.isHidden(source.sensor()) ? "it was hidden" : "no rule names it any more");
+        }
+    }
+
+    private void review(Stamped<Alarm> open, WatchedSeries own) {
+        WatchedId id = own.owner;
+        if (open.value().source().kind() == Alarm.Kind.QUIET && isRetired(id)) {
             result.unwatched(open, "its host was retired");
         } else if (own.measuresSomethingElse() && id.hasMemo()) {
             result.unwatched(open, "it measures something else");
-        } else if (result.book.acks.has(open.value().id()) && id.isTwin() && !own.isAlive(now) && id.sensor().series().stream()
-                .anyMatch(other -> other.owner != id && other.rules() == own.rules() && other.isAlive(now))) {
+        } else if (result.book.acks.has(open.value().id()) && hasOnlyItsOtherProbe(own)) {
             result.unwatched(open, "it goes on without " + id.id);
             result.retiredTwins.add(id.sensor());
         } else {
@@ -213,12 +227,25 @@ final class SilenceCheck {
         }
     }
 
+    private boolean isNamedByARule(String id) {
+        return result.book.ruleList().stream().anyMatch(rule -> !rule.isAboutHosts() && result.names.selects(rule.subject(), id));
+    }
+
+    /** Whether this is the dead one of two probes that ran side by side. */
+    private boolean hasOnlyItsOtherProbe(WatchedSeries own) {
+        return own.owner.isTwin() && !own.isAlive(now) && own.owner.sensor().series().stream()
+                .anyMatch(other -> other.owner != own.owner && other.rules() == own.rules() && other.isAlive(now));
+    }
+
     private void recoverIfHeard(Stamped<Alarm> open, WatchedSeries series) {
         series.awaitNextValue();
         Sample newest = series.newest();
         Alarm.Mark last = open.value().evidence().newest();
-        if (series.hasOtherThan(last) && open.compare(newest, last) > 0 && result.isDue(newest.countsFrom())
-                && !result.isFound(open.value())) {
+        if (!series.hasOtherThan(last) || open.compare(newest, last) <= 0) {
+            return;
+        }
+        result.lookAgainAt(newest.countsFrom());
+        if (result.isDue(newest.countsFrom()) && !result.isFound(open.value())) {
             double value = series.column.isEmpty() ? Double.NaN : newest.value();
             result.recovered(open, newest.heard(), new Alarm.Evidence(value, Double.NaN, open.value().evidence().from(), newest.mark()),
                     series.owner.name() + " reports again after " + result.lasted(open, newest.heard()) + " of silence"

@@ -35,9 +35,11 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         Rule rule = known.rule;
         Sample newest = series.newest();
         boolean isOpen = !result.open(topic).isEmpty();
-        known.hasAlarm(isOpen);
-        Judge judge = !isOpen && known.isDoubted() && known.nextDecision() <= now.steady()
-                ? series.judges.put(known.or(watched.record.judge(series, rule, Now.NEVER, now))) : known;
+        known.noteAlarm(isOpen);
+        Judge judge = known;
+        if (!isOpen && known.isDoubted() && result.isDue(known.nextDecision())) {
+            judge = series.judges.put(known.settleDoubt(watched.record.judge(series, rule, Now.NEVER, now)));
+        }
         Excursion present = judge.present();
         if (present == null || result.isOutdated(topic, series.owner.id, present.last())) {
             return Optional.empty();
@@ -50,14 +52,16 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
             series.awaitNextValue();
             return Optional.empty(); // nobody knows how it is by then, and the silence is told
         }
-        boolean isDue = result.isDue(Math.max(Math.max(reached, series.settlesAt()),
-                present.believedFrom(rule, newest.arrived(), newest.arrived(), series.silence().paceMs())));
+        long believed = present.believedFrom(rule, newest.arrived(), newest.arrived(), series.silence().paceMs());
+        long rings = Math.max(reached, Math.max(series.settlesAt(), believed));
+        result.lookAgainAt(rings);
+        boolean isDue = result.isDue(rings);
         return isDue || isOpen ? Optional.of(new Breach(series, judge, present, isDue)) : Optional.empty();
     }
 
     /** Of several probes, the worst speaks. */
     private void found(Topic topic, List<Breach> breaches) {
-        if (result.admits(topic)) {
+        if (result.reserveRoom(topic)) {
             Breach worst = Collections.max(breaches, Comparator.comparingDouble(one -> one.rule().excess(one.value())));
             List<Stamped<Alarm>> open = result.open(topic);
             result.found(worst.alarm(open.isEmpty() ? worst.excursion().since() : result.since(open.get(0)), result));
@@ -88,15 +92,26 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
             if (ack != null) {
                 series.awaitNextValue();
             }
-            areAllGood &= judge.firstGood() != null && !judge.isIntermittent() && series.isAlive(now)
-                    && !series.isQuiet(now) // the last word of a failing probe is no recovery
-                    && result.isDue(Math.max(series.newest().countsFrom(), judge.clearsAt()));
+            long recovers = recoversAt(series, judge);
+            result.lookAgainAt(recovers);
+            areAllGood &= result.isDue(recovers);
             worst = rule.condition() instanceof Condition.Limits ? rule.worse(worst, judge.worstOfAlarm()) : raised.value();
         }
         if (areAllGood) {
             WatchedSeries last = Collections.max(probes, Comparator.comparingLong(series -> series.judges.of(rule).goodSince()));
             recover(open, ack, last, last.judges.of(rule), worst);
         }
+    }
+
+    /** The steady time from which that probe counts as good again, if its readings stay as they are; else {@link Now#NEVER}. */
+    private long recoversAt(WatchedSeries series, Judge judge) {
+        if (judge.firstGood() == null || judge.isIntermittent()) {
+            return Now.NEVER;
+        }
+        if (!series.isAlive(now) || series.isQuiet(now)) {
+            return Now.NEVER; // the last word of a failing probe is no recovery
+        }
+        return Math.max(series.newest().countsFrom(), judge.clearsAt());
     }
 
     private void recover(Stamped<Alarm> open, Stamped<Alarm> ack, WatchedSeries series, Judge judge, double worst) {

@@ -124,19 +124,21 @@ final class WatchedId {
         boolean followsSkip = reading.origin().isEmpty();
         long measured = now.toSteady(arrival.heard());
         // After a flood the feed hands over a present value that it had skipped.
-        boolean isNew = reading.sequence() > sequence || followsSkip && arrival.isPresent() && measured > heard
-                && series.stream().allMatch(own -> own.newest() == null || millis > own.newest().time());
-        if (!isNew || arrival.isPresent() && repeats.take(reading, millis) && !followsSkip) {
+        boolean wasSkipped = followsSkip && arrival.isPresent() && isNewerThanAll(millis, measured);
+        if (reading.sequence() <= sequence && !wasSkipped) {
             return Now.NEVER;
+        }
+        if (arrival.isPresent()) {
+            repeats.take(reading, millis);
+            if (repeats.isRepeating() && !followsSkip) {
+                return Now.NEVER;
+            }
+            noteHeard(measured);
         }
         if (!isCovered()) {
             cover(lookback.names().quantities(reading));
         }
         sequence = Math.max(sequence, reading.sequence());
-        if (arrival.isPresent()) {
-            heard = measured;
-            turns += sensor.noteReportFrom(this) && !isTwin() ? 1 : 0;
-        }
         long next = Now.NEVER;
         for (WatchedSeries own : series) {
             Sample sample = new Sample(reading.sequence(), time, value(reading, own), measured, now.steady(),
@@ -144,6 +146,18 @@ final class WatchedId {
             next = Math.min(next, own.take(sample, arrival.isPresent(), followsSkip, isCatchingUp && foundAfter != Now.LONG_AGO, now));
         }
         return next;
+    }
+
+    private boolean isNewerThanAll(long millis, long measured) {
+        return measured > heard && series.stream().allMatch(own -> own.newest() == null || millis > own.newest().time());
+    }
+
+    private void noteHeard(long time) {
+        heard = time;
+        boolean takesTurn = sensor.noteReportFrom(this);
+        if (takesTurn && !isTwin()) {
+            turns++;
+        }
     }
 
     void recall(Stamped<SensorMemo> known) {

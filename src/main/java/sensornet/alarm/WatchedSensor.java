@@ -57,8 +57,10 @@ final class WatchedSensor {
     }
 
     private static boolean follows(WatchedSeries next, WatchedSeries series) {
-        return next.owner != series.owner && next.rules() == series.rules() && next.newest() != null
-                && (series.newest() == null || next.newest().heard() > series.newest().heard());
+        if (next.owner == series.owner || next.rules() != series.rules() || next.newest() == null) {
+            return false;
+        }
+        return series.newest() == null || next.newest().heard() > series.newest().heard();
     }
 
     /** Whether another id has given that quantity since. */

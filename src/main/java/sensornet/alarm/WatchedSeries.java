@@ -118,11 +118,15 @@ final class WatchedSeries {
             judges.all().stream().filter(judge -> !judge.hasAlarm()).forEach(Judge::doubt);
             spans.add(newest != null && known <= sample.time() ? known : sample.time() - SKIPPED_MS, Math.max(known, sample.time()),
                     sample.arrived(), 2 * Sample.SETTLE_MS);
-        } else if (sample.hasValue() && (sample.time() < known || !sample.isLive())
-                && (!rules.isCalm(sample.value()) || !judges.isEmpty() || !spans.isEmpty() || sample.heard() < owner.sensor().rulesSince)) {
+        } else if (sample.hasValue() && (sample.time() < known || !sample.isLive()) && mayChangeAVerdict(sample)) {
             judges.all().stream().filter(judge -> sample.time() < known).forEach(Judge::doubt);
             spans.add(sample.time(), sample.time(), sample.arrived(), Sample.SETTLE_MS);
         }
+    }
+
+    /** A late row that is good, in a time in which all was good, tells nothing new. But an older rule may have called it bad. */
+    private boolean mayChangeAVerdict(Sample late) {
+        return !rules.isCalm(late.value()) || !judges.isEmpty() || !spans.isEmpty() || late.heard() < owner.sensor().rulesSince;
     }
 
     private long advance(Sample sample, boolean mayHaveWaited, Now now) {

@@ -139,11 +139,11 @@ class SilenceLimitTest extends FreezerScenario {
     @Test
     void theSignalOfAGatewayMakesNoRepeatNew() {
         RepeatedRows repeats = new RepeatedRows();
-        assertFalse(repeats.take(reading("-20", "-70"), 5));
-        assertTrue(repeats.take(reading("-20", "-71"), 5));
-        assertFalse(repeats.take(reading("-19", "-71"), 5), "a clock that stands still");
-        assertFalse(repeats.take(reading("-20", "-71"), 5));
-        assertFalse(repeats.take(reading("-20", "-71"), 6));
+        assertFalse(isRepeat(repeats, reading("-20", "-70"), 5));
+        assertTrue(isRepeat(repeats, reading("-20", "-71"), 5));
+        assertFalse(isRepeat(repeats, reading("-19", "-71"), 5), "a clock that stands still");
+        assertFalse(isRepeat(repeats, reading("-20", "-71"), 5));
+        assertFalse(isRepeat(repeats, reading("-20", "-71"), 6));
     }
 
     private static CommittedReading reading(String celsius, String signal) {
@@ -224,5 +224,10 @@ class SilenceLimitTest extends FreezerScenario {
         g.kill("a");
         g.run(MINUTE);
         assertTrue(g.news().stream().anyMatch(message -> message.startsWith("raised: freezer has been silent")));
+    }
+
+    private static boolean isRepeat(RepeatedRows repeats, CommittedReading reading, long time) {
+        repeats.take(reading, time);
+        return repeats.isRepeating();
     }
 }
