@@ -8,7 +8,7 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.LostEvents;
 
-/** What the logbook says about alarms. Things that different hosts may write at once have registers of their own. */
+/** What the logbook says about alarms. Things that different hosts may write at once are events of different kinds. */
 final class AlarmBook {
     static final String RULE = "rule";
     static final String RAISED = "alarm.raised";
@@ -22,42 +22,42 @@ final class AlarmBook {
     static final String CHANNELS = "channels";
 
     /** By their text. */
-    final Register<Rule> rules = new Register<>(RULE, AlarmBook::rule);
+    final LoggedValues<Rule> rules = new LoggedValues<>(RULE, AlarmBook::rule);
     /** The open alarms, by id. */
-    final Register<Alarm> raised = new Register<>(RAISED, Alarm::of);
+    final LoggedValues<Alarm> raised = new LoggedValues<>(RAISED, Alarm::of);
     /** The alarms that have cleared lately, by id: they hold back a flapping sensor's next messages. */
-    final Register<Alarm> cleared = new Register<>(CLEARED, Alarm::of);
+    final LoggedValues<Alarm> cleared = new LoggedValues<>(CLEARED, Alarm::of);
     /**
      * The ids of ended alarms whose cause may be found again, when a name or a hiding is undone. With the same id, the new alarm's message
      * would count as sent.
      */
-    final Register<String> spent = new Register<>("alarm.spent", e -> Optional.of(e.key()));
+    final LoggedValues<String> spent = new LoggedValues<>("alarm.spent", e -> Optional.of(e.key()));
     /** The number of the last reminder, by alarm. */
-    final Register<Long> reminders = new Register<>(REMINDER, e -> Optional.of(Alarm.whole(e, "number")));
+    final LoggedValues<Long> reminders = new LoggedValues<>(REMINDER, e -> Optional.of(Alarm.whole(e, "number")));
     /** The alarm as the person saw it, by its id. */
-    final Register<Alarm> acks = new Register<>(ACK, Alarm::of);
+    final LoggedValues<Alarm> acks = new LoggedValues<>(ACK, Alarm::of);
     /** The last daily line about an acknowledged alarm, by its id. It is no {@link Notice}, for programs must not get it. */
-    final Register<String> lasting = new Register<>("alarm.lasting", e -> Optional.of(e.field("text")));
+    final LoggedValues<String> lasting = new LoggedValues<>("alarm.lasting", e -> Optional.of(e.field("text")));
     /** By the id of a watched sensor. */
-    final Register<SensorMemo> memos = new Register<>("alarm.sensor", SensorMemo::of);
+    final LoggedValues<SensorMemo> memos = new LoggedValues<>("alarm.sensor", SensorMemo::of);
     /** By host. */
-    final Register<HostStart> starts = new Register<>("alarm.start", HostStart::of);
-    /** One for each time that a sensor was given a grace lately. */
-    final Register<String> graces = new Register<>("alarm.grace", e -> Optional.of(e.key()));
+    final LoggedValues<HostStart> starts = new LoggedValues<>("alarm.start", HostStart::of);
+    /** One for each time that a sensor has lately got a {@link RestartWait}. */
+    final LoggedValues<String> restartWaits = new LoggedValues<>("alarm.grace", e -> Optional.of(e.key()));
     /** The length, by the text of a selector or the id of an alarm. */
-    final Register<Long> snoozes = new Register<>(SNOOZE, e -> Optional.of(Alarm.whole(e, "length")));
+    final LoggedValues<Long> snoozes = new LoggedValues<>(SNOOZE, e -> Optional.of(Alarm.whole(e, "length")));
     /** The hosts that run with {@code --keep-data}, and so are meant to stay. */
-    final Register<String> permanent = hosts("host.permanent");
+    final LoggedValues<String> permanent = hosts("host.permanent");
     /** For how long the host had been gone when this was written. */
-    final Register<Long> gone = new Register<>(GONE, e -> Optional.of(Alarm.whole(e, "lasted")));
-    final Register<String> retired = hosts(RETIRED);
+    final LoggedValues<Long> gone = new LoggedValues<>(GONE, e -> Optional.of(Alarm.whole(e, "lasted")));
+    final LoggedValues<String> retired = hosts(RETIRED);
     /** The warning, by host. */
-    final Register<String> disks = new Register<>("host.disk", e -> Optional.of(e.field("warning")));
+    final LoggedValues<String> disks = new LoggedValues<>("host.disk", e -> Optional.of(e.field("warning")));
     /** The host, for each loss of events that nobody has acknowledged. */
-    final Register<String> losses = new Register<>(LostEvents.KIND, e -> Optional.of(e.host()));
+    final LoggedValues<String> losses = new LoggedValues<>(LostEvents.KIND, e -> Optional.of(e.host()));
 
-    private static Register<String> hosts(String kind) {
-        return new Register<>(kind, e -> Optional.of(e.key()));
+    private static LoggedValues<String> hosts(String kind) {
+        return new LoggedValues<>(kind, e -> Optional.of(e.key()));
     }
 
     static Optional<Rule> rule(LogbookEvent event) {
@@ -70,46 +70,46 @@ final class AlarmBook {
     }
 
     void read(Logbook logbook, Now now, boolean isWitness) {
-        for (Register<?> register : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks,
-                lasting, memos, starts, graces, losses)) {
-            register.read(logbook, now, isWitness);
+        for (LoggedValues<?> values : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks,
+                lasting, memos, starts, restartWaits, losses)) {
+            values.read(logbook, now, isWitness);
         }
     }
 
     List<Rule> ruleList() {
-        return rulesInOrder().map(Stamped::value).toList();
+        return rulesInOrder().map(Logged::value).toList();
     }
 
     /** As they are numbered. An edited rule keeps its place. */
-    Stream<Stamped<Rule>> rulesInOrder() {
+    Stream<Logged<Rule>> rulesInOrder() {
         return rules.all().stream().sorted(Comparator.comparingLong(AlarmBook::place));
     }
 
-    static long place(Stamped<Rule> rule) {
+    static long place(Logged<Rule> rule) {
         return rule.event().field("place").isEmpty() ? rule.event().clock() : Alarm.whole(rule.event(), "place");
     }
 
     /** Those of that alarm itself, and of its sensor or host. */
-    Stream<Stamped<Long>> snoozes(Alarm alarm, SensorNames names) {
+    Stream<Logged<Long>> snoozes(Alarm alarm, SensorNames names) {
         return snoozes.all().stream()
                 .filter(snooze -> snooze.event().key().equals(alarm.id()) || concerns(new Selector(snooze.event().key()), alarm.source(),
                         names));
     }
 
     /** The event of an open alarm's newest message. Its field {@code value} is what people know; release 0.4.0 gave a reminder none. */
-    Stamped<?> lastMessage(Stamped<Alarm> open) {
+    Logged<?> lastMessage(Logged<Alarm> open) {
         return reminders.has(open.value().id()) ? reminders.get(open.value().id()) : open;
     }
 
     /** An open alarm as people know it at least. The reminders of earlier releases do not say that. */
-    Stamped<Alarm> lastTold(Stamped<Alarm> open) {
-        Stamped<?> last = lastMessage(open);
-        return Alarm.of(last.event()).map(told -> new Stamped<>(told, last.event(), last.seen(), last.wasWitnessed())).orElse(open);
+    Logged<Alarm> lastTold(Logged<Alarm> open) {
+        Logged<?> last = lastMessage(open);
+        return Alarm.of(last.event()).map(told -> new Logged<>(told, last.event(), last.seen(), last.wasWitnessed())).orElse(open);
     }
 
     /** Empty for a built-in alarm, and for one whose rule is gone. */
     Optional<Rule> ruleOf(Alarm.Source source) {
-        return Optional.ofNullable(rules.get(source.rule())).filter(rule -> source.kind().hasRule()).map(Stamped::value);
+        return Optional.ofNullable(rules.get(source.rule())).filter(rule -> source.kind().hasRule()).map(Logged::value);
     }
 
     /** In steady time. */

@@ -104,7 +104,7 @@ public final class AlarmDesk {
                 edits.add(book.acks.put(alarm.id(), fields));
             }
             if (alarm.source().equals(HostCheck.LOSS) && open.contains(alarm)) {
-                Stamped<Alarm> told = book.raised.get(alarm.id()); // a later loss still has to ring
+                Logged<Alarm> told = book.raised.get(alarm.id()); // a later loss still has to ring
                 book.losses.all().stream().filter(loss -> told == null || HostCheck.isTold(loss, List.of(told)))
                         .forEach(loss -> edits.add(book.losses.forget(loss.event().key())));
             }
@@ -132,12 +132,12 @@ public final class AlarmDesk {
 
     /** Puts the value that the person saw into the fields of an acknowledgement. Returns what the answer has to add. */
     private String cover(Alarm present, double shown, Map<String, String> fields) {
-        Stamped<Alarm> open = book.raised.get(present.id());
-        Stamped<Rule> rule = book.rules.get(present.source().rule());
+        Logged<Alarm> open = book.raised.get(present.id());
+        Logged<Rule> rule = book.rules.get(present.source().rule());
         if (open == null || rule == null || present.source().kind() != Alarm.Kind.LIMIT) {
             return "";
         }
-        Stamped<?> last = book.acks.has(present.id()) ? book.acks.get(present.id()) : book.lastMessage(open);
+        Logged<?> last = book.acks.has(present.id()) ? book.acks.get(present.id()) : book.lastMessage(open);
         double value = present.evidence().value();
         double seen = DoubleStream.of(shown, Alarm.number(last.event(), "value"), open.value().evidence().value()).filter(Double::isFinite)
                 .findFirst().orElse(value);

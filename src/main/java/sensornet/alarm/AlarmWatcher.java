@@ -23,7 +23,7 @@ import sensornet.logbook.Roster;
 
 /**
  * The alarm logic of one member. Every member follows the readings and the logbook, and so reaches the same findings; the view's watcher
- * writes them down, and each other member is its {@link Deputy}. A takeover therefore hands nothing over.
+ * writes them down, and each other member is its {@link StandbyWatcher}. A takeover therefore hands nothing over.
  * Not thread-safe, except where a method says so.
  */
 public final class AlarmWatcher {
@@ -43,7 +43,7 @@ public final class AlarmWatcher {
 
     private final OutageCheck outage;
     private final RecordingCheck recording;
-    private final Deputy deputy;
+    private final StandbyWatcher standby;
     private Roster roster;
     private long expected = Now.NEVER;
     private volatile boolean isInformed;
@@ -66,7 +66,7 @@ public final class AlarmWatcher {
         this.presence = new Presence(book, host -> logbook.get(AlarmBook.CHANNELS, host).isPresent());
         this.watched = new WatchList(lookback, book);
         this.outage = new OutageCheck(watched, presence, book);
-        this.deputy = new Deputy(new DegradedHosts(logbook));
+        this.standby = new StandbyWatcher(new DegradedHosts(logbook));
         this.recording = new RecordingCheck(presence, lookback, watched);
     }
 
@@ -115,8 +115,8 @@ public final class AlarmWatcher {
             result.lookAgainAt(own.nextLook(now));
         }
         AllClear allClear = new AllClear(watched, presence, result);
-        deputy.see(roster);
-        boolean decides = deputy.takesPart(roster);
+        standby.see(roster);
+        boolean decides = standby.takesPart(roster);
         result.lookAgainAt(presence.informedFrom());
         if (result.isDue(presence.informedFrom()) && roster.caughtUp()) {
             List<Assessment.Late> gaps = channels.get().isEmpty() ? List.of()
@@ -151,17 +151,17 @@ public final class AlarmWatcher {
         if (!result.isDue(settled)) {
             result.findings.values().removeIf(alarm -> !isOfThisView(alarm.source()));
         }
-        deputy.yieldSilences(watched, result);
+        standby.yieldSilences(watched, result);
         List<Edit> edits = RuleEdit.carryOver(watched, result);
         boolean carriesOver = !edits.isEmpty();
         if (!carriesOver) {
             edits = new Decisions(result, allClear).make(presence, checked.missed());
         }
         boolean isWatcher = roster.isWatcher();
-        long writesFrom = isWatcher ? Now.LONG_AGO : deputy.noteOwed(edits, result);
+        long writesFrom = isWatcher ? Now.LONG_AGO : standby.noteOwed(edits, result);
         result.lookAgainAt(writesFrom);
         if (!result.isDue(writesFrom)) {
-            if (edits.stream().anyMatch(Deputy::matters)) {
+            if (edits.stream().anyMatch(StandbyWatcher::matters)) {
                 return List.of();
             }
             edits = List.of();
@@ -170,10 +170,10 @@ public final class AlarmWatcher {
         }
         if (edits.isEmpty()) {
             edits = new Decisions(result, allClear).make(new LateCheck(watched, logbook, result)
-                    .run((series, untold) -> deputy.leaveToWatcher(series, untold, result.now)));
+                    .run((series, untold) -> standby.leaveToWatcher(series, untold, result.now)));
         }
         if (!isWatcher) {
-            return deputy.signed(edits);
+            return standby.signed(edits);
         }
         return edits.isEmpty() ? watched.memoEdits(presence::isMember, result.now) : edits;
     }
@@ -216,7 +216,7 @@ public final class AlarmWatcher {
         recording.run(result, hasChannel, missed.stream().filter(host -> !book.retired.has(host))
                 .mapToLong(host -> presence.went(host, now)).reduce(silence.lastHeard(), Math::max));
         Set<String> hushed = new HashSet<>();
-        for (Stamped<Alarm> open : book.raised.all()) {
+        for (Logged<Alarm> open : book.raised.all()) {
             endIfUnwatched(open, result);
             // What a snooze or the hours of a rule hold back is decided when they allow it.
             result.lookAgainAt(result.snoozedUntil(open.value()));
@@ -235,8 +235,8 @@ public final class AlarmWatcher {
     /** A snooze promises a message at its end. An acknowledged alarm gets no reminder, so a new alarm takes its place. */
     private void renewAfterSnooze(Alarm alarm, Assessment result) {
         Topic topic = result.topic(alarm);
-        Stamped<Alarm> ack = result.acknowledgement(topic);
-        List<String> later = ack == null ? List.of() : book.snoozes(alarm, result.names).map(Stamped::event)
+        Logged<Alarm> ack = result.acknowledgement(topic);
+        List<String> later = ack == null ? List.of() : book.snoozes(alarm, result.names).map(Logged::event)
                 .filter(snooze -> snooze.clock() > ack.event().clock()).map(LogbookEvent::key).toList();
         result.owedSnoozes.addAll(later);
         if (!later.isEmpty() && result.isFound(alarm) && !result.isEnding(alarm) && result.isInForce(alarm)) {
@@ -245,7 +245,7 @@ public final class AlarmWatcher {
     }
 
     /** A rule that only a later release can read is not a removed one. */
-    private void endIfUnwatched(Stamped<Alarm> open, Assessment result) {
+    private void endIfUnwatched(Logged<Alarm> open, Assessment result) {
         Alarm.Source source = open.value().source();
         if (source.kind().hasRule() && logbook.get(AlarmBook.RULE, source.rule()).isEmpty()) {
             result.unwatched(open, RuleEdit.successor(book, open).isPresent() ? "its rule was changed" : "its rule was removed");

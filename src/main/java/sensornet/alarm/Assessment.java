@@ -60,11 +60,11 @@ final class Assessment {
     final Map<String, Ending> endings = new HashMap<>();
     /** The snoozes that have promised a message for an acknowledged alarm. */
     final Set<String> owedSnoozes = new HashSet<>();
-    /** Whether a sensor is waited for, so that the logbook has to count a {@link Grace}. */
-    private boolean hasGivenGrace;
+    /** Whether a sensor is waited for, so that the logbook has to count a {@link RestartWait}. */
+    private boolean hasRestartWait;
     /** Both sides of a cut may have raised one. */
-    private final Map<Topic, List<Stamped<Alarm>>> open = new HashMap<>();
-    private final Map<Topic, List<Stamped<Alarm>>> cleared = new HashMap<>();
+    private final Map<Topic, List<Logged<Alarm>>> open = new HashMap<>();
+    private final Map<Topic, List<Logged<Alarm>>> cleared = new HashMap<>();
     private final Map<String, Integer> perRule = new HashMap<>();
     private int total;
     private int withoutRoom;
@@ -76,7 +76,7 @@ final class Assessment {
         this.names = names;
         this.zone = zone;
         this.now = now;
-        for (Stamped<Alarm> alarm : book.raised.all()) {
+        for (Logged<Alarm> alarm : book.raised.all()) {
             Topic topic = topic(alarm.value());
             open.computeIfAbsent(topic, t -> new ArrayList<>(1)).add(alarm);
             count(topic);
@@ -88,11 +88,11 @@ final class Assessment {
         return Topic.of(alarm.source(), names);
     }
 
-    List<Stamped<Alarm>> open(Topic topic) {
+    List<Logged<Alarm>> open(Topic topic) {
         return open.getOrDefault(topic, List.of());
     }
 
-    List<Stamped<Alarm>> open(Alarm.Kind kind) {
+    List<Logged<Alarm>> open(Alarm.Kind kind) {
         return book.raised.all().stream().filter(alarm -> alarm.value().source().kind() == kind).toList();
     }
 
@@ -151,12 +151,12 @@ final class Assessment {
         return withoutRoom;
     }
 
-    void noteGrace() {
-        hasGivenGrace = true;
+    void noteRestartWait() {
+        hasRestartWait = true;
     }
 
-    boolean hasGivenGrace() {
-        return hasGivenGrace;
+    boolean hasRestartWait() {
+        return hasRestartWait;
     }
 
     /** Whether the trouble of that alarm is there now. */
@@ -179,14 +179,14 @@ final class Assessment {
     }
 
     /** Its alarms that have ended in the last minutes. */
-    Stream<Stamped<Alarm>> cleared(Topic topic) {
+    Stream<Logged<Alarm>> cleared(Topic topic) {
         return cleared.getOrDefault(topic, List.of()).stream();
     }
 
     /** What the person saw who acknowledged an open alarm of the topic; null if nobody has. */
-    Stamped<Alarm> acknowledgement(Topic topic) {
+    Logged<Alarm> acknowledgement(Topic topic) {
         return open(topic).stream().map(twin -> book.acks.get(twin.value().id())).filter(Objects::nonNull)
-                .max(Comparator.comparing(Stamped::event, LogbookEvent.ORDER)).orElse(null);
+                .max(Comparator.comparing(Logged::event, LogbookEvent.ORDER)).orElse(null);
     }
 
     /**
@@ -226,7 +226,7 @@ final class Assessment {
     }
 
     /** An open alarm with its newest value and sentence. */
-    Alarm present(Stamped<Alarm> open) {
+    Alarm present(Logged<Alarm> open) {
         Alarm alarm = open.value();
         Alarm newest = findings.getOrDefault(topic(alarm), unsettled.get(alarm.id()));
         return new Alarm(alarm.id(), alarm.source(), alarm.since(), now.steady() - since(open),
@@ -234,21 +234,21 @@ final class Assessment {
     }
 
     /** When an open alarm began, in steady time. */
-    long since(Stamped<Alarm> alarm) {
+    long since(Logged<Alarm> alarm) {
         return alarm.at(now) - alarm.value().lastedMs();
     }
 
     /** How long an open alarm has lasted up to that steady time, in words. */
-    String lasted(Stamped<Alarm> alarm, long until) {
+    String lasted(Logged<Alarm> alarm, long until) {
         return Spans.words(Math.round(Math.max(0, until - since(alarm)) / 1000.0) * 1000);
     }
 
     /** @param at the steady time from which all was well */
-    void recovered(Stamped<Alarm> alarm, long at, Alarm.Evidence evidence, String text) {
+    void recovered(Logged<Alarm> alarm, long at, Alarm.Evidence evidence, String text) {
         end(alarm, at, evidence, text, true);
     }
 
-    void unwatched(Stamped<Alarm> alarm, String why) {
+    void unwatched(Logged<Alarm> alarm, String why) {
         endWithoutAllClear(alarm, alarm.value().evidence(), why);
         renewals.remove(topic(alarm.value()));
     }
@@ -264,7 +264,7 @@ final class Assessment {
         }
     }
 
-    private void endWithoutAllClear(Stamped<Alarm> alarm, Alarm.Evidence evidence, String why) {
+    private void endWithoutAllClear(Logged<Alarm> alarm, Alarm.Evidence evidence, String why) {
         end(alarm, now.steady(), evidence, "The alarm for " + subject(alarm.value().source()) + " has ended after "
                 + lasted(alarm, now.steady()) + " without an all-clear: " + why, false);
     }
@@ -276,7 +276,7 @@ final class Assessment {
         return source.host().isEmpty() ? "the group" : "host " + source.host();
     }
 
-    private void end(Stamped<Alarm> open, long at, Alarm.Evidence evidence, String text, boolean isRecovery) {
+    private void end(Logged<Alarm> open, long at, Alarm.Evidence evidence, String text, boolean isRecovery) {
         Alarm alarm = open.value();
         endings.put(alarm.id(), new Ending(new Alarm(alarm.id(), alarm.source(), alarm.since(), Math.max(0, at - since(open)), evidence,
                 text), isRecovery));
@@ -313,7 +313,7 @@ final class Assessment {
         return recoveries(topic).mapToLong(last -> last.at(now) + Alarm.FLAPPING_MS).max().orElse(Now.LONG_AGO);
     }
 
-    private Stream<Stamped<Alarm>> recoveries(Topic topic) {
+    private Stream<Logged<Alarm>> recoveries(Topic topic) {
         return cleared(topic).filter(last -> last.event().field("recovered").equals("true"));
     }
 

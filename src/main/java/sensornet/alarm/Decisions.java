@@ -26,13 +26,13 @@ final class Decisions {
     private final Assessment result;
     private final AlarmBook book;
     private final AllClear allClear;
-    private final Gathering gathering;
+    private final SilenceBatching batching;
     private final Now now;
     private final List<Edit> edits = new ArrayList<>();
 
     Decisions(Assessment result, AllClear allClear) {
         this.allClear = allClear;
-        this.gathering = new Gathering(allClear.watched(), result);
+        this.batching = new SilenceBatching(allClear.watched(), result);
         this.result = result;
         this.book = result.book;
         this.now = result.now;
@@ -56,8 +56,8 @@ final class Decisions {
             }
         });
         tellStillOpen();
-        if (result.hasGivenGrace()) {
-            edits.add(book.graces.put(Long.toString(now.wall()), Map.of()));
+        if (result.hasRestartWait()) {
+            edits.add(book.restartWaits.put(Long.toString(now.wall()), Map.of()));
         }
         forgetStarts(presence);
         forget();
@@ -103,7 +103,7 @@ final class Decisions {
         return mayGoOn || isPastOutage || hasSeveralProbes;
     }
 
-    private void follow(Stamped<Alarm> open) {
+    private void follow(Logged<Alarm> open) {
         String id = open.value().id();
         Assessment.Ending ending = result.endings.get(id);
         Topic topic = result.topic(open.value());
@@ -120,20 +120,20 @@ final class Decisions {
         }
     }
 
-    private void end(Stamped<Alarm> open, Assessment.Ending ending) {
+    private void end(Logged<Alarm> open, Assessment.Ending ending) {
         clear(ending.alarm(), ending.isRecovery(),
                 Map.of("open", Long.toString(now.steady() - open.at(now)), "recovered", Boolean.toString(ending.isRecovery())));
     }
 
-    private void remindWhenDue(Stamped<Alarm> open) {
+    private void remindWhenDue(Logged<Alarm> open) {
         Alarm alarm = open.value();
         if (result.acknowledgement(result.topic(alarm)) == null && result.isInForce(alarm)) {
             result.whenDue(nextReminder(open), () -> remind(open));
         }
     }
 
-    private long nextReminder(Stamped<Alarm> open) {
-        Stamped<?> told = book.lastMessage(open);
+    private long nextReminder(Logged<Alarm> open) {
+        Logged<?> told = book.lastMessage(open);
         long snoozed = result.snoozedUntil(open.value());
         if (snoozed > told.at(now)) {
             return snoozed;
@@ -144,9 +144,9 @@ final class Decisions {
         return wasSirenStopped ? told.at(now) : told.at(now) + REMINDER_MS;
     }
 
-    private void remind(Stamped<Alarm> open) {
+    private void remind(Logged<Alarm> open) {
         Alarm alarm = open.value();
-        Stamped<Long> last = book.reminders.get(alarm.id());
+        Logged<Long> last = book.reminders.get(alarm.id());
         long number = last == null ? 1 : last.value() + 1;
         Alarm present = result.present(open);
         String text = (result.isFound(alarm) ? "Reminder: " : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ")
@@ -165,10 +165,10 @@ final class Decisions {
 
     /** Once a day people are told what is acknowledged and still open. Those due within half a day join in, so that it is one message. */
     private void tellStillOpen() {
-        Map<Stamped<Alarm>, Long> told = new LinkedHashMap<>();
-        for (Stamped<Alarm> open : book.raised.all()) {
+        Map<Logged<Alarm>, Long> told = new LinkedHashMap<>();
+        for (Logged<Alarm> open : book.raised.all()) {
             Alarm alarm = open.value();
-            Stamped<Alarm> ack = book.acks.get(alarm.id());
+            Logged<Alarm> ack = book.acks.get(alarm.id());
             if (ack != null && !result.isEnding(alarm) && result.isInForce(alarm) && !result.isSnoozed(alarm)) {
                 told.put(open, (book.lasting.has(alarm.id()) ? book.lasting.get(alarm.id()) : ack).at(now));
             }
@@ -186,8 +186,8 @@ final class Decisions {
         Alarm.Source source = alarm.source();
         double value = alarm.evidence().value();
         long waitMs = isLate || isUnresolved ? 0 : switch (state) {
-            case RAISED -> gathering.forAlarm(alarm);
-            case CLEARED -> gathering.forAllClear(alarm);
+            case RAISED -> batching.forAlarm(alarm);
+            case CLEARED -> batching.forAllClear(alarm);
             case REMINDER, TEST -> 0;
         };
         edits.add(new Notice(alarm.id(), state, number, source.rule(), source.sensor(), source.host(),
@@ -208,22 +208,22 @@ final class Decisions {
     private void forget() {
         Set<String> current = new HashSet<>(book.raised.keys());
         result.findings.values().forEach(finding -> current.add(finding.id()));
-        for (Register<?> register : List.of(book.cleared, book.reminders, book.acks, book.lasting)) {
-            for (Stamped<?> value : register.all()) {
+        for (LoggedValues<?> values : List.of(book.cleared, book.reminders, book.acks, book.lasting)) {
+            for (Logged<?> value : values.all()) {
                 if (!current.contains(value.event().key())) {
-                    editAt(value.at(now) + Alarm.FLAPPING_MS, () -> register.forget(value.event().key()));
+                    editAt(value.at(now) + Alarm.FLAPPING_MS, () -> values.forget(value.event().key()));
                 }
             }
         }
         int surplus = book.spent.keys().size() - MAX_SPENT;
-        for (Stamped<String> spent : book.spent.all()) {
+        for (Logged<String> spent : book.spent.all()) {
             editAt(surplus > 0 ? Now.LONG_AGO : spent.at(now) + SPENT_MS, () -> book.spent.forget(spent.value()));
             surplus--;
         }
-        for (Stamped<String> grace : book.graces.all()) {
-            editAt(grace.at(now) + Grace.REMEMBERED_MS, () -> book.graces.forget(grace.value()));
+        for (Logged<String> wait : book.restartWaits.all()) {
+            editAt(wait.at(now) + RestartWait.REMEMBERED_MS, () -> book.restartWaits.forget(wait.value()));
         }
-        for (Stamped<Long> snooze : book.snoozes.all()) {
+        for (Logged<Long> snooze : book.snoozes.all()) {
             if (!result.owedSnoozes.contains(snooze.event().key())) {
                 editAt(snooze.at(now) + snooze.value(), () -> book.snoozes.remove(snooze.event().key(),
                         "The snooze for " + AlarmBook.snoozed(snooze.event(), result.names) + " has ended"));

@@ -26,7 +26,7 @@ final class SilenceCheck {
     private final WatchList watched;
     private final Presence presence;
     private final Assessment result;
-    private final Grace grace;
+    private final RestartWait restartWait;
     private final Now now;
     private final List<String> absent;
     private final Map<String, Set<WatchedSensor>> stranded = new HashMap<>();
@@ -38,7 +38,7 @@ final class SilenceCheck {
         this.watched = watched;
         this.presence = presence;
         this.result = result;
-        this.grace = new Grace(presence, result);
+        this.restartWait = new RestartWait(presence, result);
         this.now = result.now;
         this.absent = presence.absent();
     }
@@ -114,17 +114,17 @@ final class SilenceCheck {
     /** Runs the action if a silence from that steady time on has passed the limit. */
     private void whenOverdue(WatchedSeries series, long from, long limitMs, Runnable action) {
         long due = series.overdueAt(from, limitMs);
-        result.whenDue(Math.max(due, series.lastSign().countsFrom()), () -> grace.whenOver(series, due, limitMs, action));
+        result.whenDue(Math.max(due, series.lastSign().countsFrom()), () -> restartWait.whenOver(series, due, limitMs, action));
     }
 
     /** Whether it went out of service with its host. One that has reported since is back in service. */
     private boolean isRetired(WatchedId id) {
-        Stamped<String> retired = result.book.retired.get(id.host());
+        Logged<String> retired = result.book.retired.get(id.host());
         if (retired == null || presence.isMember(id.host())) {
             return false;
         }
         long at = retired.at(now);
-        Stamped<?> start = result.book.starts.get(id.host());
+        Logged<?> start = result.book.starts.get(id.host());
         boolean isBack = id.arrivals.hasNewOriginSince(at) || start != null && start.at(now) > at && id.heard() >= start.at(now);
         boolean ranOn = retired.event().field("running").equals("true") && !isBack;
         return id.heard() <= at + (ranOn ? SWITCHING_OFF_MS : 0);
@@ -154,7 +154,7 @@ final class SilenceCheck {
         List<String> all = stranded.get(key.host()).stream().filter(sensor -> sensor.rules().anyMatch(rule::equals))
                 .filter(sensor -> result.open(new Topic(Alarm.Kind.SILENT, rule.text(), sensor.name, "")).isEmpty())
                 .map(sensor -> sensor.name).toList();
-        Stamped<Long> gone = result.book.gone.get(key.host());
+        Logged<Long> gone = result.book.gone.get(key.host());
         for (WatchedSeries one : overdue) {
             if (all.size() < 2 || !all.contains(one.owner.sensor().name)) {
                 found(rule, one);
@@ -188,14 +188,14 @@ final class SilenceCheck {
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);
         result.found(alarm);
-        Stamped<Alarm> ack = result.acknowledgement(topic);
+        Logged<Alarm> ack = result.acknowledgement(topic);
         if (ack != null && series.newest() != null && last.time() > ack.value().evidence().newest().time()
                 && !result.isSnoozed(ack.value())) {
             result.renew(alarm, "it had reported, and is silent again", 0);
         }
     }
 
-    private void review(Stamped<Alarm> open) {
+    private void review(Logged<Alarm> open) {
         Alarm.Source source = open.value().source();
         if (source.sensor().isEmpty() || result.isEnding(open.value())) {
             return;
@@ -211,7 +211,7 @@ final class SilenceCheck {
         }
     }
 
-    private void review(Stamped<Alarm> open, WatchedSeries own) {
+    private void review(Logged<Alarm> open, WatchedSeries own) {
         WatchedId id = own.owner;
         if (open.value().source().kind() == Alarm.Kind.QUIET && isRetired(id)) {
             result.unwatched(open, "its host was retired");
@@ -237,7 +237,7 @@ final class SilenceCheck {
                 .anyMatch(other -> other.owner != own.owner && other.rules() == own.rules() && other.isAlive(now));
     }
 
-    private void recoverIfHeard(Stamped<Alarm> open, WatchedSeries series) {
+    private void recoverIfHeard(Logged<Alarm> open, WatchedSeries series) {
         series.awaitNextValue();
         Sample newest = series.newest();
         Alarm.Mark last = open.value().evidence().newest();

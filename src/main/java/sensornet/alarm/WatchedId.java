@@ -35,7 +35,7 @@ final class WatchedId {
     private long foundAfter = Now.LONG_AGO;
     private long renamedAfter = Now.LONG_AGO;
     /** Null if the logbook has none. */
-    private Stamped<SensorMemo> memo;
+    private Logged<SensorMemo> memo;
 
     WatchedId(String id, Arrivals arrivals, Lookback lookback, SeriesJudges.Count allJudges) {
         this.id = id;
@@ -160,7 +160,7 @@ final class WatchedId {
         }
     }
 
-    void recall(Stamped<SensorMemo> known) {
+    void recall(Logged<SensorMemo> known) {
         if (known != null && known != memo && (known.value().isTwin() || remembered().isTwin())) {
             turns = known.value().isTwin() ? TURNS_OF_A_TWIN : 0;
         }

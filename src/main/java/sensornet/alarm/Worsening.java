@@ -16,11 +16,11 @@ final class Worsening {
     private static final long MOST_STEPS = 1_024;
 
     /** A run of readings that are worse, and count if they last. */
-    private static final class Spell {
+    private static final class WorseRun {
         private final long neededMs;
         private long due = Now.NEVER;
 
-        Spell(long neededMs) {
+        WorseRun(long neededMs) {
             this.neededMs = neededMs;
         }
 
@@ -34,36 +34,36 @@ final class Worsening {
         }
     }
 
-    private final Stamped<Alarm> told;
+    private final Logged<Alarm> told;
     private final Rule rule;
     private final long steps;
     private final double seen;
-    private final Spell beyondSeen = new Spell(0);
-    private final Spell beyondBest;
+    private final WorseRun beyondSeen = new WorseRun(0);
+    private final WorseRun beyondBest;
     /** Doubled steps must not hide a thaw: a single one does, if it lasts for longer than any defrost. */
-    private final Spell lasting;
+    private final WorseRun lasting;
     private double best;
     private double newest = Double.NaN;
     /** The worst value since {@link #best}. */
     private double peak = Double.NaN;
 
-    Worsening(Stamped<Alarm> told, Rule rule, long steps) {
+    Worsening(Logged<Alarm> told, Rule rule, long steps) {
         this.told = told;
         this.rule = rule;
         this.steps = steps;
         seen = told.value().evidence().value();
-        beyondBest = new Spell(rule.forMs());
-        lasting = new Spell(Math.max(rule.forMs(), Math.min(Spans.DAY, steps * Spans.HOUR)));
+        beyondBest = new WorseRun(rule.forMs());
+        lasting = new WorseRun(Math.max(rule.forMs(), Math.min(Spans.DAY, steps * Spans.HOUR)));
         best = seen;
         improve(Alarm.number(told.event(), PRESENT));
     }
 
     /** By how many of its rule's steps the alarm must get worse to ring anew. They double each time, so that no peak rings for ever. */
-    static long steps(Stamped<Alarm> open) {
+    static long steps(Logged<Alarm> open) {
         return Math.max(1, Math.min(MOST_STEPS, Alarm.whole(open.event(), "step") / STEP));
     }
 
-    boolean isOf(Stamped<Alarm> other, Rule itsRule) {
+    boolean isOf(Logged<Alarm> other, Rule itsRule) {
         return told.event().kind().equals(other.event().kind()) && told.value().evidence().equals(other.value().evidence())
                 && rule.text().equals(itsRule.text());
     }

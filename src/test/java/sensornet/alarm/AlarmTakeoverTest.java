@@ -35,10 +35,10 @@ class AlarmTakeoverTest extends FreezerScenario {
     void aWatcherWithoutReadingsStepsBackOnlyForAReleaseThatStandsIn() {
         Logbook logbook = new MemoryLogbooks(() -> 0).host("a");
         logbook.append("", Edit.put("host.stalled", "a", Map.of("parts", "FEED")));
-        Deputy deputy = new Deputy(new DegradedHosts(logbook));
+        StandbyWatcher standby = new StandbyWatcher(new DegradedHosts(logbook));
         List<String> all = List.of("a", "b");
-        assertFalse(deputy.takesPart(new Roster("a", all, all, true, true, List.of(), all)));
-        assertTrue(deputy.takesPart(new Roster("a", all, all, true, true, List.of(), List.of("a"))));
+        assertFalse(standby.takesPart(new Roster("a", all, all, true, true, List.of(), all)));
+        assertTrue(standby.takesPart(new Roster("a", all, all, true, true, List.of(), List.of("a"))));
     }
 
     @Test
@@ -127,9 +127,9 @@ class AlarmTakeoverTest extends FreezerScenario {
 
     @Test
     void nobodyStandsInForAWatcherWhoseReleaseReachesOtherFindings() {
-        Deputy deputy = new Deputy(new DegradedHosts(g.member("b").logbook));
+        StandbyWatcher standby = new StandbyWatcher(new DegradedHosts(g.member("b").logbook));
         List<String> all = List.of("a", "b", "c");
-        assertFalse(deputy.takesPart(new Roster("b", all, all, true, true, List.of("a"))));
-        assertTrue(deputy.takesPart(new Roster("b", all, all, true, true, List.of("c"))));
+        assertFalse(standby.takesPart(new Roster("b", all, all, true, true, List.of("a"))));
+        assertTrue(standby.takesPart(new Roster("b", all, all, true, true, List.of("c"))));
     }
 }

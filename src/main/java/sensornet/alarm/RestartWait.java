@@ -9,7 +9,7 @@ import sensornet.internal.series.SilenceLimit;
  * The time that a sensor gets to report after its host or the group was away. The logbook counts how often it was given, so that a host
  * which restarts again and again cannot put a silence off for ever.
  */
-record Grace(Presence presence, Assessment result) {
+record RestartWait(Presence presence, Assessment result) {
     static final long REMEMBERED_MS = 15 * Spans.MINUTE;
 
     private static final long LEAST_MS = 30_000;
@@ -34,7 +34,7 @@ record Grace(Presence presence, Assessment result) {
             action.run();
         } else {
             result.lookAgainAt(wait.get().until());
-            result.whenDue(wait.get().countedFrom(), result::noteGrace);
+            result.whenDue(wait.get().countedFrom(), result::noteRestartWait);
         }
     }
 
@@ -51,7 +51,7 @@ record Grace(Presence presence, Assessment result) {
         if (series.lastSign().heard() > back || result.isDue(until)) {
             return Optional.empty();
         }
-        List<Long> given = result.book.graces.all().stream().map(grace -> grace.at(result.now)).filter(at -> at >= due).toList();
+        List<Long> given = result.book.restartWaits.all().stream().map(entry -> entry.at(result.now)).filter(at -> at >= due).toList();
         if (given.stream().filter(at -> at < back).count() >= MOST_TIMES) {
             return Optional.empty();
         }

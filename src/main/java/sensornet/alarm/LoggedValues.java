@@ -11,32 +11,32 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /** The values in force of one kind of logbook event, each parsed and dated once. In the logbook's order. */
-final class Register<T> {
+final class LoggedValues<T> {
     private final String kind;
     private final Function<LogbookEvent, Optional<T>> parser;
-    private Map<String, Stamped<T>> values = new LinkedHashMap<>();
+    private Map<String, Logged<T>> values = new LinkedHashMap<>();
 
-    Register(String kind, Function<LogbookEvent, Optional<T>> parser) {
+    LoggedValues(String kind, Function<LogbookEvent, Optional<T>> parser) {
         this.kind = kind;
         this.parser = parser;
     }
 
     /** @param isWitness whether this host has been in step with its view since the last call */
     void read(Logbook logbook, Now now, boolean isWitness) {
-        Map<String, Stamped<T>> next = new LinkedHashMap<>();
+        Map<String, Logged<T>> next = new LinkedHashMap<>();
         for (LogbookEvent event : logbook.all(kind)) {
-            Stamped<T> known = values.get(event.key());
+            Logged<T> known = values.get(event.key());
             if (known != null && known.event().id().equals(event.id())) {
                 next.put(event.key(), known);
             } else {
-                parser.apply(event).ifPresent(value -> next.put(event.key(), new Stamped<>(value, event, now.steady(), isWitness)));
+                parser.apply(event).ifPresent(value -> next.put(event.key(), new Logged<>(value, event, now.steady(), isWitness)));
             }
         }
         values = next;
     }
 
     /** Null if there is none. */
-    Stamped<T> get(String key) {
+    Logged<T> get(String key) {
         return values.get(key);
     }
 
@@ -48,7 +48,7 @@ final class Register<T> {
         return values.keySet();
     }
 
-    Collection<Stamped<T>> all() {
+    Collection<Logged<T>> all() {
         return values.values();
     }
 

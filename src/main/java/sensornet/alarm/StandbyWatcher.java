@@ -16,14 +16,14 @@ import sensornet.logbook.Roster;
  * A member that is not the watcher decides as the watcher does, and writes only what stays unwritten. It waits anew for each message: two
  * members that disagree then cannot raise and end an alarm in turn without a pause.
  */
-final class Deputy {
+final class StandbyWatcher {
     private final DegradedHosts degraded;
     private final Overdue present = new Overdue();
     /** Only for series with spans to recheck. Weak, since a series that is no longer watched keeps them. */
     private final Map<WatchedSeries, Overdue> late = new WeakHashMap<>();
     private Roster roster;
 
-    Deputy(DegradedHosts degraded) {
+    StandbyWatcher(DegradedHosts degraded) {
         this.degraded = degraded;
     }
 
@@ -53,7 +53,7 @@ final class Deputy {
     /** A watcher of 0.4.0 takes a gateway's repeat for a sign of life, and a contact's device for none. It would undo each such word. */
     void yieldSilences(WatchList watched, Assessment result) {
         if (!roster.isWatcher() && !roster.deputies().contains(watcher())) {
-            Predicate<Alarm> isDisputed = alarm -> Gathering.isSilence(alarm) && watched.series(alarm.source().sensor()).stream()
+            Predicate<Alarm> isDisputed = alarm -> SilenceBatching.isSilence(alarm) && watched.series(alarm.source().sensor()).stream()
                     .anyMatch(WatchedSeries::isHeldOrRepeated);
             result.findings.values().removeIf(isDisputed);
             result.endings.values().removeIf(ending -> isDisputed.test(ending.alarm()));
@@ -76,7 +76,8 @@ final class Deputy {
 
     /** Notes that the watcher should make these edits. Returns the steady time from which this member makes them itself. */
     long noteOwed(List<Edit> edits, Assessment result) {
-        List<Object> owed = new ArrayList<>(edits.stream().filter(Deputy::matters).map(edit -> edit.kind() + " " + edit.key()).toList());
+        List<Object> owed = new ArrayList<>(edits.stream().filter(StandbyWatcher::matters)
+                .map(edit -> edit.kind() + " " + edit.key()).toList());
         if (!owed.isEmpty()) { // short alarms may follow each other, so that none gets old: then any next decision is owed
             owed.add(Stream.concat(result.book.raised.all().stream(), result.book.cleared.all().stream())
                     .mapToLong(alarm -> alarm.event().clock()).max().orElse(0));

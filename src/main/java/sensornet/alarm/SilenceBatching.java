@@ -6,7 +6,7 @@ import java.util.List;
  * The sensors behind one receiver fall silent together, but each rings at its own time, and each comes back at its own. This says how
  * long a message to people may wait for the rest of such a trouble. The last one does not wait, and takes the others with it.
  */
-final class Gathering {
+final class SilenceBatching {
     private static final long LONGEST_MS = 10 * Spans.MINUTE;
     /** Fewer further sensors may be chance, and must not delay the first word of a silence. */
     private static final int CROWD = 2;
@@ -16,9 +16,9 @@ final class Gathering {
     private final Now now;
     /** Both are made when they are first needed. The series have used up half of their silence limit. */
     private List<WatchedSeries> overdue;
-    private List<Stamped<Alarm>> silent;
+    private List<Logged<Alarm>> silent;
 
-    Gathering(WatchList watched, Assessment result) {
+    SilenceBatching(WatchList watched, Assessment result) {
         this.watched = watched;
         this.result = result;
         this.now = result.now;
@@ -42,9 +42,9 @@ final class Gathering {
 
     /** For an all-clear: whether other sensors that fell silent with this one are still to be heard. */
     long forAllClear(Alarm ending) {
-        return !isSilence(ending) ? 0 : silent().stream().map(Stamped::value)
+        return !isSilence(ending) ? 0 : silent().stream().map(Logged::value)
                 .filter(other -> Math.abs(other.since() - ending.since()) <= Math.min(other.lastedMs(), 2 * LONGEST_MS))
-                .mapToLong(Gathering::share).max().orElse(0);
+                .mapToLong(SilenceBatching::share).max().orElse(0);
     }
 
     /** A silence is raised after two or three of the sensor's intervals, so half of that time holds one. */
@@ -56,7 +56,7 @@ final class Gathering {
         return series.isAlive(new Now(now.steady() + inMs, now.wall() + inMs));
     }
 
-    private List<Stamped<Alarm>> silent() {
+    private List<Logged<Alarm>> silent() {
         if (silent == null) {
             silent = result.book.raised.all().stream()
                     .filter(open -> isSilence(open.value()) && !result.isEnding(open.value())).toList();
