@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rules and alarms at one moment, for people. Times are milliseconds since 1970, on this host's clock where it matters.
+ * Rules and alarms at one moment, for people. Times are milliseconds since 1970. Those of timers, such as the end of a snooze, are on this
+ * host's clock, even if another host started them.
  *
  * @param rules in the order in which {@code alarm list} numbers them
  * @param alarms those that have not cleared, the worst first

@@ -8,7 +8,12 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.LostEvents;
 
-/** What the logbook says about alarms. Things that different hosts may write at once are events of different kinds. */
+/**
+ * The logbook's present entries about rules, alarms and hosts, parsed and sorted into tables.
+ *
+ * <p>Two hosts may write at once: one sends a reminder while a person acknowledges on the other. So that neither overwrites the other, an
+ * alarm, its reminder and its acknowledgement are entries in different tables.
+ */
 final class AlarmBook {
     static final String RULE = "rule";
     static final String RAISED = "alarm.raised";
@@ -22,42 +27,42 @@ final class AlarmBook {
     static final String CHANNELS = "channels";
 
     /** By their text. */
-    final LoggedValues<Rule> rules = new LoggedValues<>(RULE, AlarmBook::rule);
+    final LogbookTable<Rule> rules = new LogbookTable<>(RULE, AlarmBook::rule);
     /** The open alarms, by id. */
-    final LoggedValues<Alarm> raised = new LoggedValues<>(RAISED, Alarm::of);
+    final LogbookTable<Alarm> raised = new LogbookTable<>(RAISED, Alarm::of);
     /** The alarms that have cleared lately, by id: they hold back a flapping sensor's next messages. */
-    final LoggedValues<Alarm> cleared = new LoggedValues<>(CLEARED, Alarm::of);
+    final LogbookTable<Alarm> cleared = new LogbookTable<>(CLEARED, Alarm::of);
     /**
      * The ids of ended alarms whose cause may be found again, when a name or a hiding is undone. With the same id, the new alarm's message
      * would count as sent.
      */
-    final LoggedValues<String> spent = new LoggedValues<>("alarm.spent", e -> Optional.of(e.key()));
+    final LogbookTable<String> spent = new LogbookTable<>("alarm.spent", e -> Optional.of(e.key()));
     /** The number of the last reminder, by alarm. */
-    final LoggedValues<Long> reminders = new LoggedValues<>(REMINDER, e -> Optional.of(Alarm.whole(e, "number")));
+    final LogbookTable<Long> reminders = new LogbookTable<>(REMINDER, e -> Optional.of(Alarm.whole(e, "number")));
     /** The alarm as the person saw it, by its id. */
-    final LoggedValues<Alarm> acks = new LoggedValues<>(ACK, Alarm::of);
+    final LogbookTable<Alarm> acks = new LogbookTable<>(ACK, Alarm::of);
     /** The last daily line about an acknowledged alarm, by its id. It is no {@link Notice}, for programs must not get it. */
-    final LoggedValues<String> lasting = new LoggedValues<>("alarm.lasting", e -> Optional.of(e.field("text")));
+    final LogbookTable<String> lasting = new LogbookTable<>("alarm.lasting", e -> Optional.of(e.field("text")));
     /** By the id of a watched sensor. */
-    final LoggedValues<SensorMemo> memos = new LoggedValues<>("alarm.sensor", SensorMemo::of);
+    final LogbookTable<SensorMemo> memos = new LogbookTable<>("alarm.sensor", SensorMemo::of);
     /** By host. */
-    final LoggedValues<HostStart> starts = new LoggedValues<>("alarm.start", HostStart::of);
+    final LogbookTable<HostStart> starts = new LogbookTable<>("alarm.start", HostStart::of);
     /** One for each time that a sensor has lately got a {@link RestartWait}. */
-    final LoggedValues<String> restartWaits = new LoggedValues<>("alarm.grace", e -> Optional.of(e.key()));
+    final LogbookTable<String> restartWaits = new LogbookTable<>("alarm.grace", e -> Optional.of(e.key()));
     /** The length, by the text of a selector or the id of an alarm. */
-    final LoggedValues<Long> snoozes = new LoggedValues<>(SNOOZE, e -> Optional.of(Alarm.whole(e, "length")));
+    final LogbookTable<Long> snoozes = new LogbookTable<>(SNOOZE, e -> Optional.of(Alarm.whole(e, "length")));
     /** The hosts that run with {@code --keep-data}, and so are meant to stay. */
-    final LoggedValues<String> permanent = hosts("host.permanent");
+    final LogbookTable<String> permanent = hosts("host.permanent");
     /** For how long the host had been gone when this was written. */
-    final LoggedValues<Long> gone = new LoggedValues<>(GONE, e -> Optional.of(Alarm.whole(e, "lasted")));
-    final LoggedValues<String> retired = hosts(RETIRED);
+    final LogbookTable<Long> gone = new LogbookTable<>(GONE, e -> Optional.of(Alarm.whole(e, "lasted")));
+    final LogbookTable<String> retired = hosts(RETIRED);
     /** The warning, by host. */
-    final LoggedValues<String> disks = new LoggedValues<>("host.disk", e -> Optional.of(e.field("warning")));
+    final LogbookTable<String> disks = new LogbookTable<>("host.disk", e -> Optional.of(e.field("warning")));
     /** The host, for each loss of events that nobody has acknowledged. */
-    final LoggedValues<String> losses = new LoggedValues<>(LostEvents.KIND, e -> Optional.of(e.host()));
+    final LogbookTable<String> losses = new LogbookTable<>(LostEvents.KIND, e -> Optional.of(e.host()));
 
-    private static LoggedValues<String> hosts(String kind) {
-        return new LoggedValues<>(kind, e -> Optional.of(e.key()));
+    private static LogbookTable<String> hosts(String kind) {
+        return new LogbookTable<>(kind, e -> Optional.of(e.key()));
     }
 
     static Optional<Rule> rule(LogbookEvent event) {
@@ -70,9 +75,9 @@ final class AlarmBook {
     }
 
     void read(Logbook logbook, Now now, boolean isWitness) {
-        for (LoggedValues<?> values : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks,
+        for (LogbookTable<?> table : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks,
                 lasting, memos, starts, restartWaits, losses)) {
-            values.read(logbook, now, isWitness);
+            table.read(logbook, now, isWitness);
         }
     }
 

@@ -18,7 +18,10 @@ import sensornet.base.text.UserText;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Edit;
 
-/** Checks what people ask for, and turns it into edits of the logbook. Guard it as its {@link AlarmWatcher} is guarded. */
+/**
+ * Checks what people ask for, such as a new rule or an acknowledgement, and turns it into edits of the logbook. A caller holds the same
+ * lock as for its {@link AlarmWatcher}.
+ */
 public final class AlarmDesk {
     public static final int MAX_RULES = 500;
     private static final int MAX_COMMENT = 500;

@@ -16,7 +16,10 @@ import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.SilenceLimit;
 
-/** The open alarms, and where the rules protect less than they seem to. Every member reaches the same. */
+/**
+ * Makes findings of the open alarms, and of rules that protect less than they seem to, such as a limit that has lost its minus. Every
+ * member computes the same list.
+ */
 record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm z", Locale.ENGLISH);
     /** Anything warmer may be a garage in winter, with a limit for the summer. */

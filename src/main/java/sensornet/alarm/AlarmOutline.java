@@ -7,8 +7,8 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * What stays in memory of an event in the life of an alarm: enough to say whether a question needs it. The components are flat and the
- * texts shared, because ten years have some ten thousand.
+ * A small index entry for one event in the life of an alarm. A report uses it to choose the events that it has to read in full. Ten years
+ * have some ten thousand events, so it has no nested objects, and equal texts are kept once.
  *
  * @param kind of the event, as are {@code isPut} and {@code timeMs}
  * @param source null for a snooze that is not about one alarm, or is removed

@@ -13,7 +13,7 @@ import sensornet.internal.past.Past.Entry;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
-/** What a logbook says about rules and past alarms, for reports and lists. Any thread. */
+/** Reads the history of rules and alarms from a logbook, for reports and lists. {@link AlarmBook} has only the present. Any thread. */
 public final class AlarmRecords {
     private static final Comparator<PastAlarm> OLDEST_FIRST = Comparator.comparingLong(past -> past.alarm().since());
 

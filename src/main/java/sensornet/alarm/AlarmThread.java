@@ -17,8 +17,8 @@ import sensornet.feed.RecordFeed;
 import sensornet.logbook.LogbookFullException;
 
 /**
- * Runs the {@link AlarmWatcher} on the thread {@code alarm}, which sleeps until a deadline, a reading that matters, or a logbook event.
- * The watcher's own monitor guards it; that may be held while files are read, so the protocol never waits for it.
+ * Runs the {@link AlarmWatcher} on the thread {@code alarm}, which sleeps until a deadline, a reading that matters, or a logbook event. The
+ * watcher is its own lock. That lock may be held while files are read, so the protocol's threads never take it.
  */
 @Internal
 public final class AlarmThread implements Follower, AutoCloseable {

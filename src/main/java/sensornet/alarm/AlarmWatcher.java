@@ -22,9 +22,10 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
 /**
- * The alarm logic of one member. Every member follows the readings and the logbook, and so reaches the same findings; the view's watcher
- * writes them down, and each other member is its {@link StandbyWatcher}. A takeover therefore hands nothing over.
- * Not thread-safe, except where a method says so.
+ * The alarm logic, which runs on every member. All of them follow the readings and the logbook, and so find the same alarms. Only one, the
+ * watcher of the view, writes them down; see {@link StandbyWatcher} for the others. A takeover therefore hands nothing over.
+ *
+ * <p>Not thread-safe, except where a method says so.
  */
 public final class AlarmWatcher {
     /** A step that comes this much too late shows that the process was stopped. */
@@ -234,13 +235,13 @@ public final class AlarmWatcher {
 
     /** A snooze promises a message at its end. An acknowledged alarm gets no reminder, so a new alarm takes its place. */
     private void renewAfterSnooze(Alarm alarm, Assessment result) {
-        Topic topic = result.topic(alarm);
-        Logged<Alarm> ack = result.acknowledgement(topic);
+        AlarmKey key = result.key(alarm);
+        Logged<Alarm> ack = result.acknowledgement(key);
         List<String> later = ack == null ? List.of() : book.snoozes(alarm, result.names).map(Logged::event)
                 .filter(snooze -> snooze.clock() > ack.event().clock()).map(LogbookEvent::key).toList();
         result.owedSnoozes.addAll(later);
         if (!later.isEmpty() && result.isFound(alarm) && !result.isEnding(alarm) && result.isInForce(alarm)) {
-            result.renew(result.findings.get(topic), "its snooze is over", 0);
+            result.renew(result.findings.get(key), "its snooze is over", 0);
         }
     }
 

@@ -6,7 +6,10 @@ import sensornet.internal.series.Rhythm;
 import sensornet.internal.series.SilenceLimit;
 import sensornet.internal.series.UsualInterval;
 
-/** What the files do not say about the readings of one id: where they come from, how wrong its clock is, and whether it sends batches. */
+/**
+ * What only the arrival of readings shows about one sensor id, and its CSV file does not: which host they come from, how wrong the device's
+ * clock is, and whether it sends them in batches.
+ */
 final class Arrivals {
     /** Readings that arrive closer together are one upload. */
     private static final long UPLOAD_MS = 5_000;

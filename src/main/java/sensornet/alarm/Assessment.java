@@ -21,7 +21,7 @@ final class Assessment {
     static final int MAX_OPEN_PER_RULE = 1_000;
 
     /**
-     * An alarm that takes the place of the open ones of its topic.
+     * An alarm that takes the place of the open ones of its key.
      *
      * @param steps see {@link Worsening#steps}; 0 unless it is raised for being worse
      * @param unansweredMs see {@link Notice#unansweredMs}
@@ -50,10 +50,10 @@ final class Assessment {
     final SensorNames names;
     final TemperatureScale scale;
     final ZoneId zone;
-    final Map<Topic, Alarm> findings = new LinkedHashMap<>();
+    final Map<AlarmKey, Alarm> findings = new LinkedHashMap<>();
     /** By id: the open alarms that have a newer value, but no finding. */
     final Map<String, Alarm> unsettled = new HashMap<>();
-    final Map<Topic, Renewal> renewals = new LinkedHashMap<>();
+    final Map<AlarmKey, Renewal> renewals = new LinkedHashMap<>();
     /** The sensors that have lost one of two live probes, and whose owner knows it. */
     final List<WatchedSensor> retiredTwins = new ArrayList<>();
     /** By alarm id. */
@@ -63,8 +63,8 @@ final class Assessment {
     /** Whether a sensor is waited for, so that the logbook has to count a {@link RestartWait}. */
     private boolean hasRestartWait;
     /** Both sides of a cut may have raised one. */
-    private final Map<Topic, List<Logged<Alarm>>> open = new HashMap<>();
-    private final Map<Topic, List<Logged<Alarm>>> cleared = new HashMap<>();
+    private final Map<AlarmKey, List<Logged<Alarm>>> open = new HashMap<>();
+    private final Map<AlarmKey, List<Logged<Alarm>>> cleared = new HashMap<>();
     private final Map<String, Integer> perRule = new HashMap<>();
     private int total;
     private int withoutRoom;
@@ -77,19 +77,19 @@ final class Assessment {
         this.zone = zone;
         this.now = now;
         for (Logged<Alarm> alarm : book.raised.all()) {
-            Topic topic = topic(alarm.value());
-            open.computeIfAbsent(topic, t -> new ArrayList<>(1)).add(alarm);
-            count(topic);
+            AlarmKey key = key(alarm.value());
+            open.computeIfAbsent(key, t -> new ArrayList<>(1)).add(alarm);
+            count(key);
         }
-        book.cleared.all().forEach(alarm -> cleared.computeIfAbsent(topic(alarm.value()), t -> new ArrayList<>(1)).add(alarm));
+        book.cleared.all().forEach(alarm -> cleared.computeIfAbsent(key(alarm.value()), t -> new ArrayList<>(1)).add(alarm));
     }
 
-    Topic topic(Alarm alarm) {
-        return Topic.of(alarm.source(), names);
+    AlarmKey key(Alarm alarm) {
+        return AlarmKey.of(alarm.source(), names);
     }
 
-    List<Logged<Alarm>> open(Topic topic) {
-        return open.getOrDefault(topic, List.of());
+    List<Logged<Alarm>> open(AlarmKey key) {
+        return open.getOrDefault(key, List.of());
     }
 
     List<Logged<Alarm>> open(Alarm.Kind kind) {
@@ -130,21 +130,21 @@ final class Assessment {
      *
      * @return false if too many alarms are open
      */
-    boolean reserveRoom(Topic topic) {
-        if (open.containsKey(topic) || findings.containsKey(topic)) {
+    boolean reserveRoom(AlarmKey key) {
+        if (open.containsKey(key) || findings.containsKey(key)) {
             return true;
         }
-        if (!topic.sensor().isEmpty() && (total >= MAX_OPEN || perRule.getOrDefault(topic.rule(), 0) >= MAX_OPEN_PER_RULE)) {
+        if (!key.sensor().isEmpty() && (total >= MAX_OPEN || perRule.getOrDefault(key.rule(), 0) >= MAX_OPEN_PER_RULE)) {
             withoutRoom++;
             return false;
         }
-        count(topic);
+        count(key);
         return true;
     }
 
-    private void count(Topic topic) {
+    private void count(AlarmKey key) {
         total++;
-        perRule.merge(topic.rule(), 1, Integer::sum);
+        perRule.merge(key.rule(), 1, Integer::sum);
     }
 
     int withoutRoom() {
@@ -161,7 +161,7 @@ final class Assessment {
 
     /** Whether the trouble of that alarm is there now. */
     boolean isFound(Alarm alarm) {
-        return findings.containsKey(topic(alarm));
+        return findings.containsKey(key(alarm));
     }
 
     boolean isEnding(Alarm alarm) {
@@ -172,20 +172,20 @@ final class Assessment {
         return !isDue(snoozedUntil(alarm));
     }
 
-    /** Whether an ending of the topic already took that reading of that id into account. */
-    boolean isOutdated(Topic topic, String id, Sample sample) {
-        return cleared(topic).anyMatch(last -> last.value().source().sensor().equals(id)
+    /** Whether an ending of the key already took that reading of that id into account. */
+    boolean isOutdated(AlarmKey key, String id, Sample sample) {
+        return cleared(key).anyMatch(last -> last.value().source().sensor().equals(id)
                 && last.compare(sample, last.value().evidence().newest()) < 0);
     }
 
     /** Its alarms that have ended in the last minutes. */
-    Stream<Logged<Alarm>> cleared(Topic topic) {
-        return cleared.getOrDefault(topic, List.of()).stream();
+    Stream<Logged<Alarm>> cleared(AlarmKey key) {
+        return cleared.getOrDefault(key, List.of()).stream();
     }
 
-    /** What the person saw who acknowledged an open alarm of the topic; null if nobody has. */
-    Logged<Alarm> acknowledgement(Topic topic) {
-        return open(topic).stream().map(twin -> book.acks.get(twin.value().id())).filter(Objects::nonNull)
+    /** What the person saw who acknowledged an open alarm of the key; null if nobody has. */
+    Logged<Alarm> acknowledgement(AlarmKey key) {
+        return open(key).stream().map(twin -> book.acks.get(twin.value().id())).filter(Objects::nonNull)
                 .max(Comparator.comparing(Logged::event, LogbookEvent.ORDER)).orElse(null);
     }
 
@@ -194,8 +194,8 @@ final class Assessment {
      * @param since in steady time
      */
     Alarm alarm(Alarm.Source source, String cause, long since, Alarm.Evidence evidence, String text) {
-        Topic topic = Topic.of(source, names);
-        String id = Notice.digest(String.join("\n", source.kind().word(), topic.rule(), source.sensor(), source.host(), cause));
+        AlarmKey key = AlarmKey.of(source, names);
+        String id = Notice.digest(String.join("\n", source.kind().word(), key.rule(), source.sensor(), source.host(), cause));
         return new Alarm(unused(id), source, wall(since, evidence), now.steady() - since, evidence, text);
     }
 
@@ -215,7 +215,7 @@ final class Assessment {
 
     void found(Alarm alarm) {
         if (!hasLeftItsRule(alarm.source())) { // else it would be raised and ended in turn, without a pause
-            findings.putIfAbsent(topic(alarm), alarm);
+            findings.putIfAbsent(key(alarm), alarm);
         }
     }
 
@@ -228,7 +228,7 @@ final class Assessment {
     /** An open alarm with its newest value and sentence. */
     Alarm present(Logged<Alarm> open) {
         Alarm alarm = open.value();
-        Alarm newest = findings.getOrDefault(topic(alarm), unsettled.get(alarm.id()));
+        Alarm newest = findings.getOrDefault(key(alarm), unsettled.get(alarm.id()));
         return new Alarm(alarm.id(), alarm.source(), alarm.since(), now.steady() - since(open),
                 (newest == null ? alarm : newest).evidence(), newest == null ? Sentences.inThePast(alarm.text()) : newest.text());
     }
@@ -250,16 +250,16 @@ final class Assessment {
 
     void unwatched(Logged<Alarm> alarm, String why) {
         endWithoutAllClear(alarm, alarm.value().evidence(), why);
-        renewals.remove(topic(alarm.value()));
+        renewals.remove(key(alarm.value()));
     }
 
-    /** Ends the open alarms of its topic, with their acknowledgement, and raises this one at once. */
+    /** Ends the open alarms of its key, with their acknowledgement, and raises this one at once. */
     void renew(Alarm next, String why, long steps) {
-        Topic topic = topic(next);
-        long unansweredMs = acknowledgement(topic) != null ? 0 : open(topic).stream()
+        AlarmKey key = key(next);
+        long unansweredMs = acknowledgement(key) != null ? 0 : open(key).stream()
                 .mapToLong(old -> now.steady() - old.at(now) + Alarm.whole(old.event(), Notice.UNANSWERED)).max().orElse(0);
-        if (renewals.putIfAbsent(topic, new Renewal(next, steps, unansweredMs)) == null) {
-            open(topic).forEach(old -> endWithoutAllClear(old, new Alarm.Evidence(next.evidence().value(), old.value().evidence().worst(),
+        if (renewals.putIfAbsent(key, new Renewal(next, steps, unansweredMs)) == null) {
+            open(key).forEach(old -> endWithoutAllClear(old, new Alarm.Evidence(next.evidence().value(), old.value().evidence().worst(),
                     old.value().evidence().from(), next.evidence().newest()), why + ", so a new alarm follows"));
         }
     }
@@ -289,14 +289,14 @@ final class Assessment {
 
     /** The steady time before which a new alarm is not announced: it is snoozed, or its sensor has only just had one like it. */
     long heldUntil(Alarm alarm) {
-        return recoveries(topic(alarm)).filter(last -> !isMuchWorse(alarm.evidence(), last.value()))
+        return recoveries(key(alarm)).filter(last -> !isMuchWorse(alarm.evidence(), last.value()))
                 .mapToLong(last -> last.at(now) - Alarm.whole(last.event(), "open") + Alarm.FLAPPING_MS)
                 .reduce(snoozedUntil(alarm), Math::max);
     }
 
     /** The same for an excursion that is over. Only one that was measured soon after the last is flapping. */
     long lateHeldUntil(Alarm.Source source, Alarm.Evidence evidence) {
-        return recoveries(Topic.of(source, names)).filter(last -> isSoonAfter(evidence.from(), last.value().evidence().newest().time())
+        return recoveries(AlarmKey.of(source, names)).filter(last -> isSoonAfter(evidence.from(), last.value().evidence().newest().time())
                 && !isMuchWorse(evidence, last.value())).mapToLong(last -> last.at(now) + Alarm.FLAPPING_MS).max().orElse(Now.LONG_AGO);
     }
 
@@ -308,13 +308,13 @@ final class Assessment {
         return book.ruleOf(before.source()).filter(rule -> rule.isWorseBy(1, evidence.worst(), before.evidence().worst())).isPresent();
     }
 
-    /** The steady time before which the topic gets no further all-clear. */
-    long allClearHeldUntil(Topic topic) {
-        return recoveries(topic).mapToLong(last -> last.at(now) + Alarm.FLAPPING_MS).max().orElse(Now.LONG_AGO);
+    /** The steady time before which the key gets no further all-clear. */
+    long allClearHeldUntil(AlarmKey key) {
+        return recoveries(key).mapToLong(last -> last.at(now) + Alarm.FLAPPING_MS).max().orElse(Now.LONG_AGO);
     }
 
-    private Stream<Logged<Alarm>> recoveries(Topic topic) {
-        return cleared(topic).filter(last -> last.event().field("recovered").equals("true"));
+    private Stream<Logged<Alarm>> recoveries(AlarmKey key) {
+        return cleared(key).filter(last -> last.event().field("recovered").equals("true"));
     }
 
     /** The steady time from which the rule has applied without a break, or when it next applies. */

@@ -3,7 +3,10 @@ package sensornet.alarm;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** For how much of the last three times {@code for} a temperature was bad. Times are those of its judge. */
+/**
+ * Says for which share of the recent time a temperature was bad. The window is three times as long as the rule's delay: under
+ * {@code for 20m}, 48 bad minutes in the last hour are a share of 0.8. Times are on the own clock of the {@link Judge} that uses it.
+ */
 final class BadShare {
     static final int WINDOWS = 3;
 

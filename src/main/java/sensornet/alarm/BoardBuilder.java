@@ -89,9 +89,9 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
             }
         }
         result.renewals.values().forEach(renewal -> alarms.add(listed(renewal.alarm(), Now.LONG_AGO)));
-        result.findings.forEach((topic, alarm) -> {
+        result.findings.forEach((key, alarm) -> {
             long held = result.heldUntil(alarm);
-            if (result.open(topic).isEmpty() && held > now.steady()) {
+            if (result.open(key).isEmpty() && held > now.steady()) {
                 alarms.add(listed(alarm, held));
             }
         });
@@ -113,7 +113,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         Logged<Alarm> ack = book.acks.get(alarm.id());
         long snooze = result.snoozedUntil(alarm);
         long held = Math.max(flapping, snooze);
-        return new AlarmBoard.Open(alarm, result.topic(alarm).sensor(), ack == null ? null
+        return new AlarmBoard.Open(alarm, result.key(alarm).sensor(), ack == null ? null
                 : new AlarmBoard.Acknowledgement(ack.event().author(), ack.event().timeMs(), ack.event().field("comment")),
                 snooze > now.steady(), held > now.steady() ? now.toWall(held) : 0);
     }

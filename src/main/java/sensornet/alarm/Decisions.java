@@ -12,8 +12,10 @@ import java.util.function.Supplier;
 import sensornet.logbook.Edit;
 
 /**
- * Turns an assessment into the watcher's edits of the logbook. A message always stands before the edit that records it: after a crash
- * between the two, the next watcher decides the same again, and the message's key makes it count once.
+ * Turns an assessment into the watcher's edits of the logbook.
+ *
+ * <p>The message of an alarm is written before the entry that says that the alarm is open. If the host dies between the two, the next
+ * watcher raises the same alarm again. Its message has the same key, and so is sent only once.
  */
 final class Decisions {
     static final long REMINDER_MS = Spans.HOUR;
@@ -50,8 +52,8 @@ final class Decisions {
                 "Host " + host + " is back")));
         book.raised.all().forEach(this::follow);
         result.renewals.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), renewal.unansweredMs(), false));
-        result.findings.forEach((topic, alarm) -> {
-            if (result.open(topic).isEmpty()) {
+        result.findings.forEach((key, alarm) -> {
+            if (result.open(key).isEmpty()) {
                 result.whenDue(result.heldUntil(alarm), () -> raise(alarm, 0, 0, false));
             }
         });
@@ -106,15 +108,15 @@ final class Decisions {
     private void follow(Logged<Alarm> open) {
         String id = open.value().id();
         Assessment.Ending ending = result.endings.get(id);
-        Topic topic = result.topic(open.value());
+        AlarmKey key = result.key(open.value());
         if (book.cleared.has(id)) { // the other side of a cut has cleared it
             edits.add(book.raised.forget(open.event().key()));
         } else if (ending == null) {
-            if (result.open(topic).get(0) == open) {
+            if (result.open(key).get(0) == open) {
                 remindWhenDue(open);
             }
         } else if (ending.isRecovery()) {
-            result.whenDue(result.allClearHeldUntil(topic), () -> allClear.whenHostIsHeard(open.value().source(), () -> end(open, ending)));
+            result.whenDue(result.allClearHeldUntil(key), () -> allClear.whenHostIsHeard(open.value().source(), () -> end(open, ending)));
         } else {
             end(open, ending);
         }
@@ -127,7 +129,7 @@ final class Decisions {
 
     private void remindWhenDue(Logged<Alarm> open) {
         Alarm alarm = open.value();
-        if (result.acknowledgement(result.topic(alarm)) == null && result.isInForce(alarm)) {
+        if (result.acknowledgement(result.key(alarm)) == null && result.isInForce(alarm)) {
             result.whenDue(nextReminder(open), () -> remind(open));
         }
     }
@@ -139,7 +141,7 @@ final class Decisions {
             return snoozed;
         }
         // The end of an older excursion, whose rows came late, has just switched a siren off.
-        boolean wasSirenStopped = result.cleared(result.topic(open.value()))
+        boolean wasSirenStopped = result.cleared(result.key(open.value()))
                 .anyMatch(other -> !other.event().field("late").isEmpty() && other.event().clock() > told.event().clock());
         return wasSirenStopped ? told.at(now) : told.at(now) + REMINDER_MS;
     }
@@ -208,10 +210,10 @@ final class Decisions {
     private void forget() {
         Set<String> current = new HashSet<>(book.raised.keys());
         result.findings.values().forEach(finding -> current.add(finding.id()));
-        for (LoggedValues<?> values : List.of(book.cleared, book.reminders, book.acks, book.lasting)) {
-            for (Logged<?> value : values.all()) {
+        for (LogbookTable<?> table : List.of(book.cleared, book.reminders, book.acks, book.lasting)) {
+            for (Logged<?> value : table.all()) {
                 if (!current.contains(value.event().key())) {
-                    editAt(value.at(now) + Alarm.FLAPPING_MS, () -> values.forget(value.event().key()));
+                    editAt(value.at(now) + Alarm.FLAPPING_MS, () -> table.forget(value.event().key()));
                 }
             }
         }

@@ -3,7 +3,8 @@ package sensornet.alarm;
 import sensornet.internal.series.SilenceLimit;
 
 /**
- * Readings that break a rule if they go on for long enough. Times are steady.
+ * A time in which a value is beyond a limit, or stuck. It breaks the rule if it lasts for long enough. Times are on this host's steady
+ * clock: see {@link Now}.
  *
  * @param last the last bad one
  * @param end {@link Now#NEVER} while it goes on

@@ -3,7 +3,7 @@ package sensornet.alarm;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds hosts that are missing, disks that are filling up, and what they have lost of the logbook. */
+/** Finds hosts that are missing, disks that are filling up, and entries of the logbook that a host has lost to a damaged disk. */
 record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean hasChannel) {
     /** It names no host, or a member of release 0.5.0 would end it as a disk that has room again. */
     static final Alarm.Source LOSS = Alarm.Source.builtIn(Alarm.Kind.DISK, "logbook damaged", "");
@@ -30,7 +30,7 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
     /** One alarm stands for all losses. They wait for the hosts that may have the events, until those count as missing. */
     private void judgeLosses() {
         long fetched = presence.absent().isEmpty() ? presence.viewChanged() + FETCH_MS : Now.NEVER;
-        List<Logged<Alarm>> open = result.open(Topic.of(LOSS, result.names));
+        List<Logged<Alarm>> open = result.open(AlarmKey.of(LOSS, result.names));
         List<Logged<String>> due = new ArrayList<>();
         for (Logged<String> loss : book.losses.all()) {
             long rings = isTold(loss, open) ? Now.LONG_AGO : Math.min(fetched, presence.came(loss.value()) + RuleParser.MISSING_MS);

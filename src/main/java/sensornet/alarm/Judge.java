@@ -4,9 +4,11 @@ import java.util.function.Consumer;
 import sensornet.internal.series.Episode;
 
 /**
- * The one judge of a series: from a rule and the values in the order of time, it finds the {@link Episode}s. Live alarms, late rows,
- * trials, suggestions, summaries and reports all pass through it, so they cannot disagree about what breaks a rule or when that is over.
- * It is pure. A row in order extends what it has found; for any other, a new judge reads the record again.
+ * Applies one rule to one series of values, such as the temperatures of one probe, and finds the {@link Episode}s: the times that would be
+ * one alarm each. Live alarms, late rows, {@code alarm try}, suggestions, summaries and reports all use it, so they cannot disagree about
+ * what breaks a rule or when that is over.
+ *
+ * <p>It is pure, and takes values only in the order of time. When a row comes out of order, a new judge reads the record again.
  */
 final class Judge {
     /** A temperature that is bad for this share of the time is an excursion, until the share has fallen to {@link #SELDOM}. */

@@ -11,8 +11,8 @@ import sensornet.internal.past.Tenure;
 import sensornet.logbook.Logbook;
 
 /**
- * Finds the excursions that are over and were never told: they came late or out of order, were held back, or fell between two watchers.
- * It compares the record with the logbook, so it does not matter how the rows arrived.
+ * Finds excursions that are over and were never reported. Their rows came late or out of order, or the alarm had to wait until it was too
+ * late, or the watcher died just then. It compares the record with the logbook, so it does not matter how the rows arrived.
  */
 final class LateCheck {
     /** After so many values the rest waits, so that present alarms get their turn. */

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import sensornet.logbook.Edit;
 
-/** What only this host knows about itself, and tells the watcher through the logbook. */
+/** Writes into the logbook what only this host knows: whether it runs with {@code --keep-data}, and whether its disk is filling up. */
 public final class OwnHost {
     private static final long LOOK_MS = 15_000;
     /** A peer needs some minutes after a start to know how fast its disk fills. Until then, no warning is no all-clear. */

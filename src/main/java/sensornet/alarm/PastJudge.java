@@ -7,7 +7,10 @@ import sensornet.internal.series.Rhythm;
 import sensornet.internal.series.SeriesJudge;
 import sensornet.internal.series.SilenceLimit;
 
-/** Hands rows of the record to a {@link Judge}, each with the silence limit that the rows before it have taught. */
+/**
+ * A {@link Judge} for rows of the past. A live judge is told how long a pause may be before the sensor counts as silent. This one learns
+ * that silence limit from the rows that it has taken so far.
+ */
 final class PastJudge implements SeriesJudge {
     private final Rule rule;
     private final LongFunction<SilenceLimit.Terms> terms;

@@ -10,7 +10,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import sensornet.logbook.Roster;
 
-/** Which hosts are there and since when, as this member has seen it and as the logbook remembers it. All times are steady. */
+/**
+ * Which hosts are there and since when, as this member has seen it and as the logbook remembers it. Times are on this host's steady clock:
+ * see {@link Now}.
+ */
 final class Presence {
     /** Hosts without a fixed id come back under a new one each time. */
     private static final int MAX_HOSTS = 1_024;

@@ -4,7 +4,10 @@ import java.util.Locale;
 import java.util.Map;
 import sensornet.base.Internal;
 
-/** How a sensor is at this moment. It has the first state that applies. {@link SensorStates} decides it, and every view only shows it. */
+/**
+ * How a sensor is at this moment. If several states apply, it has the one that is listed first. {@link SensorStates} decides it, so that
+ * the page, the commands and the messages all show the same.
+ */
 @Internal
 public enum PresentState {
     /** It has an open alarm, acknowledged or not. */

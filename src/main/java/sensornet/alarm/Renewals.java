@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * News is whatever differs from what people were last told. This finds it in an open alarm about values, and raises that anew.
+ * Replaces an open alarm about values with a new one, which rings again, when people know something that is no longer true. That is so if
+ * the value has got much worse or has passed the other limit. After an acknowledgement it is also so if the value has recovered and gone
+ * bad again, or if a second probe has gone bad.
  *
  * @param all the probes of its sensor that are bad now
  */
@@ -16,7 +18,7 @@ record Renewals(SeriesReader record, Assessment result, Logged<Alarm> open, List
     }
 
     private void renewIfNew(Breach probe) {
-        Logged<Alarm> ack = result.acknowledgement(result.topic(open.value()));
+        Logged<Alarm> ack = result.acknowledgement(result.key(open.value()));
         Logged<Alarm> seen = ack != null ? ack : result.book.lastTold(open);
         Alarm.Evidence before = seen.value().evidence();
         Excursion excursion = probe.excursion();

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import sensornet.logbook.Edit;
 
-/** A rule that takes the place of another, and inherits the open alarms that break it too. */
+/** Replaces a rule with its edited form, and moves the open alarms that break the new rule too over to it. */
 final class RuleEdit {
     private static final String WAS = "was";
 
@@ -56,7 +56,7 @@ final class RuleEdit {
         if (source.kind() != old.kind() || !source.quantity().equals(old.quantity()) || !source.channel().equals(old.channel())) {
             return false;
         }
-        return result.findings.containsKey(Topic.of(source, result.names)) || watched.series(old.sensor()).stream()
+        return result.findings.containsKey(AlarmKey.of(source, result.names)) || watched.series(old.sensor()).stream()
                 .map(series -> series.judges.of(rule)).anyMatch(judge -> judge != null && judge.present() != null);
     }
 }

@@ -22,7 +22,7 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.quantity.UnitOfMeasure;
 
 /**
- * Reads a rule.
+ * Reads a rule. D is a duration, and N a value: {@code until -17} ends an alarm only when the value is back at -17.
  *
  * <pre>
  * SENSOR [QUANTITY] (above N | below N | outside N..M | STATE | unchanged | silent) [for D] [until N]

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import sensornet.internal.series.SilenceLimit;
 
 /**
- * The rules for one quantity of a sensor. Sensors with the same rules share one set, and the usual reading is compared with two numbers,
- * however many rules there are.
+ * The rules for one quantity of a sensor. Sensors with the same rules share one set. Most readings break no rule, and for speed they are
+ * compared only with the tightest lower and upper limit of all rules.
  *
  * @param onValues those with limits, and {@code unchanged}
  * @param calmLow from here to {@code calmHigh} no rule needs to see a value

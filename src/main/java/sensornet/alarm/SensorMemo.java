@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * What the logbook keeps of a watched id, because after a restart its file cannot say it. An id without a memo has no excuse for a silence.
+ * What the logbook keeps of a watched id across restarts, since a CSV file does not say it: above all, which host reads it and whether it
+ * uploads in batches. Without this entry its silence is not put down to a dead host or to a slow upload, and so it rings by itself.
  *
  * @param columns the watched ones in which it has given values
  * @param watchedMs for how long it had been watched when this was written

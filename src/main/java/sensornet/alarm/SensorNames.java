@@ -4,7 +4,10 @@ import java.util.List;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.past.Stint;
 
-/** What people have said about sensors, as far as rules depend on it. By default a sensor is its id. Any thread; must not block. */
+/**
+ * The names that people have given to sensors, which ids belong to each, and which sensors are hidden. A sensor without a name is called by
+ * its id. Any thread; must not block.
+ */
 public interface SensorNames {
     SensorNames IDS = new SensorNames() {
     };

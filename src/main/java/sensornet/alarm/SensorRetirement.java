@@ -9,8 +9,9 @@ import java.util.stream.Collectors;
 import sensornet.logbook.Edit;
 
 /**
- * Takes a sensor out of service: it is hidden, which ends the rules with a pattern for it, and its own rules go. Every release knows
- * both steps. The hiding remembers the rules, so that an undo leaves no freezer unwatched.
+ * Takes a sensor out of service, in two steps that older releases of Sensornet understand too. The sensor is hidden, so that patterns such
+ * as {@code freezer*} no longer match it, and the rules that name it are removed. The entry that hides it lists those rules, so that an
+ * undo can bring them back.
  */
 record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names, String id, String name) {
     /** The catalog's kind of event. */

@@ -8,7 +8,8 @@ import java.util.Optional;
 import sensornet.internal.health.Finding;
 
 /**
- * Gives each watched sensor its {@link PresentState}. A rule's {@code for} has no part in that: it only spares the phone.
+ * Gives each watched sensor its {@link PresentState}. A rule's delay holds back only the message: a freezer shows as past its limit from
+ * its first bad reading on.
  *
  * @param alarms as the board lists them
  */

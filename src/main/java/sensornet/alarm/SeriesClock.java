@@ -2,7 +2,10 @@ package sensornet.alarm;
 
 import sensornet.feed.SensorClock;
 
-/** How much time lies between the readings of a series. Neither the sensor's clock nor the times of arrival will do alone. */
+/**
+ * Measures the time between two readings of a series. Their timestamps may come from a clock that stands still or is set, and their
+ * arrivals say nothing if a logger uploads an hour at once. So it looks at both.
+ */
 final class SeriesClock {
     /** A greater step between two readings of one upload is a clock that was set. */
     private static final long LONGEST_STEP_MS = 6 * Spans.HOUR;

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The judges of one series. A rule has one only while something is going on under it. */
+/**
+ * The judges of one series, one for each rule at most. To save memory, a rule about limits has one only from a bad value on, until that is
+ * over and forgotten.
+ */
 final class SeriesJudges {
     /** The judges of all series together. It bounds memory when many rules meet many bad sensors. */
     static final class Count {

@@ -3,8 +3,9 @@ package sensornet.alarm;
 import java.util.List;
 
 /**
- * The sensors behind one receiver fall silent together, but each rings at its own time, and each comes back at its own. This says how
- * long a message to people may wait for the rest of such a trouble. The last one does not wait, and takes the others with it.
+ * Lets the alarms of sensors that fall silent together become one message. When a receiver dies, each of its sensors rings at its own time,
+ * and later each comes back at its own. This says how long such a message to people may wait for the others. The last one does not wait,
+ * and all are sent with it.
  */
 final class SilenceBatching {
     private static final long LONGEST_MS = 10 * Spans.MINUTE;

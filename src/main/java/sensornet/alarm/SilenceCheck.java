@@ -145,14 +145,14 @@ final class SilenceCheck {
     }
 
     private boolean isRinging(WatchedSeries series) {
-        Topic topic = new Topic(Alarm.Kind.QUIET, series.column, series.owner.sensor().name, "");
-        return result.findings.containsKey(topic) || !result.open(topic).isEmpty();
+        AlarmKey key = new AlarmKey(Alarm.Kind.QUIET, series.column, series.owner.sensor().name, "");
+        return result.findings.containsKey(key) || !result.open(key).isEmpty();
     }
 
     private void judgeTogether(OnHost key, List<WatchedSeries> overdue) {
         Rule rule = key.rule();
         List<String> all = stranded.get(key.host()).stream().filter(sensor -> sensor.rules().anyMatch(rule::equals))
-                .filter(sensor -> result.open(new Topic(Alarm.Kind.SILENT, rule.text(), sensor.name, "")).isEmpty())
+                .filter(sensor -> result.open(new AlarmKey(Alarm.Kind.SILENT, rule.text(), sensor.name, "")).isEmpty())
                 .map(sensor -> sensor.name).toList();
         Logged<Long> gone = result.book.gone.get(key.host());
         for (WatchedSeries one : overdue) {
@@ -172,12 +172,12 @@ final class SilenceCheck {
     }
 
     private void found(Alarm.Source source, String salt, WatchedSeries series, boolean namesQuantity, long limitMs) {
-        Topic topic = Topic.of(source, result.names);
+        AlarmKey key = AlarmKey.of(source, result.names);
         Sample last = series.lastSign();
-        if (result.isOutdated(topic, series.owner.id, last)) {
+        if (result.isOutdated(key, series.owner.id, last)) {
             return;
         }
-        if (!result.reserveRoom(topic)) {
+        if (!result.reserveRoom(key)) {
             return;
         }
         double value = series.column.isEmpty() ? Double.NaN : last.value();
@@ -188,7 +188,7 @@ final class SilenceCheck {
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);
         result.found(alarm);
-        Logged<Alarm> ack = result.acknowledgement(topic);
+        Logged<Alarm> ack = result.acknowledgement(key);
         if (ack != null && series.newest() != null && last.time() > ack.value().evidence().newest().time()
                 && !result.isSnoozed(ack.value())) {
             result.renew(alarm, "it had reported, and is silent again", 0);

@@ -3,7 +3,7 @@ package sensornet.alarm;
 import java.time.Duration;
 import sensornet.base.text.DurationText;
 
-/** Lengths of time in rules and messages, in milliseconds. */
+/** Durations in milliseconds, and their words in rules and messages. */
 public final class Spans {
     static final long MINUTE = 60_000;
     static final long HOUR = 60 * MINUTE;

@@ -13,8 +13,10 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Roster;
 
 /**
- * A member that is not the watcher decides as the watcher does, and writes only what stays unwritten. It waits anew for each message: two
- * members that disagree then cannot raise and end an alarm in turn without a pause.
+ * Lets a member take over from a watcher that is alive, but raises no alarms. Every member works out which alarms are due. If the logbook
+ * still lacks one after a minute or more, a member that is not the watcher writes it.
+ *
+ * <p>The wait begins again for each message. Otherwise two members that disagree could raise and end an alarm in turn, without a pause.
  */
 final class StandbyWatcher {
     private final DegradedHosts degraded;

@@ -13,7 +13,10 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
-/** Which excursions people know of, or have asked not to hear of. The logbook's file is read only if its memory cannot say. */
+/**
+ * Says which excursions were reported already, or fell into a snooze. It looks at the open and recent alarms first, and reads the logbook's
+ * file only for an excursion that none of those covers.
+ */
 final class ToldSpans {
     private static final int MOST_EVENTS = 20_000;
 
@@ -37,8 +40,8 @@ final class ToldSpans {
 
     private final Logbook logbook;
     private final Assessment result;
-    private final Map<Topic, Deque<Covered>> covered = new HashMap<>();
-    private final Deque<Topic> order = new ArrayDeque<>();
+    private final Map<AlarmKey, Deque<Covered>> covered = new HashMap<>();
+    private final Deque<AlarmKey> order = new ArrayDeque<>();
     private final Deque<Snoozed> endedSnoozes = new ArrayDeque<>();
     private final Map<String, Snoozed> snoozes = new HashMap<>();
     private boolean hasReadMemory;
@@ -98,8 +101,8 @@ final class ToldSpans {
                 .toList();
     }
 
-    private Topic key(Alarm.Source source) {
-        return new Topic(source.kind(), source.quantity(), result.names.name(source.sensor()), "");
+    private AlarmKey key(Alarm.Source source) {
+        return new AlarmKey(source.kind(), source.quantity(), result.names.name(source.sensor()), "");
     }
 
     private void readMemory() {
@@ -136,10 +139,10 @@ final class ToldSpans {
 
     private void add(AlarmOutline alarm) {
         boolean isOpen = alarm.kind().equals(AlarmBook.RAISED);
-        Topic topic = key(alarm.source());
-        covered.computeIfAbsent(topic, t -> new ArrayDeque<>()).add(new Covered(alarm.source().rule(), alarm.from(),
+        AlarmKey key = key(alarm.source());
+        covered.computeIfAbsent(key, t -> new ArrayDeque<>()).add(new Covered(alarm.source().rule(), alarm.from(),
                 isOpen ? Now.NEVER : alarm.to(), isOpen ? Double.NaN : alarm.worst()));
-        order.add(topic);
+        order.add(key);
         if (order.size() > MOST_EVENTS) {
             covered.computeIfPresent(order.remove(), (oldest, spans) -> {
                 spans.remove();

@@ -16,11 +16,11 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         for (Alarm.Kind kind : List.of(Alarm.Kind.LIMIT, Alarm.Kind.UNCHANGED)) {
             result.open(kind).forEach(open -> result.book.ruleOf(open.value().source()).ifPresent(rule -> review(open, rule)));
         }
-        Map<Topic, List<Breach>> breaches = new LinkedHashMap<>();
+        Map<AlarmKey, List<Breach>> breaches = new LinkedHashMap<>();
         for (WatchedSeries series : watched.counting()) {
             for (Judge judge : series.judges.all()) {
-                Topic topic = Topic.of(judge.rule.source(series.owner.id, ""), result.names);
-                breach(topic, series, judge).ifPresent(breach -> breaches.computeIfAbsent(topic, t -> new ArrayList<>()).add(breach));
+                AlarmKey key = AlarmKey.of(judge.rule.source(series.owner.id, ""), result.names);
+                breach(key, series, judge).ifPresent(breach -> breaches.computeIfAbsent(key, t -> new ArrayList<>()).add(breach));
             }
             series.judges.removeIf(Judge::isIdle);
         }
@@ -31,17 +31,17 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
     }
 
     /** The excursion that rings now, or that an open alarm is about. */
-    private Optional<Breach> breach(Topic topic, WatchedSeries series, Judge known) {
+    private Optional<Breach> breach(AlarmKey key, WatchedSeries series, Judge known) {
         Rule rule = known.rule;
         Sample newest = series.newest();
-        boolean isOpen = !result.open(topic).isEmpty();
+        boolean isOpen = !result.open(key).isEmpty();
         known.noteAlarm(isOpen);
         Judge judge = known;
         if (!isOpen && known.isDoubted() && result.isDue(known.nextDecision())) {
             judge = series.judges.put(known.settleDoubt(watched.record.judge(series, rule, Now.NEVER, now)));
         }
         Excursion present = judge.present();
-        if (present == null || result.isOutdated(topic, series.owner.id, present.last())) {
+        if (present == null || result.isOutdated(key, series.owner.id, present.last())) {
             return Optional.empty();
         }
         if (!isOpen && series.owner.arrivals.endsInBacklog() && newest.heard() < result.book.addedAt(rule, now)) {
@@ -60,10 +60,10 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
     }
 
     /** Of several probes, the worst speaks. */
-    private void found(Topic topic, List<Breach> breaches) {
-        if (result.reserveRoom(topic)) {
+    private void found(AlarmKey key, List<Breach> breaches) {
+        if (result.reserveRoom(key)) {
             Breach worst = Collections.max(breaches, Comparator.comparingDouble(one -> one.rule().excess(one.value())));
-            List<Logged<Alarm>> open = result.open(topic);
+            List<Logged<Alarm>> open = result.open(key);
             result.found(worst.alarm(open.isEmpty() ? worst.excursion().since() : result.since(open.get(0)), result));
             open.stream().findFirst().ifPresent(first -> new Renewals(watched.record, result, first, breaches).review());
         }
@@ -76,7 +76,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
     /** An alarm clears when every probe of its sensor is alive and good. */
     private void review(Logged<Alarm> open, Rule rule) {
         Alarm.Evidence raised = open.value().evidence();
-        Logged<Alarm> ack = result.acknowledgement(result.topic(open.value()));
+        Logged<Alarm> ack = result.acknowledgement(result.key(open.value()));
         List<WatchedSeries> probes = probes(open, rule).toList();
         boolean areAllGood = !probes.isEmpty(); // no reading is no recovery
         double worst = raised.worst();

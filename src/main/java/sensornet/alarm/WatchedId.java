@@ -13,7 +13,10 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.Rhythm;
 import sensornet.internal.series.SilenceLimit;
 
-/** One id of a watched sensor. Each has timers of its own, so that a cold probe cannot cancel a warm one of the same name. */
+/**
+ * One probe of a watched sensor, known by the id in its rows. Several ids can have one name, as two probes in one freezer do. Each has
+ * timers of its own, so that the good values of one do not reset the delay of the other.
+ */
 final class WatchedId {
     /** An id that has reported so often after another one of its name runs beside it, and has not just replaced it. */
     private static final int TURNS_OF_A_TWIN = 3;

@@ -11,7 +11,7 @@ import sensornet.internal.series.HeldState;
 import sensornet.internal.series.Rhythm;
 import sensornet.internal.series.SilenceLimit;
 
-/** One watched column of one id: its newest value, its pace, and what is going on under each of its rules. */
+/** One watched column of one probe: its newest value, how often it reports, and the excursions that are under way. */
 final class WatchedSeries {
     /** Below it, readings with one timestamp are parts of one measurement. */
     private static final long LEAST_WAIT_MS = 250;

@@ -4,9 +4,11 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 
 /**
- * Follows one probe from the last message or acknowledgement on, and says when it has got worse. Beyond the value that people know, that
- * is at once. An acknowledged alarm gets no reminders, so it also counts from a better value in between. Then it has to last for the rule's
- * {@code for}, since the owner has said that a shorter peak is no news.
+ * Says when the probe of an open alarm has got so much worse that it must ring again. A freezer that was reported at -14 °C does so at once
+ * when it reaches -9 °C.
+ *
+ * <p>An acknowledged alarm gets no reminders, so there the best value since the acknowledgement counts too. A freezer that was acknowledged
+ * at -5 °C and came down to -14 °C rings again at -9 °C. That has to last for the rule's delay, so that a short peak does not ring.
  */
 final class Worsening {
     /** The field of an acknowledgement with the value at that moment, which may be better than the one that the person saw. */

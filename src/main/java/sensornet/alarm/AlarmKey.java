@@ -3,14 +3,14 @@ package sensornet.alarm;
 import java.util.Objects;
 
 /**
- * What has one alarm at a time: one rule for one sensor or host.
+ * One rule together with one sensor or host. Each key has one alarm at a time.
  *
  * @param rule for a built-in alarm, the silent quantity or nothing
  * @param sensor its name, so that an alarm goes on under a new id
  */
-record Topic(Alarm.Kind kind, String rule, String sensor, String host) {
-    static Topic of(Alarm.Source source, SensorNames names) {
-        return new Topic(source.kind(), source.kind().hasRule() ? source.rule() : source.quantity(),
+record AlarmKey(Alarm.Kind kind, String rule, String sensor, String host) {
+    static AlarmKey of(Alarm.Source source, SensorNames names) {
+        return new AlarmKey(source.kind(), source.kind().hasRule() ? source.rule() : source.quantity(),
                 source.sensor().isEmpty() ? "" : names.name(source.sensor()), source.host());
     }
 
@@ -22,7 +22,7 @@ record Topic(Alarm.Kind kind, String rule, String sensor, String host) {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Topic topic && kind == topic.kind && Objects.equals(rule, topic.rule)
-                && Objects.equals(sensor, topic.sensor) && Objects.equals(host, topic.host);
+        return other instanceof AlarmKey key && kind == key.kind && Objects.equals(rule, key.rule)
+                && Objects.equals(sensor, key.sensor) && Objects.equals(host, key.host);
     }
 }

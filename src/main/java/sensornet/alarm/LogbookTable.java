@@ -10,13 +10,16 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
-/** The values in force of one kind of logbook event, each parsed and dated once. In the logbook's order. */
-final class LoggedValues<T> {
+/**
+ * The present logbook entries of one kind, such as all rules, by their keys and in the logbook's order. Each entry is parsed only once,
+ * when it first appears.
+ */
+final class LogbookTable<T> {
     private final String kind;
     private final Function<LogbookEvent, Optional<T>> parser;
     private Map<String, Logged<T>> values = new LinkedHashMap<>();
 
-    LoggedValues(String kind, Function<LogbookEvent, Optional<T>> parser) {
+    LogbookTable(String kind, Function<LogbookEvent, Optional<T>> parser) {
         this.kind = kind;
         this.parser = parser;
     }
