@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks that the simulation finds the deliberate defects in src/test/resources/defects; says after how many seeds, and how.
+# Checks that the simulation or a named test finds each defect in src/test/resources/defects; says after how many seeds, and how.
 #   scripts/bite.sh [NAME...]              tries the seed in the file first
 #   scripts/bite.sh --fresh [NAME...]      searches from seed 1 on
 #   ... --write                            writes the seeds that were found to the defects' files

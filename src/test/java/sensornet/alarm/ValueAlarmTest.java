@@ -81,6 +81,15 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
+    void aDelayThatEndsBetweenTwoReadingsRingsOnTime() throws RuleException {
+        g.record("c", "freezer", g.wall("c"), Rule.TEMPERATURE, -20);
+        g.add("freezer above -15 for 100s");
+        g.run(10 * MINUTE);
+        g.record("c", "freezer", g.wall("c"), Rule.TEMPERATURE, -10);
+        after(100 * SECOND, "raised");
+    }
+
+    @Test
     void untilNeitherStartsNorClears() throws RuleException {
         g.reports("c", "tank", "level_pct", 25);
         g.add("tank level_pct below 20 until 30");
