@@ -7,6 +7,12 @@
     <!-- From checkstyle-exempt.properties. -->
     <property name="fileNamePattern" value="${exempt}" default="^$"/>
   </module>
+  <module name="SuppressWarningsFilter"/>
+  <module name="SuppressionSingleFilter">
+    <!-- The rules on conditions are for the program. -->
+    <property name="checks" value="MatchXpath|Complexity"/>
+    <property name="files" value="src.(test|bench).java"/>
+  </module>
   <module name="FileTabCharacter"/>
   <module name="NewlineAtEndOfFile"/>
   <module name="FileLength"><property name="max" value="400"/></module>
@@ -38,5 +44,24 @@
     <module name="SimplifyBooleanExpression"/>
     <module name="UpperEll"/>
     <module name="MethodLength"><property name="max" value="60"/></module>
+
+    <!-- One decision a line. A place that reads better as it is has @SuppressWarnings("checkstyle:ID"), and the reason in a comment. -->
+    <module name="SuppressWarningsHolder"/>
+    <module name="MatchXpath">
+      <property name="id" value="ternaries"/>
+      <property name="query" value="//QUESTION[.//QUESTION][not(ancestor::QUESTION)]"/>
+      <message key="matchxpath.match" value="A ternary inside a ternary: use an early return, a switch or a table."/>
+    </module>
+    <module name="BooleanExpressionComplexity">
+      <property name="id" value="operands"/>
+      <!-- Three operators join four operands. -->
+      <property name="max" value="3"/>
+      <property name="tokens" value="LAND, LOR"/>
+    </module>
+    <module name="CyclomaticComplexity">
+      <property name="id" value="decisions"/>
+      <property name="max" value="15"/>
+      <property name="switchBlockAsSingleDecisionPoint" value="true"/>
+    </module>
   </module>
 </module>
