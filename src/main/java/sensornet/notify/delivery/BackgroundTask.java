@@ -37,8 +37,11 @@ interface BackgroundTask {
     /** Called only if there is work. */
     Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer);
 
-    /** What the host with the turn should be doing now, as far as the logbook can show it. Called only if there is work. */
-    default Optional<Takeover.Owed> owed(LocalChannel local, DeliveryState state, StepTimer timer) {
+    /**
+     * Returns what the host with the turn should be doing now, as far as the logbook can show it, and asks for a step for what it will owe
+     * later. Called only if there is work.
+     */
+    default Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         return Optional.empty();
     }
 

@@ -12,8 +12,11 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * The channels that one host offers to send on, as it tells the group. Each start writes them anew, so the logical clock of the event names
- * that start, and orders the hosts by how long they have been running.
+ * The channels that one host can send on, as it tells the group in the logbook.
+ *
+ * <p>A host writes a new offer each time it starts. The logical clock of that event, a number that grows with each event of the logbook,
+ * therefore tells one run of the host from the next. For example, a refusal that was recorded under the offer 17 no longer counts once the
+ * host has restarted and written the offer 42. The clocks also order the hosts: the one with the lowest has been running longest.
  *
  * @param channels by id
  * @param checksConnections whether it answers a test with a {@link ConnectionCheck}; releases before 0.5.0 do not

@@ -16,7 +16,11 @@ import sensornet.notify.Receipt;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult.Verdict;
 
-/** What the logbook says of one channel: who has it, whose turn it is, and what it has not been told yet. */
+/**
+ * What the logbook says of one channel: which hosts have it, which of them has the {@link Turn} to send, and which messages were sent to it
+ * or refused. From that it works out the messages that the channel still has to get. For example, if an alarm was sent to it and has
+ * cleared since, the all-clear is still to be sent.
+ */
 final class ChannelState {
     /** Nobody waits longer for a test, and a later one would only confuse. */
     static final long TEST_MS = 120_000;

@@ -92,7 +92,12 @@ final class ConnectionCheck {
         }
         newestFault = Math.max(newestFault, newest);
         ChannelState channel = state.channels.get(local.spec.id());
-        if (isRunning || channel == null || !timer.dueOrSchedule(local.holdEndsAt(channel))) {
+        if (isRunning || channel == null) {
+            return Optional.empty();
+        }
+        long holdEndsAt = local.holdEndsAt(channel);
+        if (!timer.isDue(holdEndsAt)) {
+            timer.lookAgainAt(holdEndsAt);
             return Optional.empty();
         }
         List<String> tests = state.alarms.stream().filter(alarm -> alarm.isTest() && timer.now - alarm.last().at() < ChannelState.TEST_MS
@@ -100,7 +105,9 @@ final class ConnectionCheck {
         asking = tests.stream().filter(test -> !served.contains(test)
                 && !state.marks.containsKey(key(test, local.spec.id(), state.roster.self()))).toList();
         served = tests;
-        isRunning = !asking.isEmpty() || timer.dueOrSchedule(dueAt);
+        long checkAt = asking.isEmpty() ? dueAt : StepTimer.AT_ONCE;
+        timer.lookAgainAt(checkAt);
+        isRunning = timer.isDue(checkAt);
         return isRunning ? Optional.of(new Send(local.spec, List.of(), List.of(), new Errand.Prove())) : Optional.empty();
     }
 

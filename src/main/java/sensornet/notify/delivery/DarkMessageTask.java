@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
@@ -29,7 +29,8 @@ final class DarkMessageTask implements BackgroundTask {
     /** Between the renewals that follow messages, once these would halve the reserve of the quota. */
     private static final long SPARING_MS = 3_600_000;
 
-    private final Predicate<StepTimer> recording;
+    /** Gives, for the present time, the earliest time at which a renewal may tell the server that all works. */
+    private final LongUnaryOperator allWellAt;
     private final KindReader<ServiceAnswer.Scheduled> reader = new KindReader<>(KIND, event -> Optional.of(
             new ServiceAnswer.Scheduled(event.field("id"), Long.parseLong(event.field("due")), Long.parseLong(event.field("renew"))))
             .filter(message -> message.id().matches("[a-z0-9-]{1,64}")));
@@ -42,8 +43,8 @@ final class DarkMessageTask implements BackgroundTask {
     /** By target: when this host learnt of the last message, which any host may have sent. */
     private final Map<String, Long> postedAt = new HashMap<>();
 
-    DarkMessageTask(Predicate<StepTimer> recording) {
-        this.recording = recording;
+    DarkMessageTask(LongUnaryOperator allWellAt) {
+        this.allWellAt = allWellAt;
     }
 
     /** Also without {@code dark=}: every host with the topic can renew the message, or take it back. */
@@ -95,11 +96,20 @@ final class DarkMessageTask implements BackgroundTask {
             return Optional.of(new Errand.Unschedule(messages.get(0)));
         }
         notePosts(local, state);
-        boolean isDue = isOvertaken(local, timer) || timer.dueOrSchedule(renewAt.getOrDefault(target, Long.MIN_VALUE));
-        if (!isDue || !recording.test(timer)) {
+        long earlyAt = earlyRenewalAt(local);
+        timer.lookAgainAt(earlyAt);
+        long dueAt = Math.min(earlyAt, renewAt.getOrDefault(target, StepTimer.AT_ONCE));
+        long allowedAt = renewalAllowedAt(dueAt, timer.now);
+        if (!timer.isDue(allowedAt)) {
+            timer.lookAgainAt(allowedAt);
             return Optional.empty();
         }
         return Optional.of(new Errand.Renew(messages.isEmpty() ? null : messages.get(0), darkMs));
+    }
+
+    /** A renewal waits until it is due, and after that until all is well. */
+    private long renewalAllowedAt(long dueAt, long now) {
+        return now < dueAt ? dueAt : allWellAt.applyAsLong(now);
     }
 
     /** Notes when any host has last sent something to the topic. */
@@ -112,13 +122,16 @@ final class DarkMessageTask implements BackgroundTask {
     }
 
     /**
-     * Whether to renew early, since another message was posted after the scheduled one. An app catches up only on what was posted after
+     * When to renew early, since another message was posted after the scheduled one. An app catches up only on what was posted after
      * its last message, so it would never get the scheduled one.
      */
-    private boolean isOvertaken(LocalChannel local, StepTimer timer) {
+    private long earlyRenewalAt(LocalChannel local) {
         String target = local.traits.target();
-        return hasNewPost(target) && (local.pacing.quotaLeft >= ServiceAnswer.Quota.RESERVE
-                || timer.dueOrSchedule(followedAt.getOrDefault(target, Long.MIN_VALUE) + SPARING_MS));
+        if (!hasNewPost(target)) {
+            return StepTimer.NEVER;
+        }
+        boolean hasQuota = local.pacing.quotaLeft >= ServiceAnswer.Quota.RESERVE;
+        return hasQuota ? StepTimer.AT_ONCE : followedAt.getOrDefault(target, Long.MIN_VALUE) + SPARING_MS;
     }
 
     private boolean hasNewPost(String target) {
@@ -127,13 +140,14 @@ final class DarkMessageTask implements BackgroundTask {
 
     /** The wait is short enough for the next host to renew before the message comes. */
     @Override
-    public Optional<Takeover.Owed> owed(LocalChannel local, DeliveryState state, StepTimer timer) {
+    public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         String target = local.traits.target();
         long thirdMs = darkMs(target, state) / 3;
         long due = scheduled.stream().filter(message -> message.key().startsWith(target + " "))
                 .mapToLong(message -> message.since() + Math.max(thirdMs, message.value().renewMs())).max().orElse(Long.MIN_VALUE);
-        return thirdMs > 0 && timer.dueOrSchedule(due) && recording.test(timer)
-                ? Optional.of(new Takeover.Owed(due, Math.min(Overdue.PATIENCE_MS, thirdMs))) : Optional.empty();
+        long owedFrom = thirdMs > 0 ? renewalAllowedAt(due, timer.now) : StepTimer.NEVER;
+        timer.lookAgainAt(owedFrom);
+        return timer.isDue(owedFrom) ? Optional.of(new Takeover.Owed(due, Math.min(Overdue.PATIENCE_MS, thirdMs))) : Optional.empty();
     }
 
     @Override
@@ -162,7 +176,8 @@ final class DarkMessageTask implements BackgroundTask {
 
     @Override
     public Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
-        return scheduled.stream().filter(old -> darkMs(old.key().split(" ")[0], state) == 0 && timer.dueOrSchedule(old.at() + FORGET_MS))
-                .map(old -> Edit.remove(KIND, old.key()));
+        List<Seen<ServiceAnswer.Scheduled>> unwanted = scheduled.stream()
+                .filter(old -> darkMs(old.key().split(" ")[0], state) == 0).toList();
+        return timer.takeDue(unwanted, old -> old.at() + FORGET_MS).stream().map(old -> Edit.remove(KIND, old.key()));
     }
 }

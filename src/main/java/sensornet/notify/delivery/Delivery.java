@@ -23,8 +23,9 @@ import sensornet.notify.delivery.SendResult.Verdict;
  * as sent, and records that; if it fails, it passes the turn on. If it does neither, the next host takes the turn.
  * All that matters is in the logbook, so any host may die.
  *
- * <p>One thread at a time. Call {@link #step} at the start, after each event or roster of the logbook, after {@link #finished},
- * and when {@link Step#wakeAt} has come.
+ * <p>Only one thread at a time may use it. Call {@link #step} at the start, after each event of the logbook, after {@link #finished}, and
+ * when {@link Step#wakeAt} has come. Call it also when the logbook's {@link Roster} changes, which says who is in the group now, whether
+ * the group has its quorum, and whether this member has caught up with the others.
  */
 public final class Delivery {
     /** Before another try to write to a full logbook. */
@@ -99,7 +100,7 @@ public final class Delivery {
         own.forEach(spec -> localChannels.put(spec.id(), new LocalChannel(spec,
                 traits.getOrDefault(spec.id(), new ChannelTraits(spec.kind().word(), spec.id(), false, 0)))));
         List<LocalChannel> withTraits = localChannels.values().stream().filter(local -> traits.containsKey(local.spec.id())).toList();
-        errands = new TaskScheduler(logbook, withTraits, hushed, this::mayReportAllWell);
+        errands = new TaskScheduler(logbook, withTraits, hushed, this::allWellAt);
     }
 
     /** No API. Whether an errand under way should be broken off, as when another host has its turn now. */
@@ -168,7 +169,11 @@ public final class Delivery {
         String self = state.roster.self();
         Optional<Seen<ChannelOffer>> known = state.offers.stream().filter(o -> o.key().equals(self)).findFirst();
         boolean current = localChannels.isEmpty() ? known.isEmpty() : known.isPresent() && known.get().clock() == offer;
-        if (current || !timer.dueOrSchedule(nextOfferAt)) {
+        if (current) {
+            return false;
+        }
+        if (!timer.isDue(nextOfferAt)) {
+            timer.lookAgainAt(nextOfferAt);
             return false;
         }
         nextOfferAt = timer.now + FULL_MS;
@@ -181,7 +186,7 @@ public final class Delivery {
             offer = logbook.append("", edit).clock();
             return true;
         } catch (LogbookFullException e) {
-            timer.schedule(nextOfferAt);
+            timer.lookAgainAt(nextOfferAt);
             return false;
         }
     }
@@ -206,52 +211,45 @@ public final class Delivery {
 
     /** This host has the turn: it sends what it may, or passes the turn to a host that may, or pings. */
     private Optional<Send> useTurn(LocalChannel local, ChannelState channel, Seen<ChannelOffer> self, StepTimer timer) {
-        List<Due> due = due(local, channel, timer);
-        List<Due> eligible = local.eligible(due, channel, self, timer);
-        boolean held = !timer.dueOrSchedule(local.holdEndsAt(channel));
+        List<Due> due = takeDueMessages(local, channel, timer);
+        List<Due> eligible = local.takeEligible(due, channel, self, timer);
+        long holdEndsAt = local.holdEndsAt(channel);
+        timer.lookAgainAt(holdEndsAt);
+        boolean held = !timer.isDue(holdEndsAt);
         if (!eligible.isEmpty() && !held) {
             return local.begin(channel, due, eligible, () -> state.alarms.stream()
                     .filter(alarm -> !alarm.isOver() && channel.wasTold(alarm) && !hushed.test(alarm.id()))
                     .map(alarm -> alarm.last().value()), timer);
         }
-        Optional<Seen<ChannelOffer>> other = hostThatMaySend(local, channel, due, held, timer);
+        Optional<Seen<ChannelOffer>> other = local.chooseOtherHost(due, channel, self, held, timer);
         if (other.isPresent()) {
             handTurnTo(local, channel, other.get(), timer);
             return Optional.empty();
         }
-        boolean pings = local.spec.kind() == ChannelSpec.Kind.PING && timer.dueOrSchedule(local.pauseEndsAt(channel))
-                && mayReportAllWell(timer);
-        return pings ? local.begin(new Send(local.spec, List.of()), timer.now) : Optional.empty();
+        long pingAt = nextPingAt(local, channel, timer.now);
+        timer.lookAgainAt(pingAt);
+        return timer.isDue(pingAt) ? local.begin(new Send(local.spec, List.of()), timer.now) : Optional.empty();
     }
 
-    /**
-     * The service refuses this host, or makes it wait. Another may have a better token, or another destination.
-     *
-     * @param held whether the service makes this host wait
-     */
-    private Optional<Seen<ChannelOffer>> hostThatMaySend(LocalChannel local, ChannelState channel, List<Due> due, boolean held,
-            StepTimer timer) {
-        for (Seen<ChannelOffer> other : channel.rotation.after(state.roster.self())) {
-            String target = channel.on(other).traits().target();
-            boolean sharesHold = held && (target.isEmpty() || target.equals(local.traits.target()));
-            if (sharesHold || !channel.hasUnrefused(due, other)) {
-                continue;
-            }
-            boolean backsOff = held && !timer.dueOrSchedule(channel.rotation.backsOffUntil());
-            if (!backsOff && timer.dueOrSchedule(channel.rotation.heldUntil(target))) {
-                return Optional.of(other);
-            }
+    /** A ping waits until the pause after the last one has ended, and after that until all is well. */
+    private long nextPingAt(LocalChannel local, ChannelState channel, long now) {
+        if (local.spec.kind() != ChannelSpec.Kind.PING) {
+            return StepTimer.NEVER;
         }
-        return Optional.empty();
+        long pauseEndsAt = local.pauseEndsAt(channel);
+        return now < pauseEndsAt ? pauseEndsAt : allWellAt(now);
     }
 
     private boolean isSelf(Seen<ChannelOffer> host) {
         return host.host().equals(state.roster.self()) && host.clock() == offer;
     }
 
-    private List<Due> due(LocalChannel local, ChannelState channel, StepTimer timer) {
-        List<Due> due = channel.unsent(state, hushed, timer.now).stream().filter(message -> timer.dueOrSchedule(message.at())).toList();
-        if (state.channels.values().stream().anyMatch(any -> any.traits.hasButtons()) && !timer.dueOrSchedule(sendsSince + REPLAY_MS)) {
+    /** Returns the messages that the channel should get now, and asks for a step for the rest. */
+    private List<Due> takeDueMessages(LocalChannel local, ChannelState channel, StepTimer timer) {
+        List<Due> due = timer.takeDue(channel.unsent(state, hushed, timer.now), Due::at);
+        boolean hasButtons = state.channels.values().stream().anyMatch(any -> any.traits.hasButtons());
+        if (hasButtons && !timer.isDue(sendsSince + REPLAY_MS)) {
+            timer.lookAgainAt(sendsSince + REPLAY_MS);
             due = due.stream().filter(message -> local.spec.delayMs() == 0 && message.notice().state() != Notice.State.REMINDER).toList();
         }
         return local.traits.isReadByPeople() ? local.pacing.admit(due, timer) : due;
@@ -265,19 +263,26 @@ public final class Delivery {
         if (!channel.on(sender).isOfEarlierRelease()) {
             return;
         }
-        List<Due> due = channel.unsent(state, hushed, timer.now).stream().filter(message -> timer.dueOrSchedule(message.at())).toList();
+        List<Due> due = timer.takeDue(channel.unsent(state, hushed, timer.now), Due::at);
         boolean ping = local.spec.kind() == ChannelSpec.Kind.PING;
         boolean busy = !ping && due.stream().map(Due::notice).filter(notice -> channel.refusal(notice, sender) == null)
                 .anyMatch(notice -> notice.to().isEmpty() || channel.names().contains(notice.to()));
-        channel.rotation.after(sender.host()).stream().filter(host -> !channel.on(host).isOfEarlierRelease()).findFirst()
-                .filter(host -> isSelf(host) && !busy && (due.isEmpty() ? !ping : !local.eligible(due, channel, host, timer).isEmpty()))
-                .ifPresent(self -> handTurnTo(local, channel, self, timer));
+        Optional<Seen<ChannelOffer>> self = channel.rotation.after(sender.host()).stream()
+                .filter(host -> !channel.on(host).isOfEarlierRelease()).findFirst().filter(this::isSelf);
+        if (busy || self.isEmpty()) {
+            return;
+        }
+        List<Due> eligible = local.takeEligible(due, channel, self.get(), timer);
+        if (due.isEmpty() ? !ping : !eligible.isEmpty()) {
+            handTurnTo(local, channel, self.get(), timer);
+        }
     }
 
     private void standBy(LocalChannel local, ChannelState channel, Seen<ChannelOffer> self, StepTimer timer) {
-        List<Due> due = due(local, channel, timer);
+        List<Due> due = takeDueMessages(local, channel, timer);
         long takeoverAt = local.timeTakeover(due, channel, self, degraded, timer);
-        if (timer.dueOrSchedule(takeoverAt) && unrecorded.isEmpty()) {
+        timer.lookAgainAt(takeoverAt);
+        if (timer.isDue(takeoverAt) && unrecorded.isEmpty()) {
             handTurnTo(local, channel, self, timer);
             // Hosts may differ on what can wait, and on the pauses of a channel that fails. That is no fault of the other.
             if (channel.isUrgent(due) && !channel.rotation.isFailing()) {
@@ -291,16 +296,12 @@ public final class Delivery {
         pass(local, channel.rotation.handedTo(host, timer.now), timer);
     }
 
-    /** Whether a ping, or a renewal of {@code dark=}, may tell a service outside that all works. */
-    private boolean mayReportAllWell(StepTimer timer) {
+    /** The earliest time at which a ping, or a renewal of {@code dark=}, might tell a service outside that all works. */
+    private long allWellAt(long now) {
         if (!state.roster.recording() || reachability.isLost()) {
-            return false;
+            return StepTimer.NEVER;
         }
-        boolean isRecording = recording.getAsBoolean();
-        if (!isRecording) {
-            timer.schedule(timer.now + RECORDING_CHECK_MS); // no event says that sensors are heard again
-        }
-        return isRecording;
+        return recording.getAsBoolean() ? now : now + RECORDING_CHECK_MS; // no event says that sensors are heard again
     }
 
     /** Records how a request ended. */
@@ -380,7 +381,7 @@ public final class Delivery {
             }
             return true;
         } catch (LogbookFullException e) {
-            timer.schedule(timer.now + FULL_MS);
+            timer.lookAgainAt(timer.now + FULL_MS);
             return false;
         }
     }

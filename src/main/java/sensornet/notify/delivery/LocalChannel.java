@@ -73,20 +73,21 @@ final class LocalChannel {
             return message.at();
         }
         if (refusal.value().verdict() != Verdict.REFUSED) {
-            return Long.MAX_VALUE;
+            return StepTimer.NEVER;
         }
         long ageMs = refusal.at() - message.at();
         return refusal.at() + Math.max(MIN_REFUSED_MS, Math.min(MAX_REFUSED_MS, ageMs));
     }
 
-    /** What this host may try now. A refused alarm gets another try with its all-clear, which must not come alone. */
-    List<Due> eligible(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, StepTimer timer) {
+    /**
+     * Returns what that host may try now, and asks for a step for the rest. A refused alarm gets another try with its all-clear, which must
+     * not come alone.
+     */
+    List<Due> takeEligible(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, StepTimer timer) {
         Map<String, Long> triedFrom = new HashMap<>();
         for (Due message : due) {
             long at = tryAt(message, channel, self);
-            if (timer.dueOrSchedule(at)) {
-                triedFrom.merge(message.notice().subject(), at, Math::max);
-            }
+            timer.whenDue(at, () -> triedFrom.merge(message.notice().subject(), at, Math::max));
         }
         return due.stream().filter(message -> {
             Long from = triedFrom.get(message.notice().subject());
@@ -96,15 +97,45 @@ final class LocalChannel {
     }
 
     /**
+     * Chooses a host to pass the turn to when the service refuses this one, or makes it wait. Another may have a better token, or another
+     * destination.
+     *
+     * @param held whether the service makes this host wait
+     */
+    Optional<Seen<ChannelOffer>> chooseOtherHost(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, boolean held,
+            StepTimer timer) {
+        for (Seen<ChannelOffer> other : channel.rotation.after(self.host())) {
+            String target = channel.on(other).traits().target();
+            boolean sharesHold = held && (target.isEmpty() || target.equals(traits.target()));
+            if (sharesHold || !channel.hasUnrefused(due, other)) {
+                continue;
+            }
+            long backsOffUntil = held ? channel.rotation.backsOffUntil() : StepTimer.AT_ONCE;
+            long freeAt = timer.isDue(backsOffUntil) ? channel.rotation.heldUntil(target) : backsOffUntil;
+            if (timer.isDue(freeAt)) {
+                return Optional.of(other);
+            }
+            timer.lookAgainAt(freeAt);
+        }
+        return Optional.empty();
+    }
+
+    /**
      * Notes what the host with the turn owes: messages that it has left unsent, or a ping that it is not trusted with.
      *
      * @return when to take the turn from it; {@link Long#MAX_VALUE} for never
      */
     long timeTakeover(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, DegradedHosts degraded, StepTimer timer) {
-        // What both hosts were refused is owed only when both may try again.
-        boolean couldSend = channel.hasUnrefused(due, self)
-                || !eligible(eligible(due, channel, self, timer), channel, channel.rotation.sender(), timer).isEmpty();
-        boolean owes = couldSend && timer.dueOrSchedule(pauseEndsAt(channel));
+        boolean couldSend = channel.hasUnrefused(due, self);
+        if (!couldSend) {
+            // What both hosts were refused is owed only when both may try again.
+            List<Due> eligibleHere = takeEligible(due, channel, self, timer);
+            List<Due> eligibleOnBoth = takeEligible(eligibleHere, channel, channel.rotation.sender(), timer);
+            couldSend = !eligibleOnBoth.isEmpty();
+        }
+        long owedFrom = couldSend ? pauseEndsAt(channel) : StepTimer.NEVER;
+        timer.lookAgainAt(owedFrom);
+        boolean owes = timer.isDue(owedFrom);
         Takeover.Owed owed = null;
         if (owes) {
             owed = new Takeover.Owed(channel.lastSent(), Overdue.PATIENCE_MS);
@@ -127,17 +158,14 @@ final class LocalChannel {
      */
     Optional<Delivery.Send> begin(ChannelState channel, List<Due> due, List<Due> eligible, Supplier<Stream<Notice>> open, StepTimer timer) {
         Optional<Due> test = eligible.stream().filter(message -> message.notice().state() == State.TEST).findFirst();
-        if (!timer.dueOrSchedule(test.isPresent() ? holdEndsAt(channel) : pauseEndsAt(channel))) {
+        boolean gathersBurst = test.isEmpty() && traits.isReadByPeople();
+        long freeAt = test.isPresent() ? holdEndsAt(channel) : pauseEndsAt(channel);
+        long sendAt = gathersBurst && timer.isDue(freeAt) ? burstEndsAt(eligible) : freeAt;
+        if (!timer.isDue(sendAt)) {
+            timer.lookAgainAt(sendAt);
             return Optional.empty();
         }
-        List<Due> batch = test.isPresent() || !traits.isReadByPeople() ? List.of(test.orElse(eligible.get(0))) : eligible;
-        if (test.isEmpty() && traits.isReadByPeople()) {
-            long oldest = batch.stream().mapToLong(Due::at).min().orElseThrow();
-            long newest = batch.stream().mapToLong(Due::at).max().orElseThrow();
-            if (!timer.dueOrSchedule(Math.min(newest + QUIET_MS, oldest + BURST_MS))) {
-                return Optional.empty();
-            }
-        }
+        List<Due> batch = gathersBurst ? eligible : List.of(test.orElse(eligible.get(0)));
         if (test.isEmpty() && !traits.isReadByPeople() && spec.delayMs() == 0 && eligible.size() == due.size()) {
             eligible.stream().skip(1).map(Due::notice).takeWhile(notice -> !notice.late()).forEach(following::add);
         }
@@ -150,6 +178,13 @@ final class LocalChannel {
         sending = send;
         begunAt = now;
         return Optional.of(send);
+    }
+
+    /** People get the messages of a burst as one, so the first waits a moment for more. */
+    private static long burstEndsAt(List<Due> burst) {
+        long oldest = burst.stream().mapToLong(Due::at).min().orElseThrow();
+        long newest = burst.stream().mapToLong(Due::at).max().orElseThrow();
+        return Math.min(newest + QUIET_MS, oldest + BURST_MS);
     }
 
     /**

@@ -142,7 +142,9 @@ final class MemoTask implements BackgroundTask {
         ChannelState channel = state.channels.get(local.spec.id());
         List<Seen<Update>> untold = affordable(local, untold(channel, state, timer.now));
         if (!untold.isEmpty()) {
-            return timer.dueOrSchedule(untold.get(0).at() + GATHER_MS) ? Optional.of(announce(channel, untold)) : Optional.empty();
+            long gatheredAt = untold.get(0).at() + GATHER_MS;
+            timer.lookAgainAt(gatheredAt);
+            return timer.isDue(gatheredAt) ? Optional.of(announce(channel, untold)) : Optional.empty();
         }
         // The newest first, so that one which the service refuses blocks no later one.
         Optional<Memo> newest = unsent(channel, state, timer.now).stream()
@@ -153,7 +155,7 @@ final class MemoTask implements BackgroundTask {
 
     /** Other memos may be left out to spare the quota. */
     @Override
-    public Optional<Takeover.Owed> owed(LocalChannel local, DeliveryState state, StepTimer timer) {
+    public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         ChannelState channel = state.channels.get(local.spec.id());
         List<Memo> summaries = unsent(channel, state, timer.now).stream().filter(Memo::isSummary).toList();
         List<String> keys = Stream.concat(summaries.stream().map(Memo::key),
@@ -185,10 +187,9 @@ final class MemoTask implements BackgroundTask {
         Set<String> present = new HashSet<>();
         memos.forEach(memo -> present.add(memo.value().key()));
         state.alarms.forEach(alarm -> present.add(alarm.id()));
-        Stream<Edit> oldMemos = memos.stream().filter(memo -> timer.dueOrSchedule(expiresAt(memo)))
-                .map(memo -> Edit.remove(Memo.KIND, memo.key()));
-        Stream<Edit> oldMarks = state.marks.values().stream()
-                .filter(mark -> !present.contains(mark.value().about()) && timer.dueOrSchedule(mark.at() + BRIEF_MS))
+        List<Seen<DoneMark>> orphans = state.marks.values().stream().filter(mark -> !present.contains(mark.value().about())).toList();
+        Stream<Edit> oldMemos = timer.takeDue(memos, MemoTask::expiresAt).stream().map(memo -> Edit.remove(Memo.KIND, memo.key()));
+        Stream<Edit> oldMarks = timer.takeDue(orphans, mark -> mark.at() + BRIEF_MS).stream()
                 .map(mark -> Edit.remove(DoneMark.KIND, mark.key()));
         return Stream.concat(oldMemos, oldMarks);
     }

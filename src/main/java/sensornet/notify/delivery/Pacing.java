@@ -62,7 +62,7 @@ final class Pacing {
     List<Due> admit(List<Due> due, StepTimer timer) {
         Map<String, List<Due>> bySubject = new LinkedHashMap<>();
         due.forEach(message -> bySubject.computeIfAbsent(message.notice().subject(), subject -> new ArrayList<>()).add(message));
-        return bySubject.values().stream().filter(messages -> timer.dueOrSchedule(earliest(messages))).flatMap(List::stream).toList();
+        return timer.takeDue(bySubject.values(), this::earliest).stream().flatMap(List::stream).toList();
     }
 
     /** Whether they put a subject in alarm that was not. That never waits. */

@@ -15,8 +15,9 @@ import sensornet.logbook.Edit;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
 /**
- * Pushover repeats a message with {@code priority=emergency} until somebody acknowledges it in the app. This class asks for that, so that
- * it acknowledges our alarm too. And if the alarm is acknowledged here or ends, it stops the repeats.
+ * Pushover repeats a message with {@code priority=emergency} until somebody acknowledges it in the app. While it repeats, this class asks
+ * Pushover every five seconds whether somebody has done so, because that acknowledges our alarm too. The other way round, it tells Pushover
+ * to stop the repeats once all alarms of the message are acknowledged here, snoozed or over.
  */
 final class PushoverEmergencyTask implements BackgroundTask {
     private static final String KIND = "notify.emergency";
@@ -81,7 +82,9 @@ final class PushoverEmergencyTask implements BackgroundTask {
                 return Optional.of(new Errand.StopRepeats(emergency));
             }
         }
-        if (!timer.dueOrSchedule(pollAt.getOrDefault(target, Long.MIN_VALUE))) {
+        long dueAt = pollAt.getOrDefault(target, StepTimer.AT_ONCE);
+        if (!timer.isDue(dueAt)) {
+            timer.lookAgainAt(dueAt);
             return Optional.empty();
         }
         pollAt.put(target, timer.now + POLL_MS);
@@ -101,6 +104,6 @@ final class PushoverEmergencyTask implements BackgroundTask {
 
     @Override
     public Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
-        return emergencies.stream().filter(old -> timer.dueOrSchedule(old.at() + FORGET_MS)).map(old -> Edit.remove(KIND, old.key()));
+        return timer.takeDue(emergencies, old -> old.at() + FORGET_MS).stream().map(old -> Edit.remove(KIND, old.key()));
     }
 }

@@ -8,7 +8,11 @@ import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.notify.delivery.Delivery.Send;
 
-/** Asks an ntfy server for the rest of the daily quota: after each message, and while it is short, so that a new day is noticed. */
+/**
+ * Asks an ntfy server how much of the daily quota of messages is left, so that {@link Pacing} can keep room for alarms. It asks after each
+ * message. While less than half is left it also asks every ten minutes, since only the server's answer shows that a new day has filled the
+ * quota again.
+ */
 final class QuotaWatch {
     private static final long AGAIN_MS = 600_000;
 
@@ -22,18 +26,26 @@ final class QuotaWatch {
     }
 
     Optional<Send> next(StepTimer timer) {
-        if (isAsking) {
-            return Optional.empty();
-        }
-        boolean hasUsedQuota = requests != local.requests;
-        boolean isPlenty = local.pacing.quotaLeft >= SCARCE;
-        if (!hasUsedQuota && (isPlenty || !timer.dueOrSchedule(askedAt + AGAIN_MS))) {
+        long askAt = nextQuestionAt();
+        if (!timer.isDue(askAt)) {
+            timer.lookAgainAt(askAt);
             return Optional.empty();
         }
         isAsking = true;
         requests = local.requests;
         askedAt = timer.now;
         return Optional.of(new Send(local.spec, List.of(), List.of(), new Errand.AskQuota()));
+    }
+
+    private long nextQuestionAt() {
+        if (isAsking) {
+            return StepTimer.NEVER;
+        }
+        boolean hasUsedQuota = requests != local.requests;
+        if (hasUsedQuota) {
+            return StepTimer.AT_ONCE;
+        }
+        return local.pacing.quotaLeft >= SCARCE ? StepTimer.NEVER : askedAt + AGAIN_MS;
     }
 
     void finished(SendResult result) {

@@ -1,5 +1,6 @@
 package sensornet.notify.delivery;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -7,7 +8,14 @@ import sensornet.alarm.Notice;
 import sensornet.internal.health.Overdue;
 import sensornet.notify.delivery.ChannelState.Due;
 
-/** Whether the group can deliver to anybody. If not, {@code --ping} and {@code dark=} stop, so that a service outside tells. */
+/**
+ * Finds out whether the group has lost its way to the owner: all channels are stuck, or all channels of an open alarm that nobody has been
+ * told of. The group cannot send that news itself. So it stops the pings of {@code --ping} and the renewals of {@code dark=}, and the
+ * service that misses them alerts the owner.
+ *
+ * <p>For example, the only channel is mail, and the mail server refuses the password. After a minute and a half the pings stop, and the
+ * ping service reports the site as down.
+ */
 final class Reachability {
     /** Two further hosts have had their try by then. */
     private static final long WAIT_MS = Overdue.waitMs(3);
@@ -18,12 +26,14 @@ final class Reachability {
     /** A group without channels has promised no message. */
     void observe(DeliveryState state, Predicate<String> hushed, StepTimer timer) {
         List<ChannelState> channels = state.channels.values().stream().filter(c -> c.spec.kind() != ChannelSpec.Kind.PING).toList();
-        List<ChannelState> stuck = channels.stream().filter(channel -> isStuck(channel, state, hushed, timer)).toList();
+        List<ChannelState> stuck = collectStuck(channels, state, hushed, timer);
         Stream<List<ChannelState>> audiences = stuck.isEmpty() ? Stream.empty()
                 : Stream.concat(Stream.of(channels), ofUntoldAlarms(channels, state, hushed));
         List<List<Long>> progress = audiences.filter(audience -> !audience.isEmpty() && stuck.containsAll(audience)).distinct()
                 .map(audience -> audience.stream().map(ChannelState::lastSent).toList()).toList();
-        isLost = timer.dueOrSchedule(overdue.at(progress, WAIT_MS, timer.now));
+        long lostAt = overdue.at(progress, WAIT_MS, timer.now);
+        timer.lookAgainAt(lostAt);
+        isLost = timer.isDue(lostAt);
     }
 
     /** The channels of each open alarm that nobody knows of. A channel that its rule leaves out is no help, however well it works. */
@@ -33,13 +43,26 @@ final class Reachability {
                 .map(alarm -> channels.stream().filter(channel -> channel.concerns(alarm, state.route(alarm))).toList());
     }
 
-    /** A passing fault that no connection check finds counts only while a message waits: nothing else would show its end. */
-    private static boolean isStuck(ChannelState channel, DeliveryState state, Predicate<String> hushed, StepTimer timer) {
-        if (channel.failsEverywhere(fault -> fault.isRefusal() || fault.isFoundByCheck())) {
-            return true;
+    private static List<ChannelState> collectStuck(List<ChannelState> channels, DeliveryState state, Predicate<String> hushed,
+            StepTimer timer) {
+        List<ChannelState> stuck = new ArrayList<>();
+        for (ChannelState channel : channels) {
+            if (channel.failsEverywhere(fault -> fault.isRefusal() || fault.isFoundByCheck())) {
+                stuck.add(channel);
+                continue;
+            }
+            List<Due> unsent = channel.unsent(state, hushed, timer.now).stream()
+                    .filter(message -> message.notice().state() != Notice.State.TEST).toList();
+            List<Due> due = timer.takeDue(unsent, Due::at);
+            if (isStuckWith(due, channel)) {
+                stuck.add(channel);
+            }
         }
-        List<Due> due = channel.unsent(state, hushed, timer.now).stream()
-                .filter(message -> message.notice().state() != Notice.State.TEST && timer.dueOrSchedule(message.at())).toList();
+        return stuck;
+    }
+
+    /** A passing fault that no connection check finds counts only while a message waits: nothing else would show its end. */
+    private static boolean isStuckWith(List<Due> due, ChannelState channel) {
         return channel.rotation.isFailing() ? !due.isEmpty() : channel.isUrgent(due);
     }
 

@@ -10,7 +10,13 @@ import sensornet.base.text.UserText;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult.Verdict;
 
-/** Which channels a message is for. Others stand in for a channel that it names and that no running host has. */
+/**
+ * Decides which channels get a message. A rule may name its channels; if it names none, the message is for all of them.
+ *
+ * <p>If no running host has a channel that the rule names, other channels get the message in its place, with a note that says why. For
+ * example, a rule names only {@code boss}, and the one host with that channel is switched off. Then the lab's ntfy topic gets the alarm.
+ * {@link Rank} says which channels are chosen to stand in.
+ */
 final class Routing {
     /** A host that only restarts sends its messages itself. */
     private static final long RESTART_MS = 10_000;

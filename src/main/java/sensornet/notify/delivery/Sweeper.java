@@ -10,7 +10,11 @@ import java.util.function.Predicate;
 import sensornet.alarm.Notice;
 import sensornet.logbook.Edit;
 
-/** Removes what delivery no longer needs from the logbook's state, which is limited. The history keeps it. */
+/**
+ * Removes the values that delivery no longer needs, such as the messages of an alarm that ended ten minutes ago, if every channel has got
+ * them. The logbook has room for only so many values in force, and new alarms need that room. The events that wrote a removed value stay in
+ * the logbook's history.
+ */
 final class Sweeper {
     private static final long MINUTE_MS = 60_000;
     /** A finished alarm stays this long, so that a late copy of one of its messages is known as sent. */
@@ -35,7 +39,9 @@ final class Sweeper {
         boolean crowded = keys.size() + state.records.size() > CROWDED;
         for (AlarmMessages alarm : state.alarms) {
             boolean lost = unsent.contains(alarm.id()) && !alarm.isTest();
-            boolean expired = alarm.isOver() && timer.dueOrSchedule(alarm.last().at() + keepMs(lost, crowded));
+            long expiresAt = alarm.isOver() ? alarm.last().at() + keepMs(lost, crowded) : StepTimer.NEVER;
+            timer.lookAgainAt(expiresAt);
+            boolean expired = timer.isDue(expiresAt);
             // The all-clear goes last: after a crash between two removals the alarm must not look open.
             for (Seen<Notice> message : alarm.messages()) {
                 if (expired && lost) {
@@ -48,14 +54,20 @@ final class Sweeper {
         }
         for (Seen<SendRecord> record : state.records) {
             // A record can arrive before its message.
-            if (record.value().keys().stream().noneMatch(keys::contains) && timer.dueOrSchedule(record.at() + MINUTE_MS)) {
-                edits.add(Edit.remove(SendRecord.KIND, record.key()));
+            if (record.value().keys().stream().noneMatch(keys::contains)) {
+                timer.whenDue(record.at() + MINUTE_MS, () -> edits.add(Edit.remove(SendRecord.KIND, record.key())));
             }
         }
-        state.turns.stream().filter(turn -> !state.channels.containsKey(turn.key()) && timer.dueOrSchedule(turn.at() + MINUTE_MS))
-                .forEach(turn -> edits.add(Edit.remove(Turn.KIND, turn.key())));
-        state.faults.stream().filter(fault -> !state.isCurrent(fault) && timer.dueOrSchedule(fault.at() + MINUTE_MS))
-                .forEach(fault -> edits.add(Edit.remove(SendFault.KIND, fault.key())));
+        for (Seen<Turn> turn : state.turns) {
+            if (!state.channels.containsKey(turn.key())) {
+                timer.whenDue(turn.at() + MINUTE_MS, () -> edits.add(Edit.remove(Turn.KIND, turn.key())));
+            }
+        }
+        for (Seen<SendFault> fault : state.faults) {
+            if (!state.isCurrent(fault)) {
+                timer.whenDue(fault.at() + MINUTE_MS, () -> edits.add(Edit.remove(SendFault.KIND, fault.key())));
+            }
+        }
         sweepOffers(state, timer, edits);
         return edits.subList(0, Math.min(MAX_EDITS, edits.size()));
     }
@@ -80,9 +92,7 @@ final class Sweeper {
                 long since = absentSince.getOrDefault(offer.host(), timer.now);
                 absent.put(offer.host(), since);
                 boolean missed = offer.value().channels().keySet().stream().anyMatch(id -> !state.channels.get(id).isRunning());
-                if (timer.dueOrSchedule(since + (missed ? GIVE_UP_MS : KEEP_MS))) {
-                    edits.add(Edit.remove(ChannelOffer.KIND, offer.key()));
-                }
+                timer.whenDue(since + (missed ? GIVE_UP_MS : KEEP_MS), () -> edits.add(Edit.remove(ChannelOffer.KIND, offer.key())));
             }
         }
         absentSince = absent;

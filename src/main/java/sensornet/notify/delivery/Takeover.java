@@ -28,7 +28,7 @@ final class Takeover {
     long at(HostRotation rotation, Seen<ChannelOffer> self, Owed owed, long now) {
         if (owed == null) {
             rest();
-            return Long.MAX_VALUE;
+            return StepTimer.NEVER;
         }
         int place = 1 + rotation.after(rotation.sender().host()).indexOf(self);
         return overdue.at(List.of(List.of(rotation.sender().host(), rotation.turnClock(), owed.progress())),
@@ -37,9 +37,11 @@ final class Takeover {
 
     /** The other host may only be sparing the quota. So this one asks for it once, shortly before it would take the turn at that time. */
     void askForQuotaBefore(long at, LocalChannel local, StepTimer timer) {
-        if (at != askedBefore && timer.dueOrSchedule(at - Overdue.PATIENCE_MS / 2)) {
-            askedBefore = at;
-            local.requests++;
+        if (at != askedBefore) {
+            timer.whenDue(at - Overdue.PATIENCE_MS / 2, () -> {
+                askedBefore = at;
+                local.requests++;
+            });
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.internal.health.DegradedHosts;
@@ -21,8 +22,11 @@ import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
  * Decides when this host makes the requests that are not about alarms: those of each {@link BackgroundTask}, connection checks, and
- * questions about the quota. Hosts take turns at a task as they do at a channel, but it has a {@link Turn} of its own. So its failures
- * delay no alarm, and it never falls to a member of release 0.3.0.
+ * questions about the quota.
+ *
+ * <p>Hosts take turns at a task as they do at a channel, but each task has a {@link Turn} of its own. So if a daily summary fails, only the
+ * turn for summaries moves on or pauses, and no alarm is delayed. A member that runs release 0.3.0 knows no such tasks, so it is never
+ * given their turn, though it may have the turn for alarms.
  */
 final class TaskScheduler {
     private static final String TURN = "notify.turn";
@@ -79,10 +83,10 @@ final class TaskScheduler {
         }
     }
 
-    TaskScheduler(Logbook logbook, List<LocalChannel> own, Predicate<String> hushed, Predicate<StepTimer> recording) {
+    TaskScheduler(Logbook logbook, List<LocalChannel> own, Predicate<String> hushed, LongUnaryOperator allWellAt) {
         this.logbook = logbook;
         degraded = new DegradedHosts(logbook);
-        dark = new DarkMessageTask(recording);
+        dark = new DarkMessageTask(allWellAt);
         tasks = List.of(new ButtonListenerTask(), dark, new MemoTask(), new PushoverEmergencyTask(hushed));
         for (LocalChannel local : own) {
             localChannels.put(local.spec.id(), local);
@@ -147,10 +151,9 @@ final class TaskScheduler {
         jobs.values().forEach(job -> next(job, state, timer).ifPresent(sends::add));
         quotas.values().forEach(quota -> quota.next(timer).ifPresent(sends::add)); // last, since a job may have asked for it
         if (degraded.sweeps(state.roster)) {
-            Stream<Edit> idle = turns.stream()
-                    .filter(turn -> !rotations.containsKey(turn.key()) && timer.dueOrSchedule(turn.at() + FORGET_MS))
-                    .map(turn -> Edit.remove(TURN, turn.key()));
-            append(Stream.concat(idle, tasks.stream().flatMap(task -> task.sweep(state, timer))).limit(MAX_EDITS).toList());
+            List<Seen<Turn>> idle = turns.stream().filter(turn -> !rotations.containsKey(turn.key())).toList();
+            Stream<Edit> oldTurns = timer.takeDue(idle, turn -> turn.at() + FORGET_MS).stream().map(turn -> Edit.remove(TURN, turn.key()));
+            append(Stream.concat(oldTurns, tasks.stream().flatMap(task -> task.sweep(state, timer))).limit(MAX_EDITS).toList());
         }
         return sends;
     }
@@ -158,7 +161,7 @@ final class TaskScheduler {
     private Optional<Send> next(Job job, DeliveryState state, StepTimer timer) {
         if (!job.unrecorded.isEmpty()) {
             job.unrecorded = append(job.unrecorded);
-            timer.schedule(timer.now + FULL_MS);
+            timer.lookAgainAt(timer.now + FULL_MS);
             return Optional.empty();
         }
         HostRotation rotation = rotations.get(job.key);
@@ -166,7 +169,9 @@ final class TaskScheduler {
         if (job.running != null && job.listens()) {
             watchStream(job, hasTurn, state, timer);
         }
-        boolean isReady = job.running == null && rotation != null && hasPauseEnded(job, rotation, state, timer);
+        long readyAt = readyAt(job, rotation, state, timer.now);
+        timer.lookAgainAt(readyAt);
+        boolean isReady = timer.isDue(readyAt);
         if (isReady && !hasTurn) {
             rotation.hosts.stream().filter(host -> isSelf(host, state)).forEach(self -> standBy(job, rotation, self, state, timer));
             return Optional.empty();
@@ -180,7 +185,7 @@ final class TaskScheduler {
         job.begunAt = timer.now;
         job.isCalledOff = false;
         if (job.listens()) {
-            timer.schedule(job.begunAt + OPEN_MS);
+            timer.lookAgainAt(job.begunAt + OPEN_MS);
         }
         return Optional.ofNullable(job.running);
     }
@@ -194,32 +199,38 @@ final class TaskScheduler {
         // A host that was behind has ignored the taps for alarms that it did not know. A new stream replays them.
         job.isCalledOff |= !hasTurn || state.alarms.stream().filter(alarm -> !alarm.isOver()).map(AlarmMessages::first)
                 .anyMatch(raised -> raised.at() > job.begunAt && raised.since() < raised.at());
-        if (hasTurn && rotations.get(job.key).isFailing() && timer.dueOrSchedule(job.begunAt + OPEN_MS)) {
-            succeeded(job);
+        if (hasTurn && rotations.get(job.key).isFailing()) {
+            timer.whenDue(job.begunAt + OPEN_MS, () -> succeeded(job));
         }
     }
 
     private void standBy(Job job, HostRotation rotation, Seen<ChannelOffer> self, DeliveryState state, StepTimer timer) {
-        Optional<Takeover.Owed> owed = job.task.owed(job.local, state, timer);
+        Optional<Takeover.Owed> owed = job.task.watchOwedWork(job.local, state, timer);
         long at = job.takeover.at(rotation, self, owed.orElseGet(() -> Takeover.suspected(rotation, self, degraded)), timer.now);
         if (owed.isPresent()) {
             job.takeover.askForQuotaBefore(at, job.local, timer);
         }
-        if (timer.dueOrSchedule(at)) {
-            append(List.of(rotation.handedTo(self, timer.now).edit(TURN, job.key)));
-        }
+        timer.whenDue(at, () -> append(List.of(rotation.handedTo(self, timer.now).edit(TURN, job.key))));
     }
 
-    private static boolean hasPauseEnded(Job job, HostRotation rotation, DeliveryState state, StepTimer timer) {
-        long endsAt = Math.max(job.notBefore, Math.max(rotation.backsOffUntil(), rotation.heldUntil(job.local.traits.target())));
-        return timer.dueOrSchedule(endsAt) && (job.listens() || timer.dueOrSchedule(keptForAlarmsUntil(job.local, state)));
+    /**
+     * The time that the job has to wait for: first the end of its own pause, and then the moment that is kept for alarms.
+     *
+     * @param rotation null if the task has no work
+     */
+    private static long readyAt(Job job, HostRotation rotation, DeliveryState state, long now) {
+        if (job.running != null || rotation == null) {
+            return StepTimer.NEVER;
+        }
+        long pauseEndsAt = Math.max(job.notBefore, Math.max(rotation.backsOffUntil(), rotation.heldUntil(job.local.traits.target())));
+        return now < pauseEndsAt || job.listens() ? pauseEndsAt : keptForAlarmsUntil(job.local, state);
     }
 
     /** After a pause that the service has asked for, a waiting alarm gets the first request. */
     private static long keptForAlarmsUntil(LocalChannel local, DeliveryState state) {
         ChannelState channel = state.channels.get(local.spec.id()); // null while the logbook has not taken this host's offer
         HostRotation alarms = channel == null ? new HostRotation() : channel.rotation;
-        return alarms.failure().holdMs() == 0 ? Long.MIN_VALUE : alarms.heldUntil(local.traits.target()) + FULL_MS;
+        return alarms.failure().holdMs() == 0 ? StepTimer.AT_ONCE : alarms.heldUntil(local.traits.target()) + FULL_MS;
     }
 
     boolean isCalledOff(Send send) {
