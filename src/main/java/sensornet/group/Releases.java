@@ -38,7 +38,8 @@ public final class Releases implements ViewListener {
     Releases(GroupView group) {
         this.group = group;
         Identity lastLeader = group.journal().tag().leader();
-        if (!lastLeader.id().equals(group.self().id()) && !group.journal().tag().isNone() && !lastLeader.reads(WireVersion.FURTHER)) {
+        boolean wasAPeer = !group.journal().tag().isNone() && !lastLeader.isStandIn();
+        if (wasAPeer && !lastLeader.id().equals(group.self().id()) && !lastLeader.reads(WireVersion.FURTHER)) {
             limited.put(lastLeader.id(), Long.MAX_VALUE); // if the upgrade begins here, and this peer is alone for a moment
         }
         group.addListener(this);

@@ -15,6 +15,7 @@ import sensornet.model.Member;
 import sensornet.model.Run;
 import sensornet.model.View;
 import sensornet.model.ViewId;
+import sensornet.model.ViewMark;
 import sensornet.wire.Message;
 
 /** The state of one peer for tests of single classes. The time and the disk stand still until a test moves them. */
@@ -50,9 +51,14 @@ public final class GroupFixture implements Effects {
     }
 
     public GroupFixture(Member self, long keepForMs, int quorum) {
+        this(self, keepForMs, quorum, List.of());
+    }
+
+    /** @param views those that its journal had at the start */
+    GroupFixture(Member self, long keepForMs, int quorum, List<ViewMark> views) {
         Settings settings = new Settings("test", new GroupOptions(quorum, "id", 5_000, HEARTBEAT_TIMEOUT_MS, keepForMs), Priority.ID,
                 ELECTION_TIMEOUT_MS, JOIN_TIMEOUT_MS, List.of(SEED));
-        group = new GroupView(settings, self, new Recovered(new JournalSnapshot(0, 0, 0, 1, Map.of(), List.of()), ViewId.NONE,
+        group = new GroupView(settings, self, new Recovered(new JournalSnapshot(0, 0, 0, 1, Map.of(), views), ViewId.NONE,
                 History.NONE, 0, false, false), this, new Random(1));
     }
 

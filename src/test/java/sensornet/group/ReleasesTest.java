@@ -17,6 +17,7 @@ import sensornet.model.Member;
 import sensornet.model.Run;
 import sensornet.model.View;
 import sensornet.model.ViewId;
+import sensornet.model.ViewMark;
 import sensornet.wire.Message;
 
 /** A, B and C run the earlier release; D and E run this one. */
@@ -71,6 +72,17 @@ class ReleasesTest {
         d.group().journal().append(new Entries(1, further(1)));
         assertTrue(releases.forbid(mixed));
         assertFalse(releases.forbid(new View(new ViewId(9, D.identity()), List.of(D, E), true)));
+    }
+
+    /** A start that takes rows back from the CSV files puts them into a view whose leader is a stand-in. */
+    @Test
+    void theLastLeaderInTheJournalIsWaitedForUnlessItIsTheStandInOfARepair() {
+        assertFalse(afterAViewOf(C.identity()).readable(further(1)).hasFurther());
+        assertTrue(afterAViewOf(Identity.standIn(7)).readable(further(1)).hasFurther());
+    }
+
+    private static Releases afterAViewOf(Identity leader) {
+        return new GroupFixture(D, 0, 1, List.of(new ViewMark(new ViewId(1, leader), 1))).group().releases();
     }
 
     /** A peer that is left may only be starting again. */
