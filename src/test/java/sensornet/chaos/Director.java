@@ -116,14 +116,14 @@ final class Director {
     /** Also at the end: everybody up, one group, all level. */
     void calm() throws IOException, InterruptedException {
         hosts.heal();
-        for (Host host : hosts.all()) {
-            // Who ended by itself, such as on a full disk, comes back as any service would, with its data.
-            if (host.number <= ChaosPlan.CORE && host.peer() != null && !host.isUp()) {
-                hosts.start(host.number, true);
-            }
-        }
+        restartEnded();
         long before = System.nanoTime();
         String missing = settling.await(SETTLE_MS);
+        // A peer whose disk was full until just now may still have been on its way out, with rows that only it has.
+        boolean hasRestarted = restartEnded();
+        if (hasRestarted && missing == null) {
+            missing = settling.await(SETTLE_MS);
+        }
         long took = (System.nanoTime() - before) / 1_000_000;
         longestSettleMs = Math.max(longestSettleMs, took);
         calms++;
@@ -136,6 +136,18 @@ final class Director {
             violations.add("liveness", "all faults ended " + took + " ms ago, and not all are one group with new rows: "
                     + missing);
         }
+    }
+
+    /** Who ended by itself, such as on a full disk, comes back as any service would, with its data. Returns whether anybody did. */
+    private boolean restartEnded() throws IOException, InterruptedException {
+        boolean any = false;
+        for (Host host : hosts.all()) {
+            if (host.number <= ChaosPlan.CORE && host.peer() != null && !host.isUp()) {
+                hosts.start(host.number, true);
+                any = true;
+            }
+        }
+        return any;
     }
 
     private void awaitReadings() throws IOException, InterruptedException {
