@@ -25,7 +25,8 @@ public final class MissingValues {
     private static final Pattern LIGHT = Pattern.compile("(?:.*_)?(?:lx|lux|illuminance)");
     /** A kettle or a ray of sun is far from all other values. */
     private static final Pattern SPIKY = Pattern.compile("(?:.*_)?(?:w|watts?|power)|" + LIGHT);
-    private static final double FOUR_NINES = 9999;
+    /** The most that four digits can show. Many loggers write it when a value is out of their range. */
+    private static final double OVERRANGE_CODE = 9999;
     private static final double NEAR = 3;
     private static final double FAR_DEGREES = 40;
 
@@ -104,13 +105,13 @@ public final class MissingValues {
         if (value > 0 && LIGHT.matcher(column).matches() || measured == Dimension.PRESSURE && mayBeOfAir(value)) {
             return true;
         }
-        if (Math.abs(value) > FOUR_NINES) {
+        if (Math.abs(value) > OVERRANGE_CODE) {
             return false;
         }
         if (SPIKY.matcher(column).matches()) {
             return true;
         }
-        return value != FOUR_NINES && (isWhole(value) || takesAnyNumber(column));
+        return value != OVERRANGE_CODE && (isWhole(value) || takesAnyNumber(column));
     }
 
     /** In hPa or in Pa. */
@@ -150,7 +151,7 @@ public final class MissingValues {
 
     /** A column with nothing but 999 may count something. One with nothing but 9999 or -99 has no values. */
     private static boolean isUnlikelyAlone(double value, boolean isTemperature) {
-        return isTemperature || value < 0 || value >= FOUR_NINES;
+        return isTemperature || value < 0 || value >= OVERRANGE_CODE;
     }
 
     /** A DS18B20 says 85 °C, which is 185 °F, until it has measured. */
@@ -161,7 +162,7 @@ public final class MissingValues {
     }
 
     private static boolean isPeak(double value, String column) {
-        return value > 0 && value <= FOUR_NINES && isWhole(value) && SPIKY.matcher(column).matches();
+        return value > 0 && value <= OVERRANGE_CODE && isWhole(value) && SPIKY.matcher(column).matches();
     }
 
     /** 99 may be one in any column, and 99.9 where the name says so. */

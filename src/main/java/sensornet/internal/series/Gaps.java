@@ -86,7 +86,7 @@ public final class Gaps {
         boolean isDense = filled > RECURRENCES && holes <= Math.max(1, filled / DENSE_RUN)
                 && Arrays.stream(counts).sum() > (long) UsualInterval.MISSED * filled;
         return IntStream.rangeClosed(0, filled).filter(i -> at[i + 1] - at[i] > 1)
-                .filter(i -> filled < 2 || isGapInParts(at, i, partMs, limitMs, isDense))
+                .filter(i -> filled < 2 || isGapInParts(at, filled, i, partMs, limitMs, isDense))
                 .mapToObj(i -> new Hole(at[i] + 1, at[i + 1])).toList();
     }
 
@@ -94,8 +94,9 @@ public final class Gaps {
      * Whether the empty parts between {@code at[i]} and {@code at[i + 1]} are a gap.
      *
      * @param at the indexes of the parts that have readings, with one more before the first part and one after the last
+     * @param filled how many parts have readings
      */
-    private static boolean isGapInParts(int[] at, int i, double partMs, long limitMs, boolean isDense) {
+    private static boolean isGapInParts(int[] at, int filled, int i, double partMs, long limitMs, boolean isDense) {
         int distance = at[i + 1] - at[i];
         if (distance * partMs <= limitMs) {
             return false;
@@ -107,7 +108,6 @@ public final class Gaps {
         if (isDense && emptyMs >= LEAST_MS) {
             return true;
         }
-        int filled = at.length - 2;
         return isGap(k -> (at[i + k + 1] - at[i + k]) * Math.round(partMs), Math.max(0, i - 1), Math.max(0, filled - 1 - i));
     }
 }
