@@ -1,6 +1,7 @@
 package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -52,6 +53,28 @@ class AcknowledgedAlarmTest extends FreezerScenario {
 
     private void lastSays(String text) {
         assertTrue(last().text().contains(text), last().text());
+    }
+
+    @Test
+    void aFridgeThatWasAcknowledgedAsTooColdRingsAnewWhenItIsTooWarm() throws RuleException {
+        g.reports("fridge", 1);
+        g.add("fridge outside 2..8");
+        heard("raised");
+        g.ask((desk, now) -> desk.acknowledge("fridge", "", now));
+        g.run(10 * SECOND);
+        g.reports("fridge", 9);
+        heard("cleared", "raised");
+        String ending = g.received.get(g.received.size() - 2).text();
+        assertTrue(ending.contains("it has passed the other limit"), ending);
+        lastSays("above 8 °C");
+    }
+
+    @Test
+    void aWorseAlarmBeginsWithItGotWorseAndAFirstOneDoesNot() throws RuleException {
+        assertFalse(last().text().startsWith("It got worse"), last().text());
+        acknowledge();
+        ringsAnewAt(-9);
+        assertTrue(last().text().startsWith("It got worse: "), last().text());
     }
 
     @Test

@@ -116,6 +116,16 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
+    void hoursHoldTheReminderOfASilenceBackUntilTheSecondAtWhichTheyBegin() throws RuleException {
+        watch("freezer silent for 10m during 04:30-03:20 UTC");
+        g.run(7 * SECOND); // The watcher also looks once a minute, which must not fall on that second.
+        g.reports("freezer", -20);
+        g.stops("freezer");
+        after(10 * MINUTE, "raised");
+        after(80 * MINUTE - 7 * SECOND, "reminder");
+    }
+
+    @Test
     void aStuckValueRingsAndAChangeClears() throws RuleException {
         watch("freezer unchanged for 30m");
         g.run(30 * MINUTE);

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -26,6 +27,7 @@ import sensornet.store.csv.CsvCheck;
 import sensornet.store.csv.CsvFiles;
 import sensornet.store.csv.Orphans;
 import sensornet.store.log.Journal;
+import sensornet.store.retention.TrimGate;
 
 /** A power cut takes the last writes of each file, and of each another amount. That is no verdict on the card, and none on the owner. */
 class PowerCutTest {
@@ -173,6 +175,35 @@ class PowerCutTest {
         assertEquals(List.of(), f.told);
         assertEquals(edited, f.text("s0.replaced"));
         assertFilesAreTheRecord("rebuilt");
+    }
+
+    @Test
+    void rowsThatGetNewNumbersAreSavedAlsoIfAFullDiskHasOldRowsToRemove() throws IOException {
+        record(1, Duration.ofSeconds(1));
+        Map<String, byte[]> untrimmed = f.disk.backup();
+        f.execute(new StoreOp.Trim(10));
+        f.finish();
+        FILES.forEach(file -> f.disk.put(file, untrimmed.get(file)));
+        loseTheEndsOfTheJournalAndOfOneFile();
+        long tornLength = f.disk.length("journal");
+        MemoryDisk full = new MemoryDisk() {
+            @Override
+            public long free() {
+                return length("journal") > tornLength ? TrimGate.RESERVE : 1L << 30; // the disk fills up once the journal is mended
+            }
+        };
+        full.restore(f.disk.backup());
+        f = new StoreFixture(full, false, 1 << 20);
+        assertEquals(List.of("56", "57", "59", "60"), full.list().stream().filter(name -> name.startsWith("orphaned-rows-"))
+                .flatMap(name -> f.text(name).lines().skip(1)).map(row -> row.split(",")[0]).sorted().toList());
+    }
+
+    @Test
+    void aJournalThatHasLostTenMinutesGivesNoFinding() throws IOException {
+        record(1, Duration.ofSeconds(20));
+        endJournalAfter(30);
+        assertEquals(ROWS, f.reopen().log().last());
+        assertEquals(List.of(), f.told);
     }
 
     @Test

@@ -14,6 +14,11 @@ class ZoneNamesTest {
     }
 
     @Test
+    void aTypesetMinusSignIsBehindUtcToo() {
+        assertEquals(List.of(ZoneId.of("-05:00")), ZoneNames.find("UTC\u22125"));
+    }
+
+    @Test
     void smallLettersNameAZoneOnlyAtTheEndOfAName() {
         assertEquals(List.of(ZoneId.of("+01:00")), ZoneNames.find("time_cet"));
         assertEquals(List.of(), ZoneNames.find("wall west"));

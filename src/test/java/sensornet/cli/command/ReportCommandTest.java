@@ -126,6 +126,14 @@ class ReportCommandTest {
     }
 
     @Test
+    void aDoorThatMustBeClosedOnlyAtNightHasItsHoursInTheLimit() throws IOException, UsageException {
+        record.fourth = "door";
+        record.put("rule", "Door open during 18:00-07:00 UTC", Map.of());
+        record.add("Door", DAY, Duration.ofHours(1), 24, i -> i == 12 ? ",,,1" : ",,,0");
+        assertEquals("must be closed during 18:00-07:00 UTC", theDay("limits"));
+    }
+
+    @Test
     void anExcludedStretchIsLeftOutAndCounted() throws IOException, UsageException {
         record.put("rule", "\"Freezer 1\" above -15", Map.of());
         record.add("a", DAY, MINUTE, 720, i -> i >= 60 && i < 120 ? "22" : "-20");

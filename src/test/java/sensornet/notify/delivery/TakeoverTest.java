@@ -111,6 +111,7 @@ class TakeoverTest {
         group.run(30 * MINUTE);
         assertEquals(List.of(told.split(";")), group.errands(Errand.Tell.class).stream()
                 .map(sent -> sent.host() + " " + ((Errand.Tell) sent.send().errand()).memo().title()).toList());
+        assertEquals(List.of(), group.any().logbook.all("notify.turn"), "no turn is handed on");
     }
 
     @Test
