@@ -22,7 +22,6 @@ final class MainUnits {
     private static final double HOTTEST_DAY_FAHRENHEIT = 130;
     private static final double LEAST_KELVIN = 60;
     private static final Pattern IMPERIAL = Pattern.compile("(?i).*(?<![a-z])(?:mph|inhg)(?![a-z]).*");
-    private static final Pattern PLAIN_SCALE = Pattern.compile("(?i).*(?:(?:" + Vocabulary.TEMPERATURE + ")[ _]?|deg)[cfk]");
     private static final Map<String, String> SHOWN = Map.of("c", "\u00b0C", "f", "\u00b0F", "k", "K",
             "hpa", "hPa", "pa", "Pa", "kpa", "kPa", "inhg", "inHg", "mmhg", "mmHg");
     /** The pressures of air in different units are far apart, so the values tell the unit. */
@@ -106,8 +105,9 @@ final class MainUnits {
     }
 
     /**
-     * A bare letter, as in {@code temp1f} or "Room F temperature", is only a guess at the scale, and a unit in {@code --map} beats it.
-     * So does the option for all columns, unless the title is as plain as {@code temperature_c}, or a twin has the other scale.
+     * A unit in {@code --map} beats any bare letter. The option for all columns beats only a letter that is glued to a number or a word,
+     * as in {@code temp1f}. One that is a word of its own, as in {@code Temp_C_Avg}, is stated by the file. So are those of the twins
+     * {@code temp1c} and {@code temp1f}, which fill one column and cannot both have the option's scale.
      */
     private boolean isOverruled(ValueColumn column, String ruled) {
         if (TitleMeaning.spellsScale(column.title()) || !UnitText.temperature(column.values().unit()).isEmpty()) {
@@ -116,7 +116,8 @@ final class MainUnits {
         Measure own = column.measure();
         boolean hasTwin = columns.stream().map(ValueColumn::measure).filter(other -> other.quantity() == Quantity.TEMPERATURE)
                 .anyMatch(other -> other.qualifiers().equals(own.qualifiers()) && !other.unit().equals(own.unit()));
-        return !ruled.isEmpty() || options.temperatureUnit().isPresent() && !hasTwin && !PLAIN_SCALE.matcher(column.title()).matches();
+        boolean isOwnWord = column.title().matches("(?is).*(?:(?<![\\p{L}\\d])|deg)" + own.unit() + "(?![\\p{L}\\d]).*");
+        return !ruled.isEmpty() || options.temperatureUnit().isPresent() && !isOwnWord && !hasTwin;
     }
 
     /** The scales of the temperatures of other places in the table. */

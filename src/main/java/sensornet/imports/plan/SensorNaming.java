@@ -15,7 +15,6 @@ import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Title;
 import sensornet.imports.file.TextRecord;
 import sensornet.imports.file.UnreadableFile;
-import sensornet.internal.quantity.Coordinates;
 import sensornet.payload.Ids;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorIds;
@@ -75,7 +74,7 @@ final class SensorNaming {
         this.time = time;
         this.fallback = fallback;
         List<ColumnSurvey> mapped = roles.mapped(ColumnRule.SENSOR);
-        List<ColumnSurvey> free = roles.free().stream().filter(column -> !isTrack(column)).toList();
+        List<ColumnSurvey> free = roles.free();
         List<ColumnSurvey> chosen = mapped.isEmpty() ? byTitle(free, options.sensor().isPresent()) : mapped;
         if (mapped.isEmpty() && chosen.stream().allMatch(column -> column.distinct() == 1)) {
             List<ColumnSurvey> shaped = byShape(free, findings);
@@ -89,11 +88,6 @@ final class SensorNaming {
             findings.note("--sensor is not used: column " + columns.get(0).shown() + " names the sensors; --map "
                     + (columns.get(0).index() + 1) + ":- leaves it out");
         }
-    }
-
-    /** Whether it holds the positions of one device that moves. */
-    private boolean isTrack(ColumnSurvey column) {
-        return column.distinct() > 1 && Coordinates.isPosition(column.title().leaf().text(), column.first()) && !standsStill(column);
     }
 
     /** Whether it holds measurements in spite of its title. A column "Room" may as well hold the temperature of the room. */

@@ -60,14 +60,15 @@ public final class TitleWords {
     private static final Pattern MARKS = Pattern.compile("\\p{M}");
     /** Serial numbers in a title say nothing about the quantity, and would give each logger other column names. */
     private static final Pattern SERIALS = Pattern.compile(" ?\\((?:LGR |SEN )?S/N:[^)]*\\)");
+    /** In {@code temp_101f}, a room's number and a unit are more likely than a serial number. */
+    private static final String NO_ROOM_AND_UNIT = "(?!(?i:(?<=temp.|temperatur.|temperature.)\\d{3,4}[cf](?![\\p{L}\\d])))";
     /**
-     * A serial number without a label: four or more hex digits as in {@code 52c8}, pairs as in {@code 3f:2a:1b}, and what mixes digits
-     * and letters as {@code ATC3F2A1B} and {@code SN12345K} do. The short number in {@code temp1f} is none.
+     * A serial number without a label: a whole word of four or more hex digits as in {@code 52c8}, pairs as in {@code 3f:2a:1b}, or the
+     * part of a word up to its last digit, as in {@code ATC3F2A1B}. So the last letter of {@code ds18b20f} and {@code temp1f} is no part.
      */
-    private static final Pattern HEX_ID = Pattern.compile("(?<![\\p{L}\\d])(?:\\p{XDigit}{2}(?:[-:_. ]\\p{XDigit}{2}){2,}"
-            + "|(?=[a-fA-F]*\\d)\\p{XDigit}{4,})(?![\\p{L}\\d])"
-            + "|(?:(?:(?<!\\p{L})|(?<=\\p{Ll})(?=\\p{Lu}))[a-fA-FkK]+)?(?:\\d+(?:(?:[a-fA-F]+|\\p{L})\\d+)+|\\d{4,})"
-            + "(?:[a-fA-FkK]+(?=\\P{L}|\\p{Lu}\\p{Ll}|(?i:temp)|$))?");
+    private static final Pattern HEX_ID = Pattern.compile("(?<![\\p{L}\\d])" + NO_ROOM_AND_UNIT
+            + "(?:\\p{XDigit}{2}(?:[-:_. ]\\p{XDigit}{2}){2,}|(?=[a-fA-F]*\\d)(?:0x)?\\p{XDigit}{4,})(?=[^\\p{L}\\d]|(?i:temp)|$)"
+            + "|(?:(?:(?<!\\p{L})|(?<=\\p{Ll})(?=\\p{Lu}))[a-fA-FkK]+)?(?:\\d+(?:(?:[a-fA-F]+|\\p{L})\\d+)+|\\d{4,})");
     private static final Pattern GAPS = Pattern.compile(
             "[^\\p{L}\\d]+|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll}{2})|(?<=\\p{L})(?=\\d)|(?<=\\d)(?=\\p{L})");
     /** Longer ones are sentences. */

@@ -28,15 +28,6 @@ record JsonPart(Origin origin, List<Field> fields, String vessel, String source)
             this(name, isOwnName, isAddress, false);
         }
 
-        /** The same device without one part of its name; null if nothing else names it. */
-        Origin without(String part) {
-            String rest = name.replace('-' + part, "").replace(part + '-', "");
-            if (rest.equals(part)) {
-                return null;
-            }
-            return rest.equals(name) ? this : of(rest);
-        }
-
         static Origin of(String name) {
             boolean isAddress = ADDRESS.matcher(name).matches();
             return new Origin(isAddress ? name.replace(":", "") : name, name.length() > 1 && Character.isLetter(name.charAt(0)), isAddress);

@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sensornet.internal.quantity.Coordinates;
 import sensornet.internal.quantity.StateWords;
 import sensornet.payload.Numbers;
 import sensornet.payload.Payload;
@@ -241,9 +240,7 @@ final class JsonShapes {
 
     private void item(Map<?, ?> item, String path, Scope scope, JsonPart.Origin origin) {
         Map<Object, Object> members = new LinkedHashMap<>(item);
-        // Items with times may be the track of one device, so their positions stay for NamedIds to see. Others are stations.
-        members.entrySet().removeIf(each -> JsonNames.namesDevice(each.getKey(), each.getValue())
-                && !(Coordinates.isPosition((String) each.getKey(), JsonFields.text(each.getValue())) && JsonNames.hasTime(item)));
+        members.entrySet().removeIf(each -> JsonNames.namesDevice(each.getKey(), each.getValue()));
         item.forEach((key, value) -> {
             if (value instanceof String && ITEM_TIME.matcher(JsonNames.plain(key)).matches() && !JsonNames.hasTime(members)) {
                 members.put("time", members.remove(key));

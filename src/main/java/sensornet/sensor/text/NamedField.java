@@ -3,7 +3,6 @@ package sensornet.sensor.text;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import sensornet.internal.quantity.Coordinates;
 import sensornet.payload.Numbers;
 import sensornet.sensor.source.Texts;
 
@@ -17,11 +16,6 @@ record NamedField(Field field, Meaning meaning) {
 
     boolean isNothing() {
         return text().isEmpty() || text().equals("null");
-    }
-
-    /** Whether it says where on the map the device is just now. With {@code map}, the user can make it an id all the same. */
-    boolean isPosition() {
-        return Coordinates.isPosition(field.name(), text()) && meaning.kind() != Meaning.Kind.ID;
     }
 
     /** The field's name in the line, for messages. It is in quotes if it is not a plain word, and cut if it is long. */

@@ -275,15 +275,13 @@ final class NamedFields {
     }
 
     private String id(JsonPart part, List<NamedField> fields, boolean isOfOne) {
-        return ids.withoutPosition(fields, part.origin(), (naming, origin) -> id(part, origin, naming, isOfOne));
-    }
-
-    private String id(JsonPart part, JsonPart.Origin origin, List<NamedField> fields, boolean isOfOne) {
-        if (part.vessel() == null && origin == null) {
-            return forced != null ? forced : ids.withPlace(fields);
+        if (part.vessel() != null) {
+            return vessels.of(sender(fields), forced != null, part, fields);
         }
-        String sender = forced != null ? forced : ids.of(fields);
-        return part.vessel() != null ? vessels.of(sender, forced != null, part, fields) : ids.ofPart(sender, forced != null, origin, isOfOne);
+        if (part.origin() != null) {
+            return ids.ofPart(sender(fields), forced != null, part.origin(), isOfOne);
+        }
+        return forced != null ? forced : ids.withPlace(fields);
     }
 
     /**
@@ -300,7 +298,7 @@ final class NamedFields {
     }
 
     private String sender(List<NamedField> fields) {
-        return forced != null ? forced : ids.withoutPosition(fields, null, (naming, none) -> ids.of(naming));
+        return forced != null ? forced : ids.of(fields);
     }
 
     private JsonShapes.Exempt staysWhole(String id) {

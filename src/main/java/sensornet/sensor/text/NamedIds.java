@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import sensornet.base.Checksum;
@@ -93,6 +92,9 @@ final class NamedIds {
     String withPlace(List<NamedField> fields) {
         String id = of(fields);
         for (NamedField each : fields) {
+            if (isPassingPosition(each, id)) {
+                continue;
+            }
             if (each.meaning().inner() && PLACES.contains(JsonNames.plain(each.field().name())) && each.field().quoted()
                     && !each.isNothing() && !Numbers.isNumber(each.text()) && isShared(fields)
                     && others(fields).isEmpty() && !id.isEmpty() && id.equals(withoutSerial(fields))
@@ -104,20 +106,11 @@ final class NamedIds {
     }
 
     /**
-     * The id that {@code idOf} makes of a line without its position, which changes when the device moves. A device that has a file only
-     * under an id with the position goes on there while it stays in that spot: its rules must keep judging it.
-     *
-     * @param origin the device, if the fields are those of an item in a list; otherwise null
+     * A position changes when the device moves, so it names no sensor. But a device that has a file only under an id with its position
+     * goes on there while it stays in that spot: its rules must keep judging it.
      */
-    String withoutPosition(List<NamedField> fields, JsonPart.Origin origin, BiFunction<List<NamedField>, JsonPart.Origin, String> idOf) {
-        for (NamedField each : fields) {
-            if (each.isPosition()) {
-                List<NamedField> others = fields.stream().filter(other -> !other.isPosition()).toList();
-                String id = idOf.apply(others, origin == null ? null : origin.without(each.text()));
-                return continued.hasFile(id) ? id : kept.record().continued(id, idOf.apply(fields, origin));
-            }
-        }
-        return idOf.apply(fields, origin);
+    private boolean isPassingPosition(NamedField place, String id) {
+        return Coordinates.isPosition(place.field()) && kept.record().continued(id, checked(id + '-' + place.text())).equals(id);
     }
 
     /** Whether it names the device inside an object that only wraps the message. The address of a network or a gateway does not. */

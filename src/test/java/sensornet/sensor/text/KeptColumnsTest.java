@@ -263,6 +263,21 @@ class KeptColumnsTest {
     }
 
     @Test
+    void aProbeKeepsItsNumberIfNoKnownOneIsLeft() {
+        StdinParser parser = start();
+        values(parser, 1);
+        values(parser, 2, 3);
+        assertEquals("ds18b20_1", logbook.get(FirstChoices.KIND, "own probes").orElseThrow().field("p0000a1000012"));
+    }
+
+    @Test
+    void aDeviceThatChangesItsScaleDoesNotChangeThatOfItsRules() {
+        read(start(), "{`box_temp`:41,`unit`:`F`}");
+        assertEquals("5", read(start(), "{`box_temp`:5,`unit`:`C`}").temperature());
+        assertEquals(List.of(UnitOfMeasure.FAHRENHEIT), FirstChoices.titles(logbook).get("own").stream().map(ChosenTitle::unit).toList());
+    }
+
+    @Test
     void aUnitThatWasReadFromASerialNumberIsTakenBack() {
         String name = "atc_3f2a1b_temperature";
         ChosenTitle misread = new ChosenTitle("temperature_c", name, UnitOfMeasure.FAHRENHEIT, true, List.of("box_temp"));
@@ -274,8 +289,8 @@ class KeptColumnsTest {
 
     @Test
     void aFileUnderAPositionGoesOnUntilTheDeviceHasMoved() {
-        String parked = "{`device`:`van`,`data`:{`temp`:4,`location`:`48.1,11.5`}}";
-        Set<String> files = new HashSet<>(Set.of(NamedIds.checked("van-48.1,11.5")));
+        String parked = "{`device`:`van`,`data`:{`temp`:4,`location`:`48.13,11.57`}}";
+        Set<String> files = new HashSet<>(Set.of(NamedIds.checked("van-48.13,11.57")));
         StdinParser parser = start(new FormerIds(files::contains, null), () -> true);
         assertEquals(files, Set.of(read(parser, parked).sensor()));
         assertEquals("van", read(parser, parked.replace("48.1", "48.2")).sensor());

@@ -99,9 +99,10 @@ class LiveTitlesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"atc_3#2a1b_temperature", "atc_#32a1b_temperature", "ATC3A2B1#Temperature", "temperature_52#8", "temp_521#",
+    @ValueSource(strings = {"atc_3#2a1b_temperature", "atc_#32a1b_temperature", "ATC3#2A1B_Temperature", "temperature_52#8", "temp_#3a2",
         "Bench temperature (7a1#40d2-93b6-4e58-a7d1-52e0b9d46a83)", "a4:#1:38:3b:2a:1b temperature", "temp_a4_b1_38_3b_2a_1#",
-        "28-00000a1b2d3# temp", "SN12345#_temp", "temp3#2a1b", "room_3dd2#1_temp"})
+        "28-00000a1b2d3# temp", "temp3#2a1b", "room_3dd2#1_temp", "temp_a4b1383#", "temp_12345#", "atc_521#_temp",
+        "a4b1383#Temperature", "0x00158d0001a2b31#_temp"})
     void aLetterInASerialNumberIsNoUnit(String title) {
         for (String letter : "c f C F".split(" ")) {
             TitleMeaning meaning = TitleMeaning.of(title.replace("#", letter), "");
@@ -128,28 +129,39 @@ class LiveTitlesTest {
         assertEquals(List.of("own|now|41||"), Fed.follow(line, "map=" + FieldNames.of(title) + ":temperature_c").readings());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"temp_ds18b20f", "tempDS18B20F", "temp_pt1000F", "temp_mcp9808F", "temp_am2302F", "temp_room1204F",
+        "temp_101f", "temperature_1204F"})
+    void aLetterBehindAChipOrARoomIsAUnit(String title) {
+        assertEquals(List.of("own|now|5.00||"), Fed.follow("{\"" + title + "\":41}").readings());
+    }
+
     @Test
     void theEndOfAnAddressIsNoUnit() {
         assertTrue(ColumnMeaning.of("temp_a4_c1_38_3f_2a_db").isTemperature());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"`48.1371,11.5754`", "`48.1 11.5`", "`-33.9, +151.2`", "`0,0`", "`48.1,11.5,520`", "`48.13N 11.57E`",
-        "`48°8'13 N 11°34'31 E`", "`geo:48.137,11.575`", "`POINT(11.575 48.137)`", "`48,1371; 11,5754`", "`[48.1, 11.5]`", "48.1371",
+    @ValueSource(strings = {"`48.1371,11.5754`", "`48.13 11.57`", "`-33.87, +151.21`", "`48.13;11.57`", "`48.13,11.57,520`",
+        "`48.13N 11.57E`", "`N 48.13 E 11.57`", "`48.13° N, 11.57° E`", "`[48.13, 11.57]`", "`(48.13 11.57 -2.5)`", "48.1371",
         "[48.1,11.5]", "{`lat`:48.1,`lon`:11.5}"})
-    void aPositionNamesNoSensor(String position) {
-        for (String form : List.of("{`device`:`van`,`data`:{`temp`:4,`location`:@}}", "{`device`:`van`,`temp`:4,`location`:@}",
-                "{`device`:`van`,`readings`:[{`ts`:1772344800,`temp`:4,`location`:@}]}")) {
-            List<String> readings = Fed.follow(form.replace("@", position).replace('`', '"')).readings();
-            assertEquals(List.of("van"), readings.stream().map(reading -> reading.split("\\|")[0]).toList(), form);
-        }
+    void aPositionBesideTheMeasurementNamesNoSensor(String position) {
+        String data = "`data`:{`temp`:4,`location`:" + position + "}}";
+        assertEquals(List.of("van"), sensorsOf("{`device`:`van`," + data));
+        assertEquals(List.of("own"), sensorsOf("{" + data));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"shed", "2-14", "B2", "lab1.02"})
+    @ValueSource(strings = {"shed", "2-14", "B2", "lab1.02", "Raum 1.204 Schrank 1.001", "E1 4", "1,2", "2 14", "101, 102", "N2 14",
+        "Lab 2.104 freezer 1.003", "1.2 1.3"})
     void aPlaceNamesASensor(String place) {
-        assertEquals(List.of("van-" + place + "|now|4||"),
-                Fed.follow("{\"device\":\"van\",\"data\":{\"temp\":4,\"location\":\"" + place + "\"}}").readings());
+        for (String form : List.of("{`device`:`van`,`data`:{`temp`:4,`location`:`@`}}", "{`device`:`van`,`temp`:4,`location`:`@`}")) {
+            assertEquals(List.of(NamedIds.checked("van-" + place)), sensorsOf(form.replace("@", place)), form);
+        }
+    }
+
+    private static List<String> sensorsOf(String line) {
+        return Fed.follow(line.replace('`', '"')).readings().stream().map(reading -> reading.split("\\|")[0]).toList();
     }
 
     @Test
