@@ -82,39 +82,39 @@ final class AlarmBook {
     }
 
     List<Rule> ruleList() {
-        return rulesInOrder().map(Logged::value).toList();
+        return rulesInOrder().map(LogbookEntry::value).toList();
     }
 
     /** As they are numbered. An edited rule keeps its place. */
-    Stream<Logged<Rule>> rulesInOrder() {
+    Stream<LogbookEntry<Rule>> rulesInOrder() {
         return rules.all().stream().sorted(Comparator.comparingLong(AlarmBook::place));
     }
 
-    static long place(Logged<Rule> rule) {
+    static long place(LogbookEntry<Rule> rule) {
         return rule.event().field("place").isEmpty() ? rule.event().clock() : Alarm.whole(rule.event(), "place");
     }
 
     /** Those of that alarm itself, and of its sensor or host. */
-    Stream<Logged<Long>> snoozes(Alarm alarm, SensorNames names) {
+    Stream<LogbookEntry<Long>> snoozes(Alarm alarm, SensorNames names) {
         return snoozes.all().stream()
                 .filter(snooze -> snooze.event().key().equals(alarm.id()) || concerns(new Selector(snooze.event().key()), alarm.source(),
                         names));
     }
 
     /** The event of an open alarm's newest message. Its field {@code value} is what people know; release 0.4.0 gave a reminder none. */
-    Logged<?> lastMessage(Logged<Alarm> open) {
+    LogbookEntry<?> lastMessage(LogbookEntry<Alarm> open) {
         return reminders.has(open.value().id()) ? reminders.get(open.value().id()) : open;
     }
 
     /** An open alarm as people know it at least. The reminders of earlier releases do not say that. */
-    Logged<Alarm> lastTold(Logged<Alarm> open) {
-        Logged<?> last = lastMessage(open);
-        return Alarm.of(last.event()).map(told -> new Logged<>(told, last.event(), last.seen(), last.wasWitnessed())).orElse(open);
+    LogbookEntry<Alarm> lastTold(LogbookEntry<Alarm> open) {
+        LogbookEntry<?> last = lastMessage(open);
+        return Alarm.of(last.event()).map(told -> new LogbookEntry<>(told, last.event(), last.seen(), last.wasWitnessed())).orElse(open);
     }
 
     /** Empty for a built-in alarm, and for one whose rule is gone. */
     Optional<Rule> ruleOf(Alarm.Source source) {
-        return Optional.ofNullable(rules.get(source.rule())).filter(rule -> source.kind().hasRule()).map(Logged::value);
+        return Optional.ofNullable(rules.get(source.rule())).filter(rule -> source.kind().hasRule()).map(LogbookEntry::value);
     }
 
     /** In steady time. */

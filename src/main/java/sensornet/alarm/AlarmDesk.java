@@ -107,7 +107,7 @@ public final class AlarmDesk {
                 edits.add(book.acks.put(alarm.id(), fields));
             }
             if (alarm.source().equals(HostCheck.LOSS) && open.contains(alarm)) {
-                Logged<Alarm> told = book.raised.get(alarm.id()); // a later loss still has to ring
+                LogbookEntry<Alarm> told = book.raised.get(alarm.id()); // a later loss still has to ring
                 book.losses.all().stream().filter(loss -> told == null || HostCheck.isTold(loss, List.of(told)))
                         .forEach(loss -> edits.add(book.losses.forget(loss.event().key())));
             }
@@ -135,12 +135,12 @@ public final class AlarmDesk {
 
     /** Puts the value that the person saw into the fields of an acknowledgement. Returns what the answer has to add. */
     private String cover(Alarm present, double shown, Map<String, String> fields) {
-        Logged<Alarm> open = book.raised.get(present.id());
-        Logged<Rule> rule = book.rules.get(present.source().rule());
+        LogbookEntry<Alarm> open = book.raised.get(present.id());
+        LogbookEntry<Rule> rule = book.rules.get(present.source().rule());
         if (open == null || rule == null || present.source().kind() != Alarm.Kind.LIMIT) {
             return "";
         }
-        Logged<?> last = book.acks.has(present.id()) ? book.acks.get(present.id()) : book.lastMessage(open);
+        LogbookEntry<?> last = book.acks.has(present.id()) ? book.acks.get(present.id()) : book.lastMessage(open);
         double value = present.evidence().value();
         double seen = DoubleStream.of(shown, Alarm.number(last.event(), "value"), open.value().evidence().value()).filter(Double::isFinite)
                 .findFirst().orElse(value);

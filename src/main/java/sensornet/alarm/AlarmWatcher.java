@@ -217,7 +217,7 @@ public final class AlarmWatcher {
         recording.run(result, hasChannel, missed.stream().filter(host -> !book.retired.has(host))
                 .mapToLong(host -> presence.went(host, now)).reduce(silence.lastHeard(), Math::max));
         Set<String> hushed = new HashSet<>();
-        for (Logged<Alarm> open : book.raised.all()) {
+        for (LogbookEntry<Alarm> open : book.raised.all()) {
             endIfUnwatched(open, result);
             // What a snooze or the hours of a rule hold back is decided when they allow it.
             result.lookAgainAt(result.snoozedUntil(open.value()));
@@ -236,8 +236,8 @@ public final class AlarmWatcher {
     /** A snooze promises a message at its end. An acknowledged alarm gets no reminder, so a new alarm takes its place. */
     private void renewAfterSnooze(Alarm alarm, Assessment result) {
         AlarmKey key = result.key(alarm);
-        Logged<Alarm> ack = result.acknowledgement(key);
-        List<String> later = ack == null ? List.of() : book.snoozes(alarm, result.names).map(Logged::event)
+        LogbookEntry<Alarm> ack = result.acknowledgement(key);
+        List<String> later = ack == null ? List.of() : book.snoozes(alarm, result.names).map(LogbookEntry::event)
                 .filter(snooze -> snooze.clock() > ack.event().clock()).map(LogbookEvent::key).toList();
         result.owedSnoozes.addAll(later);
         if (!later.isEmpty() && result.isFound(alarm) && !result.isEnding(alarm) && result.isInForce(alarm)) {
@@ -246,7 +246,7 @@ public final class AlarmWatcher {
     }
 
     /** A rule that only a later release can read is not a removed one. */
-    private void endIfUnwatched(Logged<Alarm> open, Assessment result) {
+    private void endIfUnwatched(LogbookEntry<Alarm> open, Assessment result) {
         Alarm.Source source = open.value().source();
         if (source.kind().hasRule() && logbook.get(AlarmBook.RULE, source.rule()).isEmpty()) {
             result.unwatched(open, RuleEdit.successor(book, open).isPresent() ? "its rule was changed" : "its rule was removed");

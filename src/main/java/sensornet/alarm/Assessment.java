@@ -63,8 +63,8 @@ final class Assessment {
     /** Whether a sensor is waited for, so that the logbook has to count a {@link RestartWait}. */
     private boolean hasRestartWait;
     /** Both sides of a cut may have raised one. */
-    private final Map<AlarmKey, List<Logged<Alarm>>> open = new HashMap<>();
-    private final Map<AlarmKey, List<Logged<Alarm>>> cleared = new HashMap<>();
+    private final Map<AlarmKey, List<LogbookEntry<Alarm>>> open = new HashMap<>();
+    private final Map<AlarmKey, List<LogbookEntry<Alarm>>> cleared = new HashMap<>();
     private final Map<String, Integer> perRule = new HashMap<>();
     private int total;
     private int withoutRoom;
@@ -76,7 +76,7 @@ final class Assessment {
         this.names = names;
         this.zone = zone;
         this.now = now;
-        for (Logged<Alarm> alarm : book.raised.all()) {
+        for (LogbookEntry<Alarm> alarm : book.raised.all()) {
             AlarmKey key = key(alarm.value());
             open.computeIfAbsent(key, t -> new ArrayList<>(1)).add(alarm);
             count(key);
@@ -88,11 +88,11 @@ final class Assessment {
         return AlarmKey.of(alarm.source(), names);
     }
 
-    List<Logged<Alarm>> open(AlarmKey key) {
+    List<LogbookEntry<Alarm>> open(AlarmKey key) {
         return open.getOrDefault(key, List.of());
     }
 
-    List<Logged<Alarm>> open(Alarm.Kind kind) {
+    List<LogbookEntry<Alarm>> open(Alarm.Kind kind) {
         return book.raised.all().stream().filter(alarm -> alarm.value().source().kind() == kind).toList();
     }
 
@@ -179,14 +179,14 @@ final class Assessment {
     }
 
     /** Its alarms that have ended in the last minutes. */
-    Stream<Logged<Alarm>> cleared(AlarmKey key) {
+    Stream<LogbookEntry<Alarm>> cleared(AlarmKey key) {
         return cleared.getOrDefault(key, List.of()).stream();
     }
 
     /** What the person saw who acknowledged an open alarm of the key; null if nobody has. */
-    Logged<Alarm> acknowledgement(AlarmKey key) {
+    LogbookEntry<Alarm> acknowledgement(AlarmKey key) {
         return open(key).stream().map(twin -> book.acks.get(twin.value().id())).filter(Objects::nonNull)
-                .max(Comparator.comparing(Logged::event, LogbookEvent.ORDER)).orElse(null);
+                .max(Comparator.comparing(LogbookEntry::event, LogbookEvent.ORDER)).orElse(null);
     }
 
     /**
@@ -226,7 +226,7 @@ final class Assessment {
     }
 
     /** An open alarm with its newest value and sentence. */
-    Alarm present(Logged<Alarm> open) {
+    Alarm present(LogbookEntry<Alarm> open) {
         Alarm alarm = open.value();
         Alarm newest = findings.getOrDefault(key(alarm), unsettled.get(alarm.id()));
         return new Alarm(alarm.id(), alarm.source(), alarm.since(), now.steady() - since(open),
@@ -234,21 +234,21 @@ final class Assessment {
     }
 
     /** When an open alarm began, in steady time. */
-    long since(Logged<Alarm> alarm) {
+    long since(LogbookEntry<Alarm> alarm) {
         return alarm.at(now) - alarm.value().lastedMs();
     }
 
     /** How long an open alarm has lasted up to that steady time, in words. */
-    String lasted(Logged<Alarm> alarm, long until) {
+    String lasted(LogbookEntry<Alarm> alarm, long until) {
         return Spans.words(Math.round(Math.max(0, until - since(alarm)) / 1000.0) * 1000);
     }
 
     /** @param at the steady time from which all was well */
-    void recovered(Logged<Alarm> alarm, long at, Alarm.Evidence evidence, String text) {
+    void recovered(LogbookEntry<Alarm> alarm, long at, Alarm.Evidence evidence, String text) {
         end(alarm, at, evidence, text, true);
     }
 
-    void unwatched(Logged<Alarm> alarm, String why) {
+    void unwatched(LogbookEntry<Alarm> alarm, String why) {
         endWithoutAllClear(alarm, alarm.value().evidence(), why);
         renewals.remove(key(alarm.value()));
     }
@@ -264,7 +264,7 @@ final class Assessment {
         }
     }
 
-    private void endWithoutAllClear(Logged<Alarm> alarm, Alarm.Evidence evidence, String why) {
+    private void endWithoutAllClear(LogbookEntry<Alarm> alarm, Alarm.Evidence evidence, String why) {
         end(alarm, now.steady(), evidence, "The alarm for " + subject(alarm.value().source()) + " has ended after "
                 + lasted(alarm, now.steady()) + " without an all-clear: " + why, false);
     }
@@ -276,7 +276,7 @@ final class Assessment {
         return source.host().isEmpty() ? "the group" : "host " + source.host();
     }
 
-    private void end(Logged<Alarm> open, long at, Alarm.Evidence evidence, String text, boolean isRecovery) {
+    private void end(LogbookEntry<Alarm> open, long at, Alarm.Evidence evidence, String text, boolean isRecovery) {
         Alarm alarm = open.value();
         endings.put(alarm.id(), new Ending(new Alarm(alarm.id(), alarm.source(), alarm.since(), Math.max(0, at - since(open)), evidence,
                 text), isRecovery));
@@ -313,7 +313,7 @@ final class Assessment {
         return recoveries(key).mapToLong(last -> last.at(now) + Alarm.FLAPPING_MS).max().orElse(Now.LONG_AGO);
     }
 
-    private Stream<Logged<Alarm>> recoveries(AlarmKey key) {
+    private Stream<LogbookEntry<Alarm>> recoveries(AlarmKey key) {
         return cleared(key).filter(last -> last.event().field("recovered").equals("true"));
     }
 

@@ -82,7 +82,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
 
     private List<AlarmBoard.Open> alarms() {
         List<AlarmBoard.Open> alarms = new ArrayList<>();
-        for (Logged<Alarm> open : book.raised.all()) {
+        for (LogbookEntry<Alarm> open : book.raised.all()) {
             Alarm alarm = open.value();
             if (!result.isEnding(alarm) && !book.cleared.has(alarm.id())) {
                 alarms.add(listed(result.present(open), Now.LONG_AGO));
@@ -110,7 +110,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
     }
 
     private AlarmBoard.Open listed(Alarm alarm, long flapping) {
-        Logged<Alarm> ack = book.acks.get(alarm.id());
+        LogbookEntry<Alarm> ack = book.acks.get(alarm.id());
         long snooze = result.snoozedUntil(alarm);
         long held = Math.max(flapping, snooze);
         return new AlarmBoard.Open(alarm, result.key(alarm).sensor(), ack == null ? null

@@ -105,7 +105,7 @@ final class Decisions {
         return mayGoOn || isPastOutage || hasSeveralProbes;
     }
 
-    private void follow(Logged<Alarm> open) {
+    private void follow(LogbookEntry<Alarm> open) {
         String id = open.value().id();
         Assessment.Ending ending = result.endings.get(id);
         AlarmKey key = result.key(open.value());
@@ -122,20 +122,20 @@ final class Decisions {
         }
     }
 
-    private void end(Logged<Alarm> open, Assessment.Ending ending) {
+    private void end(LogbookEntry<Alarm> open, Assessment.Ending ending) {
         clear(ending.alarm(), ending.isRecovery(),
                 Map.of("open", Long.toString(now.steady() - open.at(now)), "recovered", Boolean.toString(ending.isRecovery())));
     }
 
-    private void remindWhenDue(Logged<Alarm> open) {
+    private void remindWhenDue(LogbookEntry<Alarm> open) {
         Alarm alarm = open.value();
         if (result.acknowledgement(result.key(alarm)) == null && result.isInForce(alarm)) {
             result.whenDue(nextReminder(open), () -> remind(open));
         }
     }
 
-    private long nextReminder(Logged<Alarm> open) {
-        Logged<?> told = book.lastMessage(open);
+    private long nextReminder(LogbookEntry<Alarm> open) {
+        LogbookEntry<?> told = book.lastMessage(open);
         long snoozed = result.snoozedUntil(open.value());
         if (snoozed > told.at(now)) {
             return snoozed;
@@ -146,9 +146,9 @@ final class Decisions {
         return wasSirenStopped ? told.at(now) : told.at(now) + REMINDER_MS;
     }
 
-    private void remind(Logged<Alarm> open) {
+    private void remind(LogbookEntry<Alarm> open) {
         Alarm alarm = open.value();
-        Logged<Long> last = book.reminders.get(alarm.id());
+        LogbookEntry<Long> last = book.reminders.get(alarm.id());
         long number = last == null ? 1 : last.value() + 1;
         Alarm present = result.present(open);
         String text = (result.isFound(alarm) ? "Reminder: " : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ")
@@ -167,10 +167,10 @@ final class Decisions {
 
     /** Once a day people are told what is acknowledged and still open. Those due within half a day join in, so that it is one message. */
     private void tellStillOpen() {
-        Map<Logged<Alarm>, Long> told = new LinkedHashMap<>();
-        for (Logged<Alarm> open : book.raised.all()) {
+        Map<LogbookEntry<Alarm>, Long> told = new LinkedHashMap<>();
+        for (LogbookEntry<Alarm> open : book.raised.all()) {
             Alarm alarm = open.value();
-            Logged<Alarm> ack = book.acks.get(alarm.id());
+            LogbookEntry<Alarm> ack = book.acks.get(alarm.id());
             if (ack != null && !result.isEnding(alarm) && result.isInForce(alarm) && !result.isSnoozed(alarm)) {
                 told.put(open, (book.lasting.has(alarm.id()) ? book.lasting.get(alarm.id()) : ack).at(now));
             }
@@ -211,21 +211,21 @@ final class Decisions {
         Set<String> current = new HashSet<>(book.raised.keys());
         result.findings.values().forEach(finding -> current.add(finding.id()));
         for (LogbookTable<?> table : List.of(book.cleared, book.reminders, book.acks, book.lasting)) {
-            for (Logged<?> value : table.all()) {
+            for (LogbookEntry<?> value : table.all()) {
                 if (!current.contains(value.event().key())) {
                     editAt(value.at(now) + Alarm.FLAPPING_MS, () -> table.forget(value.event().key()));
                 }
             }
         }
         int surplus = book.spent.keys().size() - MAX_SPENT;
-        for (Logged<String> spent : book.spent.all()) {
+        for (LogbookEntry<String> spent : book.spent.all()) {
             editAt(surplus > 0 ? Now.LONG_AGO : spent.at(now) + SPENT_MS, () -> book.spent.forget(spent.value()));
             surplus--;
         }
-        for (Logged<String> wait : book.restartWaits.all()) {
+        for (LogbookEntry<String> wait : book.restartWaits.all()) {
             editAt(wait.at(now) + RestartWait.REMEMBERED_MS, () -> book.restartWaits.forget(wait.value()));
         }
-        for (Logged<Long> snooze : book.snoozes.all()) {
+        for (LogbookEntry<Long> snooze : book.snoozes.all()) {
             if (!result.owedSnoozes.contains(snooze.event().key())) {
                 editAt(snooze.at(now) + snooze.value(), () -> book.snoozes.remove(snooze.event().key(),
                         "The snooze for " + AlarmBook.snoozed(snooze.event(), result.names) + " has ended"));

@@ -14,7 +14,7 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
     List<String> run(SilenceCheck silence) {
         List<String> missed = presence.absent().stream().filter(host -> isMissed(host, silence)).toList();
         missed.forEach(host -> judge(host, silence));
-        for (Logged<String> disk : book.disks.all()) {
+        for (LogbookEntry<String> disk : book.disks.all()) {
             String host = disk.event().key();
             if (hasChannel && !book.retired.has(host)) {
                 result.found(result.alarm(Alarm.Source.builtIn(Alarm.Kind.DISK, "host " + host + " disk", host),
@@ -30,9 +30,9 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
     /** One alarm stands for all losses. They wait for the hosts that may have the events, until those count as missing. */
     private void judgeLosses() {
         long fetched = presence.absent().isEmpty() ? presence.viewChanged() + FETCH_MS : Now.NEVER;
-        List<Logged<Alarm>> open = result.open(AlarmKey.of(LOSS, result.names));
-        List<Logged<String>> due = new ArrayList<>();
-        for (Logged<String> loss : book.losses.all()) {
+        List<LogbookEntry<Alarm>> open = result.open(AlarmKey.of(LOSS, result.names));
+        List<LogbookEntry<String>> due = new ArrayList<>();
+        for (LogbookEntry<String> loss : book.losses.all()) {
             long rings = isTold(loss, open) ? Now.LONG_AGO : Math.min(fetched, presence.came(loss.value()) + RuleParser.MISSING_MS);
             result.whenDue(rings, () -> due.add(loss));
         }
@@ -43,17 +43,17 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
         if (due.isEmpty()) {
             return;
         }
-        Logged<String> last = due.get(due.size() - 1);
+        LogbookEntry<String> last = due.get(due.size() - 1);
         Alarm alarm = result.alarm(LOSS, last.event().key(), last.at(result.now), Alarm.Evidence.NONE, "Rules or other settings may be"
-                + " lost: the logbook of host " + Sentences.some(due.stream().map(Logged::value).distinct().toList()) + " was damaged."
-                + " Check the rules with peer alarm list, add what is missing, and then run peer alarm ack group");
+                + " lost: the logbook of host " + Sentences.some(due.stream().map(LogbookEntry::value).distinct().toList())
+                + " was damaged. Check the rules with peer alarm list, add what is missing, and then run peer alarm ack group");
         result.found(alarm);
         if (!open.isEmpty() && !isTold(last, open)) {
             result.renew(alarm, "more was lost", 0);
         }
     }
 
-    static boolean isTold(Logged<String> loss, List<Logged<Alarm>> open) {
+    static boolean isTold(LogbookEntry<String> loss, List<LogbookEntry<Alarm>> open) {
         return open.stream().anyMatch(alarm -> alarm.event().clock() > loss.event().clock());
     }
 
@@ -82,7 +82,7 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
     }
 
     private void judge(Alarm.Source source, String salt, long forMs, List<String> sensors) {
-        Logged<Long> gone = book.gone.get(source.host());
+        LogbookEntry<Long> gone = book.gone.get(source.host());
         long rings = gone == null ? Now.NEVER : presence.missingFor(source.host(), forMs, result.now);
         result.lookAgainAt(rings);
         if (result.isDue(rings)) {
@@ -92,7 +92,7 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
         }
     }
 
-    private void review(Logged<Alarm> open) {
+    private void review(LogbookEntry<Alarm> open) {
         String host = open.value().source().host();
         long now = result.now.steady();
         if (book.retired.has(host)) {

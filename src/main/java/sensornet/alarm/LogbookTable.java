@@ -17,7 +17,7 @@ import sensornet.logbook.LogbookEvent;
 final class LogbookTable<T> {
     private final String kind;
     private final Function<LogbookEvent, Optional<T>> parser;
-    private Map<String, Logged<T>> values = new LinkedHashMap<>();
+    private Map<String, LogbookEntry<T>> values = new LinkedHashMap<>();
 
     LogbookTable(String kind, Function<LogbookEvent, Optional<T>> parser) {
         this.kind = kind;
@@ -26,20 +26,20 @@ final class LogbookTable<T> {
 
     /** @param isWitness whether this host has been in step with its view since the last call */
     void read(Logbook logbook, Now now, boolean isWitness) {
-        Map<String, Logged<T>> next = new LinkedHashMap<>();
+        Map<String, LogbookEntry<T>> next = new LinkedHashMap<>();
         for (LogbookEvent event : logbook.all(kind)) {
-            Logged<T> known = values.get(event.key());
+            LogbookEntry<T> known = values.get(event.key());
             if (known != null && known.event().id().equals(event.id())) {
                 next.put(event.key(), known);
             } else {
-                parser.apply(event).ifPresent(value -> next.put(event.key(), new Logged<>(value, event, now.steady(), isWitness)));
+                parser.apply(event).ifPresent(value -> next.put(event.key(), new LogbookEntry<>(value, event, now.steady(), isWitness)));
             }
         }
         values = next;
     }
 
     /** Null if there is none. */
-    Logged<T> get(String key) {
+    LogbookEntry<T> get(String key) {
         return values.get(key);
     }
 
@@ -51,7 +51,7 @@ final class LogbookTable<T> {
         return values.keySet();
     }
 
-    Collection<Logged<T>> all() {
+    Collection<LogbookEntry<T>> all() {
         return values.values();
     }
 

@@ -108,9 +108,9 @@ final class OutageCheck {
         }
         // An onlooker that ran on has told nothing.
         boolean areAllOnlookers = members.stream().allMatch(presence::isOnlooker);
-        List<Logged<HostStart>> starts = members.stream().filter(host -> areAllOnlookers || !presence.isOnlooker(host))
+        List<LogbookEntry<HostStart>> starts = members.stream().filter(host -> areAllOnlookers || !presence.isOnlooker(host))
                 .map(book.starts::get).toList();
-        HostStart last = members.stream().map(book.starts::get).map(Logged::value)
+        HostStart last = members.stream().map(book.starts::get).map(LogbookEntry::value)
                 .max(Comparator.comparingLong(HostStart::time)).orElseThrow();
         long from = now.toSteady(watched.arrivals(last.sensor()).toWall(last.time()));
         long to = starts.stream().mapToLong(start -> start.at(now) - start.value().upMs()).min().orElseThrow();

@@ -66,7 +66,7 @@ final class Presence {
                 changed.put(host, now.steady());
                 viewChanged = now.steady();
             }
-            Logged<Long> gone = book.gone.get(host);
+            LogbookEntry<Long> gone = book.gone.get(host);
             if (gone != null) { // this member may itself be the one that was away
                 away.merge(host, came(host) - gone.at(now) + gone.value(), Math::max);
             }
@@ -175,7 +175,7 @@ final class Presence {
 
     /** When a host that is no member went. */
     long went(String host, Now now) {
-        Logged<Long> gone = book.gone.get(host);
+        LogbookEntry<Long> gone = book.gone.get(host);
         if (changed.containsKey(host) || gone == null) {
             return changed.getOrDefault(host, started);
         }

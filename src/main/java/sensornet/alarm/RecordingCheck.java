@@ -46,13 +46,13 @@ final class RecordingCheck {
             }
             result.lookAgainAt(result.now.steady() + LEAST_MS); // readings may come and stop again, and none of them wakes the watcher
         }
-        for (Logged<Alarm> open : result.open(Alarm.Kind.QUORUM)) {
+        for (LogbookEntry<Alarm> open : result.open(Alarm.Kind.QUORUM)) {
             if (presence.isRecording()) {
                 recovered(result, open, Math.max(changed, result.since(open)));
             }
         }
         isAwaited = false;
-        for (Logged<Alarm> open : result.open(Alarm.Kind.IDLE)) {
+        for (LogbookEntry<Alarm> open : result.open(Alarm.Kind.IDLE)) {
             if (lastHeard >= open.at(result.now)) {
                 recovered(result, open, lastHeard);
             } else {
@@ -93,7 +93,7 @@ final class RecordingCheck {
                 Alarm.Evidence.NONE, "The group has recorded nothing since " + result.clock(since) + ": " + why));
     }
 
-    private static void recovered(Assessment result, Logged<Alarm> open, long at) {
+    private static void recovered(Assessment result, LogbookEntry<Alarm> open, long at) {
         result.recovered(open, at, Alarm.Evidence.NONE, "The group records again after " + result.lasted(open, at));
     }
 }

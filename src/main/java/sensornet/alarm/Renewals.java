@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  *
  * @param all the probes of its sensor that are bad now
  */
-record Renewals(SeriesReader record, Assessment result, Logged<Alarm> open, List<Breach> all) {
+record Renewals(SeriesReader record, Assessment result, LogbookEntry<Alarm> open, List<Breach> all) {
     void review() {
         if (!result.isSnoozed(open.value())) {
             all.stream().filter(probe -> probe.isDue() && !result.isEnding(open.value())).forEach(this::renewIfNew);
@@ -18,8 +18,8 @@ record Renewals(SeriesReader record, Assessment result, Logged<Alarm> open, List
     }
 
     private void renewIfNew(Breach probe) {
-        Logged<Alarm> ack = result.acknowledgement(result.key(open.value()));
-        Logged<Alarm> seen = ack != null ? ack : result.book.lastTold(open);
+        LogbookEntry<Alarm> ack = result.acknowledgement(result.key(open.value()));
+        LogbookEntry<Alarm> seen = ack != null ? ack : result.book.lastTold(open);
         Alarm.Evidence before = seen.value().evidence();
         Excursion excursion = probe.excursion();
         if (seen.compare(excursion.last(), before.newest()) < 0) {
@@ -42,7 +42,7 @@ record Renewals(SeriesReader record, Assessment result, Logged<Alarm> open, List
         }
     }
 
-    private void renewAsWorse(Breach probe, Logged<Alarm> seen, Worsening course) {
+    private void renewAsWorse(Breach probe, LogbookEntry<Alarm> seen, Worsening course) {
         Excursion excursion = probe.excursion();
         boolean beganEarlier = hasUntoldPeak(seen, probe) && excursion.first().time() < open.value().evidence().from();
         Alarm next = probe.alarm(beganEarlier ? excursion.since() : result.since(open), result);
@@ -68,7 +68,7 @@ record Renewals(SeriesReader record, Assessment result, Logged<Alarm> open, List
     }
 
     /** Whether it has recovered since that acknowledgement, which may be null, and has then been bad again. */
-    static boolean hasRelapsed(Judge judge, Logged<Alarm> ack) {
+    static boolean hasRelapsed(Judge judge, LogbookEntry<Alarm> ack) {
         return ack != null && judge.beforeRelapse() != null && ack.compare(judge.beforeRelapse(), ack.value().evidence().newest()) > 0;
     }
 
@@ -79,12 +79,12 @@ record Renewals(SeriesReader record, Assessment result, Logged<Alarm> open, List
     }
 
     /** Late rows can show one from before the message. */
-    private static boolean hasUntoldPeak(Logged<Alarm> seen, Breach probe) {
+    private static boolean hasUntoldPeak(LogbookEntry<Alarm> seen, Breach probe) {
         return !probe.excursion().isIntermittent() && probe.rule().isWorseBy(1, probe.excursion().worst(), seen.value().evidence().worst());
     }
 
     /** So a restart or a takeover loses nothing. */
-    private Worsening fromRecord(Logged<Alarm> seen, Breach probe) {
+    private Worsening fromRecord(LogbookEntry<Alarm> seen, Breach probe) {
         WatchedSeries series = probe.series();
         Worsening course = new Worsening(seen, probe.rule(), Worsening.steps(open));
         long from = seen.value().source().sensor().equals(series.owner.id) ? seen.value().evidence().newest().time() + 1

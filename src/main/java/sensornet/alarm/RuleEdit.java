@@ -15,31 +15,31 @@ final class RuleEdit {
     }
 
     /** The new rule comes first, so that a crash between the two leaves no sensor unwatched. */
-    static List<Edit> edits(AlarmBook book, Logged<Rule> old, Rule rule, String bearer) {
+    static List<Edit> edits(AlarmBook book, LogbookEntry<Rule> old, Rule rule, String bearer) {
         String was = old.value().text();
         return List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, "Changed the rule " + was + " to " + rule.text(), "bearer", bearer,
                 WAS, was, "place", Long.toString(AlarmBook.place(old)))), book.rules.forget(was));
     }
 
     /** What the rule of an open alarm was changed to. */
-    static Optional<Rule> successor(AlarmBook book, Logged<Alarm> open) {
+    static Optional<Rule> successor(AlarmBook book, LogbookEntry<Alarm> open) {
         return book.rules.all().stream().filter(rule -> open.value().source().kind().hasRule()
                 && rule.event().field(WAS).equals(open.value().source().rule()) && rule.event().clock() > open.event().clock())
-                .map(Logged::value).findFirst();
+                .map(LogbookEntry::value).findFirst();
     }
 
     /** Moves open alarms to their rule's successor. They keep their id, and so their acknowledgement. */
     static List<Edit> carryOver(WatchList watched, Assessment result) {
         AlarmBook book = result.book;
         List<Edit> edits = new ArrayList<>();
-        List<Logged<Rule>> edited = book.rules.all().stream().filter(rule -> !rule.event().field(WAS).isEmpty()).toList();
-        for (Logged<Rule> rule : edited) {
-            Logged<Rule> old = book.rules.get(rule.event().field(WAS));
+        List<LogbookEntry<Rule>> edited = book.rules.all().stream().filter(rule -> !rule.event().field(WAS).isEmpty()).toList();
+        for (LogbookEntry<Rule> rule : edited) {
+            LogbookEntry<Rule> old = book.rules.get(rule.event().field(WAS));
             if (old != null && old.event().clock() < rule.event().clock()) { // its removal is still on the way, or was lost
                 edits.add(book.rules.forget(old.value().text()));
             }
         }
-        for (Logged<Alarm> open : edited.isEmpty() ? List.<Logged<Alarm>>of() : book.raised.all()) {
+        for (LogbookEntry<Alarm> open : edited.isEmpty() ? List.<LogbookEntry<Alarm>>of() : book.raised.all()) {
             Alarm alarm = open.value();
             successor(book, open).filter(rule -> stillBreaks(rule, alarm.source(), watched, result)).ifPresent(rule -> {
                 Map<String, String> fields = new HashMap<>(open.event().fields());

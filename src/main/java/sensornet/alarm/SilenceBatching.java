@@ -17,7 +17,7 @@ final class SilenceBatching {
     private final Now now;
     /** Both are made when they are first needed. The series have used up half of their silence limit. */
     private List<WatchedSeries> overdue;
-    private List<Logged<Alarm>> silent;
+    private List<LogbookEntry<Alarm>> silent;
 
     SilenceBatching(WatchList watched, Assessment result) {
         this.watched = watched;
@@ -43,7 +43,7 @@ final class SilenceBatching {
 
     /** For an all-clear: whether other sensors that fell silent with this one are still to be heard. */
     long forAllClear(Alarm ending) {
-        return !isSilence(ending) ? 0 : silent().stream().map(Logged::value)
+        return !isSilence(ending) ? 0 : silent().stream().map(LogbookEntry::value)
                 .filter(other -> Math.abs(other.since() - ending.since()) <= Math.min(other.lastedMs(), 2 * LONGEST_MS))
                 .mapToLong(SilenceBatching::share).max().orElse(0);
     }
@@ -57,7 +57,7 @@ final class SilenceBatching {
         return series.isAlive(new Now(now.steady() + inMs, now.wall() + inMs));
     }
 
-    private List<Logged<Alarm>> silent() {
+    private List<LogbookEntry<Alarm>> silent() {
         if (silent == null) {
             silent = result.book.raised.all().stream()
                     .filter(open -> isSilence(open.value()) && !result.isEnding(open.value())).toList();

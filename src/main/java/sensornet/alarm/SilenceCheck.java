@@ -119,12 +119,12 @@ final class SilenceCheck {
 
     /** Whether it went out of service with its host. One that has reported since is back in service. */
     private boolean isRetired(WatchedId id) {
-        Logged<String> retired = result.book.retired.get(id.host());
+        LogbookEntry<String> retired = result.book.retired.get(id.host());
         if (retired == null || presence.isMember(id.host())) {
             return false;
         }
         long at = retired.at(now);
-        Logged<?> start = result.book.starts.get(id.host());
+        LogbookEntry<?> start = result.book.starts.get(id.host());
         boolean isBack = id.arrivals.hasNewOriginSince(at) || start != null && start.at(now) > at && id.heard() >= start.at(now);
         boolean ranOn = retired.event().field("running").equals("true") && !isBack;
         return id.heard() <= at + (ranOn ? SWITCHING_OFF_MS : 0);
@@ -154,7 +154,7 @@ final class SilenceCheck {
         List<String> all = stranded.get(key.host()).stream().filter(sensor -> sensor.rules().anyMatch(rule::equals))
                 .filter(sensor -> result.open(new AlarmKey(Alarm.Kind.SILENT, rule.text(), sensor.name, "")).isEmpty())
                 .map(sensor -> sensor.name).toList();
-        Logged<Long> gone = result.book.gone.get(key.host());
+        LogbookEntry<Long> gone = result.book.gone.get(key.host());
         for (WatchedSeries one : overdue) {
             if (all.size() < 2 || !all.contains(one.owner.sensor().name)) {
                 found(rule, one);
@@ -188,14 +188,14 @@ final class SilenceCheck {
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);
         result.found(alarm);
-        Logged<Alarm> ack = result.acknowledgement(key);
+        LogbookEntry<Alarm> ack = result.acknowledgement(key);
         if (ack != null && series.newest() != null && last.time() > ack.value().evidence().newest().time()
                 && !result.isSnoozed(ack.value())) {
             result.renew(alarm, "it had reported, and is silent again", 0);
         }
     }
 
-    private void review(Logged<Alarm> open) {
+    private void review(LogbookEntry<Alarm> open) {
         Alarm.Source source = open.value().source();
         if (source.sensor().isEmpty() || result.isEnding(open.value())) {
             return;
@@ -211,7 +211,7 @@ final class SilenceCheck {
         }
     }
 
-    private void review(Logged<Alarm> open, WatchedSeries own) {
+    private void review(LogbookEntry<Alarm> open, WatchedSeries own) {
         WatchedId id = own.owner;
         if (open.value().source().kind() == Alarm.Kind.QUIET && isRetired(id)) {
             result.unwatched(open, "its host was retired");
@@ -237,7 +237,7 @@ final class SilenceCheck {
                 .anyMatch(other -> other.owner != own.owner && other.rules() == own.rules() && other.isAlive(now));
     }
 
-    private void recoverIfHeard(Logged<Alarm> open, WatchedSeries series) {
+    private void recoverIfHeard(LogbookEntry<Alarm> open, WatchedSeries series) {
         series.awaitNextValue();
         Sample newest = series.newest();
         Alarm.Mark last = open.value().evidence().newest();

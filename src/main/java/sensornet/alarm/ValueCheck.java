@@ -63,20 +63,20 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
     private void found(AlarmKey key, List<Breach> breaches) {
         if (result.reserveRoom(key)) {
             Breach worst = Collections.max(breaches, Comparator.comparingDouble(one -> one.rule().excess(one.value())));
-            List<Logged<Alarm>> open = result.open(key);
+            List<LogbookEntry<Alarm>> open = result.open(key);
             result.found(worst.alarm(open.isEmpty() ? worst.excursion().since() : result.since(open.get(0)), result));
             open.stream().findFirst().ifPresent(first -> new Renewals(watched.record, result, first, breaches).review());
         }
     }
 
-    private Stream<WatchedSeries> probes(Logged<Alarm> open, Rule rule) {
+    private Stream<WatchedSeries> probes(LogbookEntry<Alarm> open, Rule rule) {
         return watched.series(open.value().source().sensor()).stream().filter(series -> series.isUnder(rule));
     }
 
     /** An alarm clears when every probe of its sensor is alive and good. */
-    private void review(Logged<Alarm> open, Rule rule) {
+    private void review(LogbookEntry<Alarm> open, Rule rule) {
         Alarm.Evidence raised = open.value().evidence();
-        Logged<Alarm> ack = result.acknowledgement(result.key(open.value()));
+        LogbookEntry<Alarm> ack = result.acknowledgement(result.key(open.value()));
         List<WatchedSeries> probes = probes(open, rule).toList();
         boolean areAllGood = !probes.isEmpty(); // no reading is no recovery
         double worst = raised.worst();
@@ -114,7 +114,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         return Math.max(series.newest().countsFrom(), judge.clearsAt());
     }
 
-    private void recover(Logged<Alarm> open, Logged<Alarm> ack, WatchedSeries series, Judge judge, double worst) {
+    private void recover(LogbookEntry<Alarm> open, LogbookEntry<Alarm> ack, WatchedSeries series, Judge judge, double worst) {
         Rule rule = judge.rule;
         Alarm.Evidence raised = open.value().evidence();
         Sample newest = series.newest();
@@ -131,7 +131,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
     }
 
     /** Gives the present value to an alarm whose newest reading is not bad, but has not cleared it either. */
-    private void noteUnsettled(Logged<Alarm> open, Rule rule) {
+    private void noteUnsettled(LogbookEntry<Alarm> open, Rule rule) {
         Alarm alarm = open.value();
         probes(open, rule).max(Comparator.comparingDouble(series -> rule.excess(series.newest().value())))
                 .filter(series -> open.compare(series.newest(), alarm.evidence().newest()) > 0).ifPresent(series -> {

@@ -38,7 +38,7 @@ final class WatchedId {
     private long foundAfter = Now.LONG_AGO;
     private long renamedAfter = Now.LONG_AGO;
     /** Null if the logbook has none. */
-    private Logged<SensorMemo> memo;
+    private LogbookEntry<SensorMemo> memo;
 
     WatchedId(String id, Arrivals arrivals, Lookback lookback, SeriesJudges.Count allJudges) {
         this.id = id;
@@ -163,7 +163,7 @@ final class WatchedId {
         }
     }
 
-    void recall(Logged<SensorMemo> known) {
+    void recall(LogbookEntry<SensorMemo> known) {
         if (known != null && known != memo && (known.value().isTwin() || remembered().isTwin())) {
             turns = known.value().isTwin() ? TURNS_OF_A_TWIN : 0;
         }

@@ -177,7 +177,7 @@ final class WatchedSeries {
     }
 
     /** How that alarm has gone on since. The series feeds it from now on. */
-    Worsening worsening(Logged<Alarm> seen, Rule rule, Supplier<Worsening> fromRecord) {
+    Worsening worsening(LogbookEntry<Alarm> seen, Rule rule, Supplier<Worsening> fromRecord) {
         return worsenings.compute(seen.value().id(), (id, known) -> known != null && known.isOf(seen, rule) ? known : fromRecord.get());
     }
 

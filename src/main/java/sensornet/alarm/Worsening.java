@@ -36,7 +36,7 @@ final class Worsening {
         }
     }
 
-    private final Logged<Alarm> told;
+    private final LogbookEntry<Alarm> told;
     private final Rule rule;
     private final long steps;
     private final double seen;
@@ -49,7 +49,7 @@ final class Worsening {
     /** The worst value since {@link #best}. */
     private double peak = Double.NaN;
 
-    Worsening(Logged<Alarm> told, Rule rule, long steps) {
+    Worsening(LogbookEntry<Alarm> told, Rule rule, long steps) {
         this.told = told;
         this.rule = rule;
         this.steps = steps;
@@ -61,11 +61,11 @@ final class Worsening {
     }
 
     /** By how many of its rule's steps the alarm must get worse to ring anew. They double each time, so that no peak rings for ever. */
-    static long steps(Logged<Alarm> open) {
+    static long steps(LogbookEntry<Alarm> open) {
         return Math.max(1, Math.min(MOST_STEPS, Alarm.whole(open.event(), "step") / STEP));
     }
 
-    boolean isOf(Logged<Alarm> other, Rule itsRule) {
+    boolean isOf(LogbookEntry<Alarm> other, Rule itsRule) {
         return told.event().kind().equals(other.event().kind()) && told.value().evidence().equals(other.value().evidence())
                 && rule.text().equals(itsRule.text());
     }

@@ -9,7 +9,7 @@ import sensornet.logbook.LogbookEvent;
  * @param seen when this host first had it, in steady time
  * @param wasWitnessed false if it came from the disk or from catching up; only its author's wall clock then tells its age
  */
-record Logged<T>(T value, LogbookEvent event, long seen, boolean wasWitnessed) {
+record LogbookEntry<T>(T value, LogbookEvent event, long seen, boolean wasWitnessed) {
     /** By then, every reading that the event's author had judged has reached this host's feed. */
     private static final long FEED_LAG_MS = 2_000;
 
