@@ -16,6 +16,8 @@ import sensornet.sensor.text.UnitConversion;
 
 /** Finds the unit of a column that becomes the temperature, humidity or pressure, and asks where the file leaves it open. */
 final class MainUnits {
+    /** As in {@code temp_f}, {@code Temp 1 F}, {@code Temperature in F} and {@code degF}. */
+    private static final String BEFORE_A_SCALE = "(?:temp\\p{L}*?[\\W_]*(?:\\d+[\\W_]+)?(?:in[ _])?|deg[ _]?)";
     /** Numbers without a unit are taken as Celsius below this mean: a refrigerator has 32 °F or more. */
     private static final double SURELY_CELSIUS = 32;
     private static final double HOTTEST_DAY_CELSIUS = 50;
@@ -105,9 +107,9 @@ final class MainUnits {
     }
 
     /**
-     * A unit in {@code --map} beats any bare letter. The option for all columns beats only a letter that is glued to a number or a word,
-     * as in {@code temp1f}. One that is a word of its own, as in {@code Temp_C_Avg}, is stated by the file. So are those of the twins
-     * {@code temp1c} and {@code temp1f}, which fill one column and cannot both have the option's scale.
+     * A unit in {@code --map} beats any bare letter. The option for all columns beats one that may be part of a name, as in
+     * {@code Room F temperature} or {@code temp1f}. One right behind the word for temperature, as in {@code Temp_C_Avg}, is stated by the
+     * file. So are those of the twins {@code temp1c} and {@code temp1f}, which fill one column and cannot both have the option's scale.
      */
     private boolean isOverruled(ValueColumn column, String ruled) {
         if (TitleMeaning.spellsScale(column.title()) || !UnitText.temperature(column.values().unit()).isEmpty()) {
@@ -116,8 +118,8 @@ final class MainUnits {
         Measure own = column.measure();
         boolean hasTwin = columns.stream().map(ValueColumn::measure).filter(other -> other.quantity() == Quantity.TEMPERATURE)
                 .anyMatch(other -> other.qualifiers().equals(own.qualifiers()) && !other.unit().equals(own.unit()));
-        boolean isOwnWord = column.title().matches("(?is).*(?:(?<![\\p{L}\\d])|deg)" + own.unit() + "(?![\\p{L}\\d]).*");
-        return !ruled.isEmpty() || options.temperatureUnit().isPresent() && !isOwnWord && !hasTwin;
+        boolean isStated = column.title().matches("(?is).*" + BEFORE_A_SCALE + own.unit() + "(?![\\p{L}\\d]).*");
+        return !ruled.isEmpty() || options.temperatureUnit().isPresent() && !isStated && !hasTwin;
     }
 
     /** The scales of the temperatures of other places in the table. */
