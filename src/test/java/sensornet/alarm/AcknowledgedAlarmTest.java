@@ -56,20 +56,6 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aFridgeThatWasAcknowledgedAsTooColdRingsAnewWhenItIsTooWarm() throws RuleException {
-        g.reports("fridge", 1);
-        g.add("fridge outside 2..8");
-        heard("raised");
-        g.ask((desk, now) -> desk.acknowledge("fridge", "", now));
-        g.run(10 * SECOND);
-        g.reports("fridge", 9);
-        heard("cleared", "raised");
-        String ending = g.received.get(g.received.size() - 2).text();
-        assertTrue(ending.contains("it has passed the other limit"), ending);
-        lastSays("above 8 °C");
-    }
-
-    @Test
     void aWorseAlarmBeginsWithItGotWorseAndAFirstOneDoesNot() throws RuleException {
         assertFalse(last().text().startsWith("It got worse"), last().text());
         acknowledge();

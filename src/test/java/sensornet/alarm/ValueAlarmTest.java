@@ -90,6 +90,20 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
+    void aFridgeThatWasAcknowledgedAsTooColdRingsAnewWhenItIsTooWarm() throws RuleException {
+        g.reports("fridge", 1);
+        g.add("fridge outside 2..8");
+        heard("raised");
+        g.ask((desk, now) -> desk.acknowledge("fridge", "", now));
+        g.run(10 * SECOND);
+        g.reports("fridge", 9);
+        heard("cleared", "raised");
+        String ending = g.received.get(g.received.size() - 2).text();
+        assertTrue(ending.contains("it has passed the other limit"), ending);
+        assertTrue(last().text().contains("above 8 °C"), last().text());
+    }
+
+    @Test
     void untilNeitherStartsNorClears() throws RuleException {
         g.reports("c", "tank", "level_pct", 25);
         g.add("tank level_pct below 20 until 30");
