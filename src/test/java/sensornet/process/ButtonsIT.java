@@ -102,7 +102,8 @@ class ButtonsIT {
             all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-8}"));
             Await.until("a second alarm", () -> ntfy.titled("Alarm: freezer").size() == 2);
             Map<?, ?> worse = ntfy.titled("Alarm: freezer").get(1);
-            assertTrue(((String) worse.get("message")).matches("freezer is at -8 °C.*acknowledged at -14 °C"), worse.toString());
+            assertTrue(((String) worse.get("message")).matches("It got worse: freezer is at -8 °C.*acknowledged at -14 °C"),
+                    worse.toString());
         }
     }
 }
