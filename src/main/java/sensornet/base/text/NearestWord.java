@@ -11,6 +11,7 @@ import sensornet.base.Internal;
 @Internal
 public final class NearestWord {
     private static final int FEW_ERRORS = 2;
+    private static final int LETTERS_PER_ERROR = 3;
 
     private NearestWord() {
     }
@@ -32,21 +33,37 @@ public final class NearestWord {
                 .map(w -> "; did you mean " + w + "?").orElse("");
     }
 
-    /** The command or option that is a slip of the finger away, or begins like the text. */
+    /** The word that is a slip of the finger away, or begins like the text. Both are compared {@linkplain #plain plainly}. */
     public static Optional<String> completing(String typed, Collection<String> words) {
-        return words.stream().filter(w -> typed.length() > FEW_ERRORS && w.startsWith(typed) || edits(typed, w) <= FEW_ERRORS)
-                .min(Comparator.comparingInt(w -> edits(typed, w)));
+        String wanted = plain(typed);
+        return words.stream().filter(word -> isSlip(wanted, plain(word)) || wanted.length() > FEW_ERRORS && plain(word).startsWith(wanted))
+                .min(Comparator.comparingInt(word -> edits(wanted, plain(word))));
     }
 
-    /** The Levenshtein distance. */
+    /** In lower case, without the dashes of an option, and with a hyphen for each underscore. */
+    public static String plain(String word) {
+        return word.toLowerCase(Locale.ROOT).replace('_', '-').replaceFirst("^-+", "");
+    }
+
+    /** A short word may have fewer errors, since two edits turn it into many others: stop into setup, or id into bind. */
+    private static boolean isSlip(String typed, String word) {
+        return edits(typed, word) <= Math.min(FEW_ERRORS, typed.length() / LETTERS_PER_ERROR);
+    }
+
+    /** The Levenshtein distance, except that two swapped neighbours count as one edit. */
     private static int edits(String a, String b) {
+        int[] earlier = {};
         int[] previous = IntStream.rangeClosed(0, b.length()).toArray();
         for (int i = 0; i < a.length(); i++) {
             int[] current = new int[previous.length];
             current[0] = i + 1;
             for (int j = 0; j < b.length(); j++) {
                 current[j + 1] = Math.min(previous[j] + (a.charAt(i) == b.charAt(j) ? 0 : 1), Math.min(previous[j + 1], current[j]) + 1);
+                if (i > 0 && j > 0 && a.charAt(i) == b.charAt(j - 1) && a.charAt(i - 1) == b.charAt(j)) {
+                    current[j + 1] = Math.min(current[j + 1], earlier[j - 1] + 1);
+                }
             }
+            earlier = previous;
             previous = current;
         }
         return previous[b.length()];

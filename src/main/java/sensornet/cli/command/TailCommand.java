@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -38,8 +40,6 @@ public final class TailCommand implements Subcommand {
     private static final long CLOSE_MS = 2_000;
     /** In characters. With the longest position, this stays below what a peer accepts as a URL. */
     private static final int MOST_FILTERS = 1_300;
-    /** Options that are also parameters of {@code /readings}. */
-    private static final List<String> FILTERS = List.of("sensor", "quantity");
 
     /** The last message: the same one again says nothing new. */
     private String told = "";
@@ -54,7 +54,7 @@ public final class TailCommand implements Subcommand {
         spec.addOption(OptionSpec.builder("--identity")
                 .description("Also print who took each reading, that peer's own counter, and the reading's position.").build());
         spec.addOption(OptionSpec.builder("-f", "--follow").description("Continue with new readings until Ctrl-C.").build());
-        spec.addOption(filter("--sensor", "ID", List.class, "Only this sensor. Repeatable."));
+        spec.addOption(filter("--sensor", "ID", List.class, "Only this sensor: an id, or a name for all its probes. Repeatable."));
         spec.addOption(filter("--since", "T", String.class, "Only readings of that time and later: 2026-01-31T06:00:00Z, a day in UTC, or 1h (ago)."));
         spec.addOption(filter("--until", "T", String.class, "Only readings before that time."));
         spec.addOption(filter("--quantity", "NAME", List.class, "Only this quantity, such as co2_ppm. Repeatable."));
@@ -88,13 +88,15 @@ public final class TailCommand implements Subcommand {
         if (!from.equals("end") && !from.matches("[1-9]\\d{0,17}")) {
             throw new UsageException("--from " + from + " must be a sequence number from 1 on, or end");
         }
-        RowFilter filter = filter(line);
-        String question = question(line, filter) + (follow ? "&follow" : "");
+        RowFilter ofAllSensors = filter(line);
         String resume = line.matchedOptionValue("--resume", null);
         ResumeFile file = resume == null ? null : new ResumeFile(resumePath(resume));
         ReadingProgress progress = file == null ? new ReadingProgress() : file.load();
         HttpText asker = PeerOptions.client(line);
         List<String> peers = PeerOptions.findAgain(line, List.of());
+        RowFilter filter = new RowFilter(Set.copyOf(sensorIds(line, asker, peers, err)), ofAllSensors.since(), ofAllSensors.until(),
+                ofAllSensors.quantities());
+        String question = question(filter) + (follow ? "&follow" : "");
         long first = progress.position() != null ? 0 : from.equals("end") ? end(asker, peers.get(0)) : Long.parseLong(from);
         ReadingFeed[] feed = {null};
         TailOutput output = new TailOutput(direct(out), format, first == 1 || identity,
@@ -171,7 +173,7 @@ public final class TailCommand implements Subcommand {
     private static RowFilter filter(ParseResult line) throws UsageException {
         Instant now = Instant.now();
         try {
-            return RowFilter.parse(line.matchedOptionValue("--sensor", List.of()),
+            return RowFilter.parse(List.of(),
                     RelativeTime.resolve(line.matchedOptionValue("--since", null), now),
                     RelativeTime.resolve(line.matchedOptionValue("--until", null), now), line.matchedOptionValue("--quantity", List.of()));
         } catch (IllegalArgumentException e) {
@@ -179,22 +181,34 @@ public final class TailCommand implements Subcommand {
         }
     }
 
+    /** With {@code --follow} it waits for a peer: taking a name for an id would pass over that sensor's rows. */
+    private List<String> sensorIds(ParseResult line, HttpText asker, List<String> found, PrintStream err) throws UsageException, IOException {
+        List<String> typed = line.matchedOptionValue("--sensor", List.of());
+        for (List<String> peers = found; !typed.isEmpty(); peers = PeerOptions.findAgain(line, peers)) {
+            try {
+                return NamedSensors.ids(typed, new PeerClient(asker, peers, ASK_MS).sensors(), text -> tell(err, text));
+            } catch (PeerClient.TooOld | PeerClient.Refused withoutNames) {
+                return NamedSensors.ids(typed, List.of(), text -> tell(err, text));
+            } catch (IOException e) {
+                if (!line.hasMatchedOption("--follow")) {
+                    throw e;
+                }
+                tell(err, e.getMessage() + "; trying again");
+            }
+            pause();
+        }
+        return typed;
+    }
+
     /** Peers refuse a long URL. Then they send the readings of all sensors, and {@link TailOutput} leaves out the others. */
-    private static String question(ParseResult line, RowFilter filter) {
+    private static String question(RowFilter filter) {
         String times = (filter.since() == null ? "" : "&since=" + filter.since()) + (filter.until() == null ? "" : "&until=" + filter.until());
-        String all = times + question(line);
+        String all = times + parameters("sensor", filter.sensors()) + parameters("quantity", filter.quantities());
         return all.length() <= MOST_FILTERS ? all : times;
     }
 
-    private static String question(ParseResult line) {
-        StringBuilder question = new StringBuilder();
-        for (String name : FILTERS) {
-            OptionSpec option = line.matchedOption("--" + name);
-            for (String value : option == null ? List.<String>of() : option.stringValues()) {
-                question.append('&').append(name).append('=').append(URLEncoder.encode(value, StandardCharsets.UTF_8));
-            }
-        }
-        return question.toString();
+    private static String parameters(String name, Set<String> values) {
+        return values.stream().map(value -> "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8)).collect(Collectors.joining());
     }
 
     private void tell(PrintStream err, String message) {

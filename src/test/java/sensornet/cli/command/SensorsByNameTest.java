@@ -61,6 +61,23 @@ class SensorsByNameTest {
     }
 
     @Test
+    void tailTakesANameForAllItsProbesAndAnIdForOne() throws Exception {
+        peer.record(List.of("DATA|f1|" + Instant.now() + "|4||", "DATA|f2|" + Instant.now() + "|5||"));
+        run(new NameCommand(), "f1", "Fridge");
+        run(new NameCommand(), "f2", "Fridge");
+        assertEquals(List.of("f1", "f2"), tailed("--sensor", "Fridge"));
+        assertEquals(List.of("p4", "f2"), tailed("--sensor", "f2", "--sensor", "Freezer 4"));
+        assertEquals(List.of(), tailed("--sensor", "not-here-yet"));
+        has("no sensor has the id or name 'fridge': did you mean 'Fridge'?", run(new TailCommand(), "--sensor", "fridge"));
+        has("did you mean 'Freezer 4'?", refusal(new TailCommand(), "--sensor", "Frezer 4"));
+        has("'peer status' lists them", refusal(new TailCommand(), "--sensor", "Cold room"));
+    }
+
+    private List<String> tailed(String... words) throws UsageException, IOException {
+        return run(new TailCommand(), words).lines().filter(line -> line.matches("\\d+,.*")).map(row -> row.split(",")[2]).toList();
+    }
+
+    @Test
     void aRetiredFreezerRingsNoMoreAndAnUndoWatchesItAgain() throws Exception {
         for (String rule : List.of("p4 above -15", "\"Freezer 4\" above -12", "Freezer* above -10", "p5 above -15")) {
             run(new AlarmCommand(), "add", rule);

@@ -1,0 +1,51 @@
+package sensornet.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import sensornet.base.text.NearestWord;
+import sensornet.base.text.UserText;
+import sensornet.cli.UsageException;
+import sensornet.client.SensorStatus;
+import sensornet.payload.Ids;
+import sensornet.sensor.source.Texts;
+
+/** Turns the names that a user gives to {@code tail --sensor} into ids, since rows have nothing else. */
+final class NamedSensors {
+    private NamedSensors() {
+    }
+
+    /**
+     * An id stays what it is, even if no sensor has it yet, and a name brings all its probes.
+     *
+     * @param tell gets a line for an unknown id that looks like a misspelt name
+     */
+    static List<String> ids(List<String> typed, List<SensorStatus> known, Consumer<String> tell) throws UsageException {
+        List<String> ids = new ArrayList<>();
+        for (String word : typed) {
+            ids.addAll(ids(word, known, tell));
+        }
+        return ids;
+    }
+
+    private static List<String> ids(String word, List<SensorStatus> known, Consumer<String> tell) throws UsageException {
+        if (known.stream().anyMatch(sensor -> sensor.ids().contains(word))) {
+            return List.of(word);
+        }
+        for (SensorStatus sensor : known) {
+            if (sensor.name().equals(UserText.composed(word)) && !sensor.ids().isEmpty()) {
+                return sensor.ids();
+            }
+        }
+        String unknown = "no sensor has the id or name " + Texts.shown(word);
+        String hint = NearestWord.completing(word, known.stream().map(SensorStatus::name).toList())
+                .map(name -> ": did you mean " + Texts.shown(name) + "?").orElse("");
+        if (!Ids.isId(word)) {
+            throw new UsageException(unknown + (hint.isEmpty() ? ": 'peer status' lists them" : hint));
+        }
+        if (!hint.isEmpty()) {
+            tell.accept(unknown + hint);
+        }
+        return List.of(word);
+    }
+}
