@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import sensornet.PeerStop.Stage;
 import sensornet.alarm.OwnHost;
 import sensornet.base.Counters;
+import sensornet.base.Internal;
 import sensornet.base.PauseAwareClock;
 import sensornet.base.TimerThread;
 import sensornet.base.file.FileHeld;
@@ -110,16 +112,26 @@ public final class Peer {
     }
 
     /**
-     * Runs a peer until it is asked to stop, or cannot continue.
+     * Runs a peer until the process ends, or the peer cannot continue. It leaves the group in a shutdown hook, and never ends the process.
      *
      * @param version of this program, for the page and /status
      * @return the exit code
      * @throws PeerFailure it could not start, or had to stop; one line
      */
     public static int run(PeerConfig config, String version) throws PeerFailure {
+        return runWithHook(config, version, leave -> StopSignal.asGuest(leave, STOP_BOUND_MS));
+    }
+
+    /** The same for our own {@code main}: after a signal, the process ends as soon as the peer has left, with the peer's exit code. */
+    @Internal
+    public static int runAsProcess(PeerConfig config, String version) throws PeerFailure {
+        return runWithHook(config, version, leave -> StopSignal.ownProcess(leave, STOP_BOUND_MS));
+    }
+
+    private static int runWithHook(PeerConfig config, String version, Function<IntSupplier, Runnable> addHook) throws PeerFailure {
         Programs.surviveJavaUpdates();
         Peer peer = new Peer(config, version);
-        Runnable removeHook = StopSignal.whileRunning(peer::leave, STOP_BOUND_MS);
+        Runnable removeHook = addHook.apply(peer::leave);
         try {
             peer.watchdog.start(System.getenv());
             return run(peer);

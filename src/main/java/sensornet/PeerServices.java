@@ -33,6 +33,7 @@ import sensornet.sensor.limit.SensorLimit;
 import sensornet.shared.SharingReport;
 import sensornet.shared.threads.PeerSharing;
 import sensornet.status.DiskSpace;
+import sensornet.status.ReadingLines;
 import sensornet.status.StatusSource;
 import sensornet.store.StoreThread;
 import sensornet.store.TimedDisk;
@@ -54,6 +55,7 @@ final class PeerServices implements AutoCloseable {
     private final PeerSharing sharing;
     private final PeerHealth health;
     private final SensorTable currentValues;
+    private final ReadingLines shownRows;
 
     /**
      * Make it before the protocol starts.
@@ -82,6 +84,12 @@ final class PeerServices implements AutoCloseable {
         sharing = new PeerSharing(config.peerId(), logbook);
         feed.add(sharing);
         feed.add(alarms.follower());
+        shownRows = new ReadingLines(feed, group.journal().last());
+        group.addListener(() -> {
+            if (group.view().quorate()) {
+                shownRows.onView(group.journal().tagFirst());
+            }
+        });
     }
 
     CaughtUp caughtUp(GroupView group) {
@@ -165,6 +173,7 @@ final class PeerServices implements AutoCloseable {
         summaries.close();
         alarms.close();
         sharing.close();
+        shownRows.close();
         feed.close();
         history.close();
     }

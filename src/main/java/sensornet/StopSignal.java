@@ -1,8 +1,7 @@
 package sensornet;
 
-import java.util.Arrays;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import sensornet.base.Threads;
 
 /**
  * Lets SIGTERM and Ctrl-C end the process cleanly, with exit code 0 instead of the JVM's 143 or 130. A second signal ends the
@@ -30,32 +29,11 @@ public final class StopSignal {
      * @param boundMillis after this time the process ends with code 1, whatever {@code leave} waits for
      */
     public static void onStop(IntSupplier leave, long boundMillis) {
-        addHook(leave, boundMillis, () -> true);
+        ownProcess(leave, boundMillis);
     }
 
-    /**
-     * As {@link #onStop}, but a program that calls {@code System.exit} keeps its exit code, and its own hooks run to their end.
-     *
-     * @return takes the hook away again
-     */
-    static Runnable whileRunning(IntSupplier leave, long boundMillis) {
-        Thread hook = addHook(leave, boundMillis, StopSignal::isEndedBySignal);
-        return () -> {
-            try {
-                Runtime.getRuntime().removeShutdownHook(hook);
-            } catch (IllegalStateException e) {
-                // It runs already.
-            }
-        };
-    }
-
-    /** The JVM's own handler of signals is in this class; one that a program has installed is not. */
-    private static boolean isEndedBySignal() {
-        return Thread.getAllStackTraces().values().stream().flatMap(Arrays::stream)
-                .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Terminator"));
-    }
-
-    private static Thread addHook(IntSupplier leave, long boundMillis, BooleanSupplier setsExitCode) {
+    /** As {@link #onStop}. Returns what takes the hook away again. */
+    static Runnable ownProcess(IntSupplier leave, long boundMillis) {
         Thread stop = new Thread(() -> {
             int first = Math.max(1, signals()); // some programs send two at once, to the process and to its group
             Thread watchdog = new Thread(() -> {
@@ -67,7 +45,7 @@ public final class StopSignal {
                     System.err.println(signals() <= first ? "not gone " + boundMillis + "ms after the signal: stopping at once"
                             : "a second signal: stopping at once; the others have to find out");
                 } catch (InterruptedException e) {
-                    return; // it has left
+                    Thread.currentThread().interrupt();
                 }
                 Runtime.getRuntime().halt(1);
             }, "stop-watchdog");
@@ -83,18 +61,33 @@ public final class StopSignal {
                 code = leave.getAsInt();
             } finally {
                 System.out.flush();
-                if (failed || setsExitCode.getAsBoolean()) {
-                    Runtime.getRuntime().halt(failed ? Math.max(1, code) : code);
-                }
-                watchdog.interrupt();
+                Runtime.getRuntime().halt(failed ? Math.max(1, code) : code);
             }
         }, "stop");
+        return addHook(stop);
+    }
+
+    /**
+     * For a peer inside another program: it leaves when the process ends, and holds that up for {@code boundMillis} at most. The program's
+     * own hooks run to their end, and its exit code stays. Returns what takes the hook away again.
+     */
+    static Runnable asGuest(IntSupplier leave, long boundMillis) {
+        return addHook(new Thread(() -> Threads.join(boundMillis, Threads.start("leave", leave::getAsInt)), "stop"));
+    }
+
+    private static Runnable addHook(Thread stop) {
         try {
             Runtime.getRuntime().addShutdownHook(stop);
         } catch (IllegalStateException e) {
             // The signal was faster, and the process ends before there was anything to leave.
         }
-        return stop;
+        return () -> {
+            try {
+                Runtime.getRuntime().removeShutdownHook(stop);
+            } catch (IllegalStateException e) {
+                // It runs already.
+            }
+        };
     }
 
     /**

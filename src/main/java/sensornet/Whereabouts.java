@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
@@ -16,6 +17,7 @@ import sensornet.model.Member;
 import sensornet.model.View;
 import sensornet.net.AddressWatch;
 import sensornet.net.BindAddress;
+import sensornet.net.HostPort;
 import sensornet.net.NetException;
 import sensornet.net.NetSettings;
 import sensornet.net.Network;
@@ -54,8 +56,9 @@ final class Whereabouts implements AddressWatch.Bound, ViewListener {
     private volatile PeerProtocol protocol;
     private volatile BooleanSupplier healthy;
     private boolean staying;
-    /** Guarded by the GroupView monitor, like the next. */
+    /** Guarded by the GroupView monitor, like the next two. */
     private boolean hasMetOthers;
+    private boolean hasLoggedSeeds;
     private boolean hasLoggedHint;
 
     /** @throws NetException one line: there is no such address or interface */
@@ -136,12 +139,21 @@ final class Whereabouts implements AddressWatch.Bound, ViewListener {
     @Override
     public void onInstalled() {
         hasMetOthers |= !isAlone();
+        if (!hasMetOthers && !hasLoggedSeeds && !config.seeds().isEmpty()) {
+            hasLoggedSeeds = true;
+            LOG.warn("No group was found at --seed {}, so this peer begins alone and goes on asking. A seed needs the TCP port that the"
+                    + " other peer has as --port, not the UDP port of discovery", seeds());
+        }
         if (!hasLoggedHint) {
             hint().ifPresent(line -> {
                 hasLoggedHint = true;
                 LOG.info("{}", line);
             });
         }
+    }
+
+    private String seeds() {
+        return config.seeds().stream().map(seed -> new HostPort(seed.host(), seed.port()).toString()).collect(Collectors.joining(", "));
     }
 
     /** For a peer on a network that has met no other since its start. It cannot know whether there are any. */

@@ -14,7 +14,7 @@ enum HelpSection {
     NETWORK("Network and keystores", Opt.PORT, Opt.BROADCAST_PORT, Opt.BROADCAST_ADDRESS, Opt.SEED, Opt.TLS_KEYSTORE,
             Opt.TLS_PASSWORD_FILE),
     PROTOCOL("The protocol", Opt.QUORUM, Opt.PRIORITY, Opt.HEARTBEAT_INTERVAL, Opt.HEARTBEAT_TIMEOUT, Opt.ELECTION_TIMEOUT,
-            Opt.JOIN_TIMEOUT, Opt.SHOW_ELECTION);
+            Opt.JOIN_TIMEOUT, Opt.SHOW_ELECTION, Opt.SHOW_READINGS);
 
     private final String heading;
     private final List<Opt> options;

@@ -3,6 +3,7 @@ package sensornet.cli;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
@@ -11,6 +12,8 @@ import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import sensornet.base.host.Terminal;
@@ -18,36 +21,88 @@ import sensornet.cli.log.LogCleanUp;
 import sensornet.cli.log.LogFile;
 import sensornet.cli.log.LogLine;
 import sensornet.cli.log.Logging;
+import sensornet.cli.log.TerminalAppender;
 import sensornet.group.ElectionLog;
+import sensornet.status.ReadingLines;
 
 /**
- * A peer's logging: the same lines on the console and in its log file, stack traces only in the file. Logback finds this class as a
- * service. It is code and not a logback.xml, because reading XML took a seventh of the processor time of a start. The file logback.xml is for programs
- * that are not a peer.
+ * The program's logging. A peer has the same lines on the console and in its log file, and stack traces only in the file. Logback finds
+ * this class as a service, also in another program that has our jar on its class path; there it does nothing. It is code and not a
+ * logback.xml, which would replace that program's own, and whose reading took a seventh of the processor time of a start.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
+    private static volatile boolean ownsProcess;
     private static volatile boolean showsElection;
+    private static volatile boolean showsReadings;
+
+    /** Only for {@code main}, before the first logger is made. */
+    static void ownProcess() {
+        ownsProcess = true;
+    }
 
     /** Call it before the first logger is made. */
-    static void showElection(boolean shown) {
-        showsElection = shown;
+    static void show(boolean election, boolean readings) {
+        showsElection = election;
+        showsReadings = readings;
     }
 
     @Override
     public ExecutionStatus configure(LoggerContext logging) {
-        if (Logging.file() == null) {
+        if (Logging.file() != null) {
+            configurePeer(logging);
+        } else if (ownsProcess && !Logging.isReplaced()) {
+            configureCommand(logging);
+        } else {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
+        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    private static void configurePeer(LoggerContext logging) {
         Appender<ILoggingEvent> file = file(logging);
+        Appender<ILoggingEvent> console = showsReadings || Terminal.showsOutput() ? terminal(logging) : console(logging);
         Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.INFO);
         logging.getLogger(ElectionLog.class).setLevel(showsElection ? Level.DEBUG : null);
-        root.addAppender(console(logging));
+        root.addAppender(console);
         root.addAppender(file);
         Logger failure = logging.getLogger(PeerCommand.FAILURE);
         failure.setAdditive(false);
         failure.addAppender(file);
-        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+        Logger readings = logging.getLogger(ReadingLines.class);
+        readings.setLevel(showsReadings ? Level.TRACE : null);
+        readings.setAdditive(false);
+        readings.addAppender(console);
+    }
+
+    /** A command writes its own messages to stderr as they are. Here is only what a library calls an error. */
+    private static void configureCommand(LoggerContext logging) {
+        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        encoder.setContext(logging);
+        encoder.setCharset(StandardCharsets.UTF_8);
+        encoder.setPattern("peer: %replace(%msg){'[\\r\\n]+', ' '}%n%nopex");
+        encoder.start();
+        ConsoleAppender<ILoggingEvent> errors = new ConsoleAppender<>();
+        errors.setContext(logging);
+        errors.setTarget("System.err");
+        errors.setEncoder(encoder);
+        errors.start();
+        Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+        root.setLevel(Level.ERROR);
+        root.addAppender(errors);
+        // Kafka's client calls an error what the bridge handles, such as another bridge that takes over.
+        logging.getLogger("org.apache.kafka").setLevel(Level.OFF);
+    }
+
+    /** It does not write through {@code System.out}, whose lock a blocked write would keep from the rest of the program. */
+    private static Appender<ILoggingEvent> terminal(LoggerContext logging) {
+        boolean isBrief = Terminal.showsOutput();
+        LogLine full = new LogLine(false);
+        TerminalAppender terminal = new TerminalAppender(new FileOutputStream(FileDescriptor.out), Terminal.charset(),
+                event -> isBrief || event.getLevel() == Level.TRACE ? LogLine.brief(event) : full.doLayout(event));
+        terminal.setContext(logging);
+        terminal.start();
+        return terminal;
     }
 
     private static Appender<ILoggingEvent> console(LoggerContext logging) {

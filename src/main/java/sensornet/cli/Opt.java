@@ -20,7 +20,8 @@ public enum Opt {
     BROADCAST_PORT("--broadcast-port", "N", "9999", "UDP port of discovery. All peers of a host share it."),
     BROADCAST_ADDRESS("--broadcast-address", "A", null, "Where discovery is broadcast to. Default: the broadcast"
             + " address of --bind's subnet (127.255.255.255 on loopback)."),
-    SEED("--seed", "HOST:PORT", null, "A peer to contact directly where broadcast is blocked. Repeatable."),
+    SEED("--seed", "HOST:PORT", null, "A peer to contact directly where broadcast is blocked. PORT is that peer's --port."
+            + " Repeatable."),
     HEARTBEAT_INTERVAL("--heartbeat-interval", "D", "5s", "How often the leader sends a heartbeat to the members."),
     HEARTBEAT_TIMEOUT("--heartbeat-timeout", "D", "20s", "Silence after which a hung peer is given up. A killed one is"
             + " noticed at once, by its socket."),
@@ -65,6 +66,8 @@ public enum Opt {
     LOG_DIR("--log-dir", "D", "logs", "The log is D/<peer id>_log.txt, new at each start (with --keep-data it is"
             + " continued)."),
     SHOW_ELECTION("--show-election", null, "false", "Log each message of an election (ELECTION, OK, COORDINATOR ...) and what it means."),
+    SHOW_READINGS("--show-readings", null, null, "Print each new row on the console, with its number. Default: on at a terminal while"
+            + " the sensor is the made-up one."),
     HTTP_PORT("--http-port", "N|off", "0", "TCP port of the page, /status and /metrics; 0 = any free port. It"
             + " listens on the address of --bind with TLS, or if that is loopback; otherwise on 127.0.0.1."),
     HTTP_BIND("--http-bind", "ADDRESS|INTERFACE", null, "Where the page listens instead. Without TLS or a token, everyone who reaches that"

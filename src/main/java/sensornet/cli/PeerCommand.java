@@ -18,6 +18,7 @@ import sensornet.base.ThisRelease;
 import sensornet.base.file.FileChanges;
 import sensornet.base.host.Programs;
 import sensornet.base.host.Sandbox;
+import sensornet.base.host.Terminal;
 import sensornet.cli.log.Logging;
 import sensornet.store.KeepMark;
 import sensornet.store.MadeUpId;
@@ -44,9 +45,10 @@ public final class PeerCommand {
 
     public static void main(String[] args) {
         Programs.surviveJavaUpdates(); // before anything reads the environment
+        LogSetup.ownProcess();
         PeerRunner runner = config -> {
             Thread.setDefaultUncaughtExceptionHandler(PeerCommand::dead);
-            return Peer.run(config, version());
+            return Peer.runAsProcess(config, version());
         };
         List<String> words = FileChanges.WINDOWS ? SingleQuotes.join(List.of(args)) : List.of(args);
         int code = new PeerCommand(runner, System.out, System.err).execute(words, System.getenv());
@@ -77,7 +79,7 @@ public final class PeerCommand {
                 return OK;
             }
             PeerConfig config = ConfigReader.read(raw);
-            LogSetup.showElection(ConfigReader.flag(raw, Opt.SHOW_ELECTION));
+            LogSetup.show(ConfigReader.flag(raw, Opt.SHOW_ELECTION), showsReadings(raw, config));
             if (raw.printConfig()) {
                 config.warnings().forEach(this::tell);
                 out.print(ConfigReader.table(raw, config));
@@ -91,6 +93,13 @@ public final class PeerCommand {
             tell(e.getMessage());
             return FAILED;
         }
+    }
+
+    private static boolean showsReadings(RawOptions raw, PeerConfig config) throws UsageException {
+        if (raw.isGiven(Opt.SHOW_READINGS)) {
+            return ConfigReader.flag(raw, Opt.SHOW_READINGS);
+        }
+        return !config.mockSensors().isEmpty() && Terminal.showsOutput();
     }
 
     /** Restarts of such a peer leave no trail of directories, and a failed start leaves none at all. */
@@ -198,7 +207,7 @@ public final class PeerCommand {
     public static List<String> rules() {
         return List.of("Durations: 500ms, 5s, 2m, 12h, 30d; a bare number is seconds.",
                 "Every option can also come from the environment (PEER_HEARTBEAT_INTERVAL=2s, PEER_KEEP_DATA=true,",
-                "PEER_SEED=a:9999,b:9999) and from a file with options (@file). The command line wins over the",
+                "PEER_SEED=a:4711,b:4711) and from a file with options (@file). The command line wins over the",
                 "file, the file over the environment.",
                 "Exit codes: 0 left cleanly, 2 bad usage, 1 anything else.");
     }

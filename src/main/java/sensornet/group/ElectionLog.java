@@ -2,10 +2,14 @@ package sensornet.group;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.wire.Message;
 
-/** Logs each message of an election and of its round with what it means, at level DEBUG. {@code --show-election} turns that on. */
+/**
+ * Logs why a peer counts as failed, and each message of an election and of its round with what it means, at level DEBUG.
+ * {@code --show-election} turns that on.
+ */
 public final class ElectionLog {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLog.class);
 
@@ -18,6 +22,17 @@ public final class ElectionLog {
 
     static void received(Member from, Message message) {
         log("Received {} from {}: {}", from, message);
+    }
+
+    static void givenUp(Identity peer, Failure reason) {
+        LOG.debug("Gave up {}: {}", peer.id(), switch (reason.kind()) {
+            case ENDED -> "its connection closed, and its port refuses a new one";
+            case SILENT -> reason.silentMs() > 0 ? "its heartbeat timed out after " + reason.silentMs() + " ms"
+                    : "another member has lost it, and it does not answer this peer either";
+            case RESTARTED -> "its connection closed, and a new process has its id";
+            case DROPPED -> "the leader has left it out of the new view, and the leader's log says why";
+            case STUCK, OTHER -> reason.text();
+        });
     }
 
     private record Explained(String word, String meaning) {

@@ -73,7 +73,7 @@ final class ViewLog {
     void failed(Identity peer, Failure reason) {
         if (failed.add(peer.toString())) {
             LOG.info("Peer {} failed", peer.id());
-            LOG.debug("{} failed: {}", peer, reason);
+            ElectionLog.givenUp(peer, reason);
             listeners.forEach(l -> l.onFailed(peer, reason));
         }
     }

@@ -5,18 +5,24 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
-/** What a class logs, from INFO on, instead of on the console. */
+/** What a class logs, from INFO or the given level on, instead of on the console. */
 public final class LogLines implements AutoCloseable {
     private final Logger logger;
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
 
     public LogLines(Class<?> of) {
+        this(of, Level.INFO);
+    }
+
+    public LogLines(Class<?> of, Level from) {
         logger = (Logger) LoggerFactory.getLogger(of);
+        lines.list = new CopyOnWriteArrayList<>();
         lines.start();
         logger.addAppender(lines);
-        logger.setLevel(Level.INFO);
+        logger.setLevel(from);
         logger.setAdditive(false);
     }
 

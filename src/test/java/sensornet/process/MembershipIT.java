@@ -111,6 +111,12 @@ class MembershipIT {
         Peers.awaitOneGroup(List.of(seed, other));
     }
 
+    @Test
+    void aSeedWithThePortOfDiscoveryIsNamedInTheLog() {
+        String seed = "127.0.0.1:" + peers.broadcastPort();
+        peers.start("p1", "--seed", seed).awaitLogged("No group was found at --seed " + seed);
+    }
+
     /** All peers have the same seed, as is usual with a name that stands for all hosts: here for one that is down, and for both peers. */
     @Test
     void aSeedMayStandForSeveralHosts() throws IOException {

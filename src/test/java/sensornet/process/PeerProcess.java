@@ -197,6 +197,10 @@ final class PeerProcess {
         return lines(errors).stream().map(line -> new String(line.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)).toList();
     }
 
+    List<String> console() {
+        return lines(console);
+    }
+
     List<String> log() {
         return WholeLog.lines(logDir.resolve(id + "_log.txt"));
     }

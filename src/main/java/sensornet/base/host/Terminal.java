@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Objects;
 import sensornet.base.Internal;
 
@@ -32,6 +33,18 @@ public final class Terminal {
     /** Whether a person types the input and reads the output. */
     public static boolean isInteractive() {
         return System.console() != null && isSureOfConsole();
+    }
+
+    /** Whether a person reads the output, wherever the input comes from. The launcher sets the property, since it passes the lines on. */
+    public static boolean showsOutput() {
+        if (Boolean.getBoolean("sensornet.terminal") || isInteractive()) {
+            return true;
+        }
+        try {
+            return Path.of("/dev/stdout").toRealPath().toString().matches("/dev/(pts/|tty).*");
+        } catch (IOException e) {
+            return false; // a pipe, or a system that does not tell
+        }
     }
 
     /** Java 22 to 24 have a console even if the output goes to a file, which must not be recoded. */

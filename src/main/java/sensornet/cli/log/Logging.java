@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 import sensornet.PeerFailure;
+import sensornet.base.Internal;
 import sensornet.base.file.FileChanges;
 import sensornet.store.NewDirectories;
 
@@ -63,7 +64,7 @@ public final class Logging {
      * @throws PeerFailure if it cannot be written, or its limits are not valid
      */
     public static synchronized void start(Path file, boolean keep) throws PeerFailure {
-        if (System.getProperty(REPLACED) != null) {
+        if (isReplaced()) {
             return;
         }
         limits = Limits.asked();
@@ -79,6 +80,12 @@ public final class Logging {
                     + "): choose another directory with --log-dir", e);
         }
         Logging.file = file;
+    }
+
+    /** Whether the user has named a logback configuration of their own. */
+    @Internal
+    public static boolean isReplaced() {
+        return System.getProperty(REPLACED) != null;
     }
 
     public static Path file() {
@@ -112,7 +119,7 @@ public final class Logging {
      * @param made the directory of the log, as far as this start made it
      */
     public static synchronized void discard(Path file, NewDirectories made) throws IOException {
-        if (System.getProperty(REPLACED) != null) {
+        if (isReplaced()) {
             return;
         }
         if (Logging.file != null) {

@@ -30,6 +30,15 @@ class LogLineTest {
         }
     }
 
+    @Test
+    void theBriefLineHasTheLocalTimeAndALevelOnlyIfSomethingIsWrong() {
+        for (Level level : List.of(Level.ERROR, Level.WARN, Level.INFO, Level.DEBUG)) {
+            LoggingEvent event = new LoggingEvent("", logging.getLogger("test"), level, "two\nlines", new IOException(), null);
+            String shown = level == Level.ERROR || level == Level.WARN ? "%level " : "";
+            assertEquals(byPattern("%d{HH:mm:ss.SSS} " + shown + "two lines%n%nopex", event), LogLine.brief(event));
+        }
+    }
+
     private String byPattern(String pattern, LoggingEvent event) {
         PatternLayout layout = new PatternLayout();
         layout.setContext(logging);

@@ -1,0 +1,69 @@
+package sensornet.cli.log;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import sensornet.base.Internal;
+
+/**
+ * Prints lines where a person can stop the output, as with Ctrl-S or a pager. The protocol logs while it holds its monitor, so a write that
+ * blocks would hold up the whole group. Another thread therefore writes. The caller waits a moment for it, so that no line is still on
+ * its way when the process ends, as it could be with Logback's AsyncAppender. Logback calls {@link #append} from one thread at a time.
+ */
+@Internal
+public final class TerminalAppender extends AppenderBase<ILoggingEvent> {
+    static final int MOST_WAITING = 1_000;
+    private static final long PATIENCE_MS = 200;
+
+    private final OutputStream out;
+    private final Charset charset;
+    private final Function<ILoggingEvent, String> layout;
+    private final ExecutorService writer = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MOST_WAITING),
+            TerminalAppender::daemon);
+    private Future<?> lastWrite = CompletableFuture.completedFuture(null);
+    private long leftOut;
+
+    public TerminalAppender(OutputStream out, Charset charset, Function<ILoggingEvent, String> layout) {
+        this.out = out;
+        this.charset = charset;
+        this.layout = layout;
+    }
+
+    private static Thread daemon(Runnable work) {
+        Thread thread = new Thread(work, "terminal");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+        String gap = leftOut == 0 ? "" : String.format("The output stood still, so %d lines are left out here%n", leftOut);
+        byte[] text = (gap + layout.apply(event)).getBytes(charset);
+        boolean keepsUp = lastWrite.isDone();
+        try {
+            lastWrite = writer.submit(() -> {
+                out.write(text);
+                return null;
+            });
+            leftOut = 0;
+            lastWrite.get(keepsUp ? PATIENCE_MS : 0, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException full) {
+            leftOut++;
+        } catch (TimeoutException | ExecutionException e) {
+            // The line comes when the terminal goes on, or nobody reads any more.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package sensornet.status;
+
+import java.io.IOException;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sensornet.base.Internal;
+import sensornet.base.Threads;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.RecordFeed;
+import sensornet.feed.Replay;
+import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.internal.quantity.TemperatureScale;
+
+/**
+ * Logs each new row at level TRACE, which {@code --show-readings} turns on and sends to the console. It reads the journal on a thread of
+ * its own, because a follower of the feed would make the alarms wait for the terminal.
+ */
+@Internal
+public final class ReadingLines implements AutoCloseable {
+    /** More rows than this in one look are a flood. */
+    static final int MOST_AT_ONCE = 200;
+    private static final long REST_MS = 200;
+    /** A flood that lasts gets a line at this interval. */
+    private static final int MOST_FLOOD_RESTS = 50;
+    private static final Logger LOG = LoggerFactory.getLogger(ReadingLines.class);
+
+    private final RecordFeed feed;
+    private final long held;
+    private boolean hasBegun;
+    /** The number of the first row that has not been shown or counted. */
+    private long next;
+    private volatile boolean closed;
+
+    /** @param held the last number that this peer had at its start */
+    public ReadingLines(RecordFeed feed, long held) {
+        this.feed = feed;
+        this.held = held;
+    }
+
+    /** A view begins with that number. All before this peer's first view is history. Call it with the protocol's monitor held. */
+    public void onView(long first) {
+        if (!hasBegun && LOG.isTraceEnabled()) {
+            hasBegun = true;
+            next = first;
+            Threads.start("readings", this::run);
+        }
+    }
+
+    private void run() {
+        long fetched = next - 1 - held;
+        if (fetched > 0) {
+            LOG.trace("Earlier rows fetched from the group: {}", fetched);
+        }
+        do {
+            try {
+                follow();
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("cannot read the journal just now", e); // the feed warns if that lasts
+            }
+        } while (!closed && Threads.sleep(REST_MS));
+    }
+
+    private void follow() throws IOException {
+        try (Replay replay = feed.replayFrom(next)) {
+            while (!closed) {
+                long seen = feed.changes();
+                showNews(replay);
+                next = replay.next();
+                Thread.sleep(REST_MS);
+                feed.awaitChange(seen, next <= feed.delivered() ? 0 : Long.MAX_VALUE);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void showNews(Replay replay) throws IOException, InterruptedException {
+        long unchanged = replay.settle();
+        if (unchanged >= 0) {
+            LOG.trace("Two groups have merged, so the rows from number {} on come again, in the order of the whole group", unchanged + 1);
+        }
+        long first = replay.next();
+        long end = feed.delivered();
+        if (end - first < MOST_AT_ONCE) {
+            replay.read(end, MOST_AT_ONCE).forEach(reading -> LOG.trace(line(reading)));
+            return;
+        }
+        end = awaitEndOfFlood(end);
+        if (replay.skipTo(end + 1)) {
+            LOG.trace("{} rows came too fast to show, numbers {} to {}", end - first + 1, first, end);
+        }
+    }
+
+    private long awaitEndOfFlood(long seen) throws InterruptedException {
+        long end = seen;
+        long before = 0;
+        for (int rests = 0; end - before > MOST_AT_ONCE && rests < MOST_FLOOD_RESTS; rests++) {
+            Thread.sleep(REST_MS);
+            before = end;
+            end = feed.delivered();
+        }
+        return end;
+    }
+
+    /** It uses nothing but the row, so it is the same at every peer: a new name or unit reaches the peers at different moments. */
+    static String line(CommittedReading reading) {
+        String values = reading.values().stream().map(ReadingLines::withUnit).collect(Collectors.joining(", "));
+        return ("#" + reading.sequence() + " " + reading.sensor() + " " + values).strip();
+    }
+
+    private static String withUnit(CommittedReading.Value value) {
+        ColumnMeaning meaning = ColumnMeaning.of(value.quantity());
+        String label = value.isFurther() ? meaning.label() : "";
+        return (label + " " + value.digits() + " " + meaning.symbol(TemperatureScale.C)).strip();
+    }
+
+    /** Does not wait. Close the feed afterwards, which wakes the thread. */
+    @Override
+    public void close() {
+        closed = true;
+    }
+}
