@@ -39,12 +39,18 @@
          It also turns off parallel streams, with which CycloneDX hands each small block of a jar to other threads. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m</argLine>
     <quick.processTests>${project.basedir}/config/quick-process-tests.txt</quick.processTests>
-    <maven.test.skip>false</maven.test.skip>
-    <skipTests>${maven.test.skip}</skipTests>
     <test.forks>3</test.forks>
-    <longTests.skip>true</longTests.skip>
     <bridges.scope>provided</bridges.scope>
-    <peer.bom>${project.build.directory}/bom.json</peer.bom>
+    <!-- The profiles choose steps by these phases. A step gets the phase "none" and is not skipped, because Maven downloads a skipped plugin too. -->
+    <enforcer.phase>validate</enforcer.phase>
+    <testCompile.phase>test-compile</testCompile.phase>
+    <unitTests.phase>test</unitTests.phase>
+    <bridges.phase>package</bridges.phase>
+    <release.phase>none</release.phase>
+    <processTests.phase>integration-test</processTests.phase>
+    <fullTier.phase>none</fullTier.phase>
+    <!-- There is no such directory, so the jars get no bill of materials: one that an earlier build has left may be out of date. -->
+    <bom.directory>${project.build.directory}/no-bom</bom.directory>
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <git.commit.time>unknown</git.commit.time>
   </properties>
@@ -176,7 +182,8 @@
   </dependencies>
 
   <build>
-    <finalName>peer</finalName>
+    <!-- The shade plugin makes peer.jar of this one, and puts it in place by a rename. Overwriting it would break the peers that run. -->
+    <finalName>classes-without-libraries</finalName>
     <resources>
       <resource>
         <directory>src/main/resources</directory>
@@ -241,6 +248,7 @@
         <executions>
           <execution>
             <id>what-this-build-is-made-with</id>
+            <phase>${enforcer.phase}</phase>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
@@ -292,6 +300,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.5.0</version>
+        <configuration><propertiesEncoding>UTF-8</propertiesEncoding></configuration>
+        <executions>
+          <execution><id>default-testResources</id><phase>${testCompile.phase}</phase></execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- Deprecated adapters that keep the public classes of earlier releases working. -->
@@ -320,6 +332,9 @@
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
+        <executions>
+          <execution><id>default-testCompile</id><phase>${testCompile.phase}</phase></execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>io.github.git-commit-id</groupId>
@@ -358,6 +373,9 @@
             <keystore.pkcs12.macIterationCount>1</keystore.pkcs12.macIterationCount>
           </systemPropertyVariables>
         </configuration>
+        <executions>
+          <execution><id>default-test</id><phase>${unitTests.phase}</phase></execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- The bills of materials: target/bom.json of peer.jar and target/bom-bridges.json of peer-bridges.jar. In the jar, each
@@ -367,12 +385,12 @@
         <version>2.9.3</version>
         <executions>
           <execution>
-            <phase>prepare-package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>makeBom</goal></goals>
           </execution>
           <execution>
             <id>bridges</id>
-            <phase>prepare-package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>makeBom</goal></goals>
             <configuration>
               <outputName>bom-bridges</outputName>
@@ -396,7 +414,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
         <configuration>
-          <!-- Else a second build without clean would take the shaded jar of the first for the program alone. -->
+          <!-- Else the jar would keep a class that has been deleted. -->
           <forceCreation>true</forceCreation>
           <archive>
             <manifest><mainClass>sensornet.cli.PeerCommand</mainClass></manifest>
@@ -413,6 +431,8 @@
             <filter>
               <artifact>*:*</artifact>
               <excludes>
+                <exclude>META-INF/MANIFEST.MF</exclude>
+                <exclude>META-INF/io.netty.versions.properties</exclude>
                 <exclude>META-INF/*.SF</exclude>
                 <exclude>META-INF/*.DSA</exclude>
                 <exclude>META-INF/*.RSA</exclude>
@@ -440,12 +460,11 @@
         </configuration>
         <executions>
           <execution>
-            <!-- First, because the other one replaces the program's own jar, which both begin with. -->
             <id>bridges</id>
-            <phase>package</phase>
+            <phase>${bridges.phase}</phase>
             <goals><goal>shade</goal></goals>
             <configuration>
-              <outputFile>${project.build.directory}/peer-bridges.jar</outputFile>
+              <finalName>peer-bridges</finalName>
               <extraArtifacts>
                 <extraArtifact>com.hivemq:hivemq-mqtt-client:${hivemq.version}</extraArtifact>
                 <extraArtifact>com.google.dagger:dagger:2.42</extraArtifact>
@@ -478,7 +497,7 @@
               <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/sbom/application.cdx.json</resource>
-                  <file>${project.build.directory}/bom-bridges.json</file>
+                  <file>${bom.directory}/bom-bridges.json</file>
                 </transformer>
               </transformers>
             </configuration>
@@ -488,6 +507,7 @@
             <phase>package</phase>
             <goals><goal>shade</goal></goals>
             <configuration>
+              <finalName>peer</finalName>
               <filters combine.children="append">
                 <filter>
                   <artifact>${project.groupId}:${project.artifactId}</artifact>
@@ -500,7 +520,7 @@
               <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/sbom/application.cdx.json</resource>
-                  <file>${peer.bom}</file>
+                  <file>${bom.directory}/bom.json</file>
                 </transformer>
               </transformers>
             </configuration>
@@ -515,7 +535,7 @@
         <executions>
           <execution>
             <id>package-texts</id>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>${java.home}/bin/java</executable>
@@ -536,7 +556,7 @@
         <version>1.15</version>
         <executions>
           <execution>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
               <deb>${project.build.directory}/sensornet_${project.version}_all.deb</deb>
@@ -613,7 +633,6 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- After the package phase, so that a build of the jars alone does not wait for it. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-checkstyle-plugin</artifactId>
         <version>3.6.0</version>
@@ -626,10 +645,7 @@
           </dependency>
         </dependencies>
         <executions>
-          <execution>
-            <phase>pre-integration-test</phase>
-            <goals><goal>check</goal></goals>
-          </execution>
+          <execution><phase>${fullTier.phase}</phase><goals><goal>check</goal></goals></execution>
         </executions>
         <configuration>
           <configLocation>config/checkstyle.xml</configLocation>
@@ -645,9 +661,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <executions>
-          <execution>
-            <goals><goal>integration-test</goal><goal>verify</goal></goals>
-          </execution>
+          <execution><phase>${processTests.phase}</phase><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
         </executions>
         <configuration>
           <!-- Process tests mostly wait. Each has a broadcast port and directories of its own. -->
@@ -671,33 +685,22 @@
       </properties>
     </profile>
     <profile>
-      <!-- Only downloads Checkstyle, so that checkstyle-ahead below also works in the first build on a machine. -->
-      <id>fetch-checkstyle</id>
-      <activation>
-        <property>
-          <name>!skipTests</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-checkstyle-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>fetch</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <configuration>
-                  <skip>true</skip>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <!-- mvn -DskipTests package: also the bills of materials and the Debian package, which the quick tier does without. -->
+      <id>release</id>
+      <activation><property><name>skipTests</name></property></activation>
+      <properties>
+        <release.phase>package</release.phase>
+        <bom.directory>${project.build.directory}</bom.directory>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The same for -Dmaven.test.skip: a profile can have only one such condition. -->
+      <id>release-without-test-classes</id>
+      <activation><property><name>maven.test.skip</name></property></activation>
+      <properties>
+        <release.phase>package</release.phase>
+        <bom.directory>${project.build.directory}</bom.directory>
+      </properties>
     </profile>
     <profile>
       <!-- Unless -Dtest names the tests. -->
@@ -705,32 +708,6 @@
       <activation><property><name>!test</name></property></activation>
       <build>
         <plugins>
-          <plugin>
-            <!-- Compiling uses one core, so Checkstyle fills its cache of clean files on the other. This only saves time: the verdict is
-                 that of the check above. Offline, so that two Mavens never download the same file. -->
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>checkstyle-ahead</id>
-                <phase>process-resources</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <skip>${skipTests}</skip>
-                  <async>true</async>
-                  <executable>${maven.home}/bin/mvn</executable>
-                  <arguments>
-                    <argument>--offline</argument>
-                    <argument>--fail-never</argument>
-                    <argument>--log-file=${project.build.directory}/checkstyle-ahead.log</argument>
-                    <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
-                    <argument>-Dcheckstyle.output.file=${project.build.directory}/checkstyle-ahead.xml</argument>
-                    <argument>checkstyle:check</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
@@ -742,10 +719,9 @@
               <execution>
                 <!-- What -Pfull adds to the unit tests: the long ones, and further seeds of the simulation. -->
                 <id>long-tests</id>
-                <phase>integration-test</phase>
+                <phase>${fullTier.phase}</phase>
                 <goals><goal>test</goal></goals>
                 <configuration>
-                  <skip>${longTests.skip}</skip>
                   <forkCount>2</forkCount>
                   <!-- The slowest, FuzzTest, starts early. -->
                   <runOrder>alphabetical</runOrder>
@@ -764,10 +740,12 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Pfull: also all other process tests, more seeds, fuzzing, the planted defects and SpotBugs. -->
+      <!-- mvn verify -Pfull: also the package, all other tests, more seeds, fuzzing, the planted defects, Checkstyle and SpotBugs. -->
       <id>full</id>
       <properties>
-        <longTests.skip>false</longTests.skip>
+        <fullTier.phase>pre-integration-test</fullTier.phase>
+        <release.phase>package</release.phase>
+        <bom.directory>${project.build.directory}</bom.directory>
       </properties>
       <dependencies>
         <dependency>
@@ -832,14 +810,27 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Pjar package: only target/peer.jar, without its bill of materials and without any check. A step is taken out of its phase
-           and not skipped, because Maven downloads a skipped plugin too. This must stand below the profiles whose steps it takes out. -->
+      <!-- mvn -q -Plessons verify: only the three tests that the README names. -->
+      <id>lessons</id>
+      <properties>
+        <unitTests.phase>none</unitTests.phase>
+        <bridges.phase>none</bridges.phase>
+        <it.test>FaultToleranceIT,LeaderElectionIT,DataHandlingIT</it.test>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn -Pjar package: only target/peer.jar, without any check. This must stand below the profiles whose steps it takes out. -->
       <id>jar</id>
       <properties>
+        <enforcer.phase>none</enforcer.phase>
+        <testCompile.phase>none</testCompile.phase>
+        <unitTests.phase>none</unitTests.phase>
+        <bridges.phase>none</bridges.phase>
+        <release.phase>none</release.phase>
+        <processTests.phase>none</processTests.phase>
+        <bom.directory>${project.build.directory}/no-bom</bom.directory>
         <!-- No step that is left asks for this scope, so the bridges' libraries are not downloaded. -->
         <bridges.scope>test</bridges.scope>
-        <!-- No such file exists. The bill that an earlier build has left may be out of date. -->
-        <peer.bom>${project.build.directory}/no-bom</peer.bom>
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
       </properties>
       <build>
@@ -853,76 +844,6 @@
               <!-- Of the usual arguments, only this one changes the classes. -->
               <compilerArgs combine.self="override"><arg>-XDstringConcat=inline</arg></compilerArgs>
             </configuration>
-            <executions>
-              <execution><id>default-testCompile</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution><id>what-this-build-is-made-with</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-resources-plugin</artifactId>
-            <executions>
-              <execution><id>default-testResources</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution><id>default-test</id><phase>none</phase></execution>
-              <execution><id>long-tests</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution><id>default</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-checkstyle-plugin</artifactId>
-            <executions>
-              <execution><id>default</id><phase>none</phase></execution>
-              <execution><id>fetch</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.cyclonedx</groupId>
-            <artifactId>cyclonedx-maven-plugin</artifactId>
-            <executions>
-              <execution><id>default</id><phase>none</phase></execution>
-              <execution><id>bridges</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-shade-plugin</artifactId>
-            <executions>
-              <execution><id>bridges</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution><id>package-texts</id><phase>none</phase></execution>
-              <execution><id>checkstyle-ahead</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.vafer</groupId>
-            <artifactId>jdeb</artifactId>
-            <executions>
-              <execution><id>default</id><phase>none</phase></execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

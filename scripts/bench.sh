@@ -9,9 +9,7 @@ set -eu
 cd "$(dirname "$0")/.."
 out=target/bench
 mkdir -p "$out"
-if [ ! -f target/peer.jar ] || [ -n "$(find src/main pom.xml -newer target/peer.jar -type f | head -1)" ]; then
-    mvn -q -B -Pjar package >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }
-fi
+scripts/build-jar.sh
 if [ ! -f "$out/classpath" ] || [ pom.xml -nt "$out/classpath" ]; then
     mvn -q -B -Pbench dependency:build-classpath -Dmdep.outputFile="$out/classpath" -Dmdep.includeScope=test \
         >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }

@@ -134,7 +134,7 @@ together_or_port_is_taken() {
 
 # The main lines of the peers' logs since the kill, in the order of time, as "time peer | text".
 election() {
-    awk -v since="$killed_at" '$1 >= since && /Peer peer. failed|Sent (ELECTION|OK|COORDINATOR)|became the Group Leader/ {
+    awk -v since="$killed_at" '$1 >= since && /Peer peer. failed|Gave up|Sent (ELECTION|OK|COORDINATOR)|became the Group Leader/ {
         time = $1; sub(/^[^]]*] /, ""); print time, substr(FILENAME, 1, 5), "|", $0 }' peer?.out | sort -s -k 1,1 | cut -c 12-23,25-
 }
 
@@ -148,10 +148,7 @@ case ${1-} in
     *) echo "demo: it takes no argument, but got '$1'; scripts/start-peers.sh passes options to peers" >&2 && exit 2 ;;
 esac
 root=$(cd "$(dirname "$0")/.." && pwd) || exit 1
-if [[ ! -f $root/target/peer.jar ]]; then
-    echo "Building target/peer.jar ..."
-    (cd "$root" && mvn -q -B -Pjar package) || fail "the build failed; it needs JDK 17 and Maven"
-fi
+"$root/scripts/build-jar.sh" || exit 1
 # Options in the environment could put made-up values on a real network, into a real record, or on a real phone.
 port=${PEER_BROADCAST_PORT:-$((20000 + RANDOM % 10000))}
 for variable in ${!PEER_*}; do

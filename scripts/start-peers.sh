@@ -145,13 +145,10 @@ for arg in "$@"; do
     fi
 done
 
-jar=$root/target/peer.jar
-if [[ ! -f $jar ]]; then
-    say "building $jar"
-    (cd "$root" && mvn -q -B -Pjar package) || {
-        say "the build failed; it needs JDK 17 and Maven" >&2
-        exit 1
-    }
+"$root/scripts/build-jar.sh" || exit 1
+# The peers write into pipes, so they cannot see that a person reads their lines.
+if [[ -t 1 ]]; then
+    export JAVA_OPTS="-Dsensornet.terminal=true ${JAVA_OPTS-}" PEER_SHOW_READINGS=${PEER_SHOW_READINGS:-true}
 fi
 # For the archive of classes that scripts/peer makes.
 export CACHE_DIRECTORY=$root/target

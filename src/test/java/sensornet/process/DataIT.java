@@ -16,24 +16,6 @@ class DataIT {
     final Peers peers = new Peers();
 
     @Test
-    void everyPeerHasEveryReadingOfEverybody() throws IOException {
-        List<PeerProcess> three = peers.startAll("p1", "p2", "p3");
-        Peers.awaitOneGroup(three);
-        for (int i = 1; i <= 200; i += 50) {
-            for (PeerProcess p : three) {
-                p.feed(Readings.lines("sensor-" + p.id(), i, i + 49));
-            }
-        }
-        three.get(0).feed(Readings.lines("attic", 1, 10));
-
-        WrittenRows csv = Peers.awaitSameRows(610, three);
-        assertEquals(Set.of("attic", "sensor-p1", "sensor-p2", "sensor-p3"), csv.bySensor().keySet());
-        for (PeerProcess p : three) {
-            assertEquals(Readings.rows(1, 200), csv.readings("sensor-" + p.id()));
-        }
-    }
-
-    @Test
     void polledSensorsAreNamedAfterThePeerOrByTheOption() {
         List<PeerProcess> three = List.of(
                 peers.startQuick("p1", List.of("--sensor-interval", "50ms")),

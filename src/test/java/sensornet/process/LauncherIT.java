@@ -78,9 +78,24 @@ class LauncherIT {
     void theScriptsUseNothingThatAMacLacks() throws IOException {
         String later = "(declare|local|typeset) -\\w*[Agnlu]|exec \\{|mapfile|readarray|coproc|wait -n|&>>|\\|&|;&|\\[\\[ -v|BASHPID|EPOCH"
                 + "|\\$\\{\\w+(\\^|,|@|\\[-)|readlink -|realpath|sed -[ir]|stat -c|date -d|grep -\\w*P|mktemp -d\\)";
-        for (String script : List.of("scripts/start-peers.sh", "scripts/demo.sh", "scripts/peer")) {
+        for (String script : List.of("scripts/start-peers.sh", "scripts/demo.sh", "scripts/build-jar.sh", "scripts/peer")) {
             assertEquals(List.of(), Files.readAllLines(Path.of(script)).stream().filter(l -> l.matches("(?! *#).*(" + later + ").*")).toList());
         }
+    }
+
+    /** The Maven of this test only notes that it was called. */
+    @Test
+    void theJarIsBuiltIfItIsMissingOrASourceHasChangedOrGone() {
+        String said = Commands.output("bash", "-c", """
+                mkdir -p $0/{scripts,bin,target,src/main,src/compat} && cp scripts/build-jar.sh $0/scripts && cd $0 || exit
+                printf '#!/bin/sh\\necho built >>calls\\n' >bin/mvn && chmod +x bin/mvn && touch pom.xml src/main/A.java
+                step() {
+                    : >calls && PATH=$0/bin:$PATH scripts/build-jar.sh >/dev/null && echo "$1 $(wc -l <calls)"
+                    find src pom.xml -exec touch -d '2 hours ago' {} + && touch -d '1 hour ago' target/peer.jar
+                }
+                step missing; step unchanged; touch src/main/A.java; step edited; rm src/main/A.java; step deleted; touch pom.xml; step pom
+                """, peers.dir().toString());
+        assertEquals(List.of("missing 1", "unchanged 0", "edited 1", "deleted 1", "pom 1"), said.lines().toList());
     }
 
     @Test

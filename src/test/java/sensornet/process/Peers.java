@@ -45,12 +45,21 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
     }
 
     private final List<PeerProcess> all = new ArrayList<>();
+    /** What a lesson has found, to be printed at its end; null in other tests. */
+    private List<String> found;
     private Path dir;
     private int broadcastPort;
 
+    /** For a test that people learn from: it also keeps its files if it passes, and prints where, with what it has found. */
+    static Peers forLesson() {
+        Peers peers = new Peers();
+        peers.found = new ArrayList<>();
+        return peers;
+    }
+
     @Override
     public void beforeEach(ExtensionContext context) throws IOException {
-        String name = context.getRequiredTestClass().getSimpleName() + "." + context.getRequiredTestMethod().getName();
+        String name = context.getRequiredTestClass().getSimpleName() + (found != null ? "" : "." + context.getRequiredTestMethod().getName());
         dir = Path.of("target", "it", name).toAbsolutePath();
         delete(dir);
         Files.createDirectories(dir);
@@ -69,9 +78,24 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
     public void afterEach(ExtensionContext context) throws IOException {
         all.forEach(PeerProcess::destroy);
         RUNNING.removeAll(all);
-        if (!failed(context)) {
+        if (found != null) {
+            Path shown = Path.of("").toAbsolutePath().relativize(dir);
+            System.out.printf("%s keeps its logs in %s and its CSV files in %s. It found:%n    %s%n", dir.getFileName(),
+                    shown.resolve("logs"), shown.resolve("data"), String.join(System.lineSeparator() + "    ", found));
+        } else if (!failed(context)) {
             delete(dir);
         }
+    }
+
+    /** In a lesson: waits until the peer's log has these words, and shows the newest line with them at the end. */
+    void grep(PeerProcess peer, String words) {
+        peer.awaitLogged(words);
+        String line = peer.log().stream().filter(each -> each.contains(words)).reduce((earlier, later) -> later).orElseThrow();
+        show(peer.id() + "_log.txt: " + line.substring(line.indexOf("] ") + 2));
+    }
+
+    void show(String line) {
+        found.add(line);
     }
 
     private static boolean failed(ExtensionContext context) {
@@ -121,7 +145,7 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
     }
 
     PeerProcess startAt(Path dataDir, String id, PeerProcess.Launch launch, List<String> options) {
-        Path output = dir.resolve("run" + all.size());
+        Path output = dir.resolve(found != null ? "logs" : "run" + all.size());
         PeerProcess peer = new PeerProcess(id, dataDir, output, output, launch, options);
         all.add(peer);
         RUNNING.add(peer);
@@ -129,7 +153,7 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
     }
 
     List<PeerProcess> startAll(String... ids) {
-        return Arrays.stream(ids).map(this::start).toList();
+        return Arrays.stream(ids).map(id -> found != null ? start(id, "--show-election") : start(id)).toList();
     }
 
     private static List<String> with(List<String> first, String... more) {
