@@ -48,9 +48,10 @@ class MarkdownTest {
     }
 
     @Test
-    void theReadmeHasAtMost200Lines() throws IOException {
-        int lines = Files.readAllLines(Path.of("README.md")).size();
-        assertTrue(lines <= 200, lines + " lines: details belong in docs/");
+    void theReadmeHasAtMost200LinesAnd1100Words() throws IOException {
+        String text = Files.readString(Path.of("README.md"));
+        int words = text.split("\\s+").length;
+        assertTrue(text.lines().count() <= 200 && words <= 1_100, words + " words: details belong in docs/");
     }
 
     @Test
