@@ -183,7 +183,7 @@
 
   <build>
     <!-- The shade plugin makes peer.jar of this one, and puts it in place by a rename. Overwriting it would break the peers that run. -->
-    <finalName>classes-without-libraries</finalName>
+    <finalName>without-libraries</finalName>
     <resources>
       <resource>
         <directory>src/main/resources</directory>
@@ -934,6 +934,30 @@
           <groupId>org.jgroups</groupId>
           <artifactId>jgroups</artifactId>
           <version>5.5.7.Final</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- The same for scripts/mutate.sh. -->
+      <id>mutate</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-command-line</artifactId>
+          <version>1.30.2</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-junit5-plugin</artifactId>
+          <version>1.2.3</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <version>${junit.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

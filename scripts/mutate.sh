@@ -1,0 +1,115 @@
+#!/usr/bin/env bash
+# Lets PIT plant small defects in the lines of the program that have changed, and lists those that the unit tests of their package miss.
+#
+#   scripts/mutate.sh [BASE [PATH...]]     the changes since the commit BASE, committed or not; by default since HEAD. PATH narrows them
+#
+# It ends within ten minutes, or MUTATE_SECONDS, and names what it has left out. Survivors do not change the exit code.
+# Needs GNU timeout. See CONTRIBUTING.md.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+out=target/mutate
+# Some seconds are left for ending PIT, and for the list.
+deadline=$((${MUTATE_SECONDS:-600} - 15))
+
+fail() {
+    echo "mutate: $*" >&2
+    exit 2
+}
+
+# Prints FILE:LINE for each line that is new or changed.
+changed_lines() {
+    {
+        git diff --no-color --no-ext-diff --no-prefix -U0 "$base" -- "$@"
+        git ls-files --others --exclude-standard -- "$@" | while read -r file; do
+            printf '+++ %s\n@@ -0,0 +1,%d @@\n' "$file" "$(wc -l <"$file")"
+        done
+    } | awk '/^\+\+\+ / { file = $2 }
+        /^@@ / && file ~ /^src\/main\/java\/.*\.java$/ && file !~ /package-info/ {
+            count = split(substr($3, 2), range, ",") == 2 ? range[2] : 1
+            for (i = 0; i < count; i++) print file ":" range[1] + i
+        }'
+}
+
+# Turns paths of sources into names of classes.
+class_names() {
+    sed 's|^src/[a-z]*/java/||; s|\.java$||; s|/|.|g'
+}
+
+# Classes that are long as a whole take minutes, and would leave no time for mutants. Long methods of other classes do count.
+tests_of() {
+    find "${1/main/test}" -maxdepth 1 -name '*Test.java' -exec grep -L '^@Tag("long")' {} + 2>/dev/null | class_names | paste -sd, -
+}
+
+files_of() {
+    cut -d: -f1 "$out/lines" | uniq | grep "^$1/[^/]*$"
+}
+
+mutate() { # DIRECTORY TESTS LOG
+    local classes
+    classes=$(files_of "$1" | class_names | sed 's/.*/&,&$*/' | paste -sd, -)
+    timeout -k 5 $((deadline - SECONDS)) "${apart[@]}" java -XX:TieredStopAtLevel=1 -Dmutate.lines="$out/lines" -cp "$classpath" \
+        org.pitest.mutationtest.commandline.MutationCoverageReport --targetClasses "$classes" --targetTests "$2" \
+        --mutableCodePaths "$PWD/target/classes" --sourceDirs src/main/java --reportDir "$out" --outputFormats VERDICTS \
+        --failWhenNoMutations=false --threads 3 --jvmArgs -XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx1g </dev/null >"$3" 2>&1
+}
+
+leave_out() { # DIRECTORY REASON
+    local file
+    for file in $(files_of "$1"); do
+        grep -qsE "^(found|survived|unreached) $file:" "$out"/*.log || echo "left out $file: $2" >>"$out/left-out"
+    done
+}
+
+case ${1-} in
+    -h | --help) exec sed -n '2,7s/^# \{0,1\}//p' "$0" ;;
+esac
+base=${1:-HEAD}
+git rev-parse -q --verify "$base^{commit}" >/dev/null || fail "$base is no commit: name one, such as HEAD~3"
+command -v timeout >/dev/null || fail "timeout is missing: install GNU coreutils"
+rm -rf "$out"
+mkdir -p "$out/classes"
+changed_lines "${@:2}" >"$out/lines"
+if [[ ! -s $out/lines ]]; then
+    echo "No line of src/main/java has changed since $base. To look further back, name a commit, such as HEAD~3."
+    exit 0
+fi
+
+echo "Compiling ..."
+mvn -q -B -Pmutate test-compile dependency:build-classpath -Dmdep.outputFile="$out/classpath" -Dmdep.includeScope=test >"$out/build" 2>&1 ||
+    { cat "$out/build" >&2; exit 1; }
+classpath=$out/classes:src/mutate/resources:target/test-classes:target/classes:$(cat "$out/classpath")
+javac --release 17 -Xlint:all,-path -proc:none -d "$out/classes" -cp "$classpath" src/mutate/java/sensornet/mutate/*.java
+# A mutant may send to a wrong address. Where that is allowed, the run gets a network that has only loopback.
+apart=(env)
+if unshare -n ip link set lo up 2>/dev/null; then
+    apart=(unshare -n sh -c 'ip link set lo up && exec "$@"' sh)
+fi
+
+: >"$out/left-out"
+: >"$out/none.log"
+# The package with the fewest changed lines comes first, so that a large one cannot take the time of all others.
+for directory in $(sed 's|/[^/]*$||' "$out/lines" | sort | uniq -c | sort -n | awk '{ print $2 }'); do
+    package=$(class_names <<<"$directory")
+    tests=$(tests_of "$directory" || true)
+    if [[ -z $tests ]]; then
+        leave_out "$directory" "its package has no unit test"
+    elif ((SECONDS >= deadline)); then
+        leave_out "$directory" "the time was up"
+    else
+        echo "Mutating $package ..."
+        code=0
+        mutate "$directory" "$tests" "$out/$package.log" || code=$?
+        case $code in
+            0) ;;
+            124 | 137) echo "left out a part of $package: the time was up" >>"$out/left-out" && leave_out "$directory" "the time was up" ;;
+            *) leave_out "$directory" "PIT failed, perhaps because a test fails without a mutant; see $out/$package.log" ;;
+        esac
+    fi
+done
+
+echo
+cat "$out"/*.log | grep -E '^(survived|unreached) src/' | sort -t: -k1,1 -k2,2n || true
+cat "$out/left-out"
+cat "$out"/*.log | awk '/^(found|survived|unreached) src\// { n[$1]++ } END {
+    printf "Mutants in changed lines: %d were found, %d survived, and %d are reached by no test.\n", n["found"], n["survived"], n["unreached"] }'
+echo "Process tests, tests of other packages and test classes that are long as a whole did not run."
