@@ -36,8 +36,9 @@
     <junit.version>6.1.3</junit.version>
     <jazzer.version>0.30.0</jazzer.version>
     <!-- Few test JVMs run long enough for the optimising compiler to pay; .mvn/jvm.config does the same for Maven.
-         It also turns off parallel streams, with which CycloneDX hands each small block of a jar to other threads. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m</argLine>
+         It also turns off parallel streams, with which CycloneDX hands each small block of a jar to other threads.
+         Loading classes is much of a short test's time, and what javac has just written needs no verifying. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
     <quick.processTests>${project.basedir}/config/quick-process-tests.txt</quick.processTests>
     <test.forks>3</test.forks>
     <bridges.scope>provided</bridges.scope>
@@ -364,8 +365,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <!-- Tests of links and of sensor programs mostly wait. -->
-          <forkCount>${test.forks}</forkCount>
           <systemPropertyVariables>
             <!-- The tests write hundreds of keystores, whose passwords need not resist guessing. -->
             <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
@@ -714,7 +713,17 @@
             <executions>
               <execution>
                 <id>default-test</id>
-                <configuration><excludedGroups>long</excludedGroups></configuration>
+                <configuration>
+                  <excludedGroups>long</excludedGroups>
+                  <!-- These seldom wait, and each further JVM would load and compile the same classes again. -->
+                  <forkCount>2</forkCount>
+                  <!-- Only failures are shown, and the lines of the class TestProgress. -->
+                  <printSummary>false</printSummary>
+                  <redirectTestOutputToFile>true</redirectTestOutputToFile>
+                  <systemPropertyVariables>
+                    <progress.reports>target/surefire-reports</progress.reports>
+                  </systemPropertyVariables>
+                </configuration>
               </execution>
               <execution>
                 <!-- What -Pfull adds to the unit tests: the long ones, and further seeds of the simulation. -->
@@ -729,8 +738,8 @@
                   <argLine>-XX:+UseParallelGC -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500</argLine>
                   <groups>long | sweep</groups>
                   <systemPropertyVariables>
-                    <sim.from>201</sim.from>
-                    <sim.seeds>600</sim.seeds>
+                    <sim.from>41</sim.from>
+                    <sim.seeds>760</sim.seeds>
                   </systemPropertyVariables>
                 </configuration>
               </execution>

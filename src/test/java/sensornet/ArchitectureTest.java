@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.internal.capacity.LogbookShare;
 import sensornet.internal.revision.Revision;
@@ -39,6 +40,7 @@ import sensornet.internal.revision.Revision;
  * Keeps the layers of docs/architecture.md true, and the protocol free of the real world, so that it can be simulated. It reads the
  * bytecode, and so does not see the use of a constant that the compiler has copied.
  */
+@Tag("long")
 class ArchitectureTest {
     private static final String ROOT = "sensornet";
     private static final Path COMPAT = Path.of("src/compat/java");

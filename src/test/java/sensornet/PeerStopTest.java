@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.PeerStop.Stage;
@@ -29,6 +30,7 @@ class PeerStopTest {
 
     /** The end of a process would hide it, but a program that embeds a peer goes on. */
     @Test
+    @Tag("long")
     void aStartThatFailsHalfWayAndAStopBothFreeTheDirectoryAndThePorts(@TempDir Path dir) throws IOException {
         int devices = FreePorts.next();
         String port = "" + FreePorts.next();

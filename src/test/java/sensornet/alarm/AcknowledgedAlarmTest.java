@@ -65,6 +65,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void theCommandCoversTheNewestMessageAndAnswersWithThePresentValue() throws RuleException {
         g.ask((desk, now) -> desk.snooze("freezer", "1h", now)); // or else the worse value would be in a message
         goesTo(6);
@@ -80,6 +81,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aPageOrAButtonCoversTheValueThatItShowed() throws RuleException {
         goesTo(-10);
         g.ask((desk, now) -> desk.acknowledge("freezer", "", -10.5, now));
@@ -204,6 +206,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void anEditedRuleKeepsItsPlaceAndTheAlarmThatStillBreaksIt() throws RuleException {
         g.add("freezer silent for 1h");
         acknowledge();

@@ -9,6 +9,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.internal.health.DegradedHosts;
 import sensornet.logbook.Edit;
@@ -42,6 +43,7 @@ class AlarmTakeoverTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void timersAndTheWorstValueSurviveARestartOfAll() throws RuleException {
         watch("freezer above -15 for 20m");
         g.reports("freezer", -10);
@@ -85,6 +87,7 @@ class AlarmTakeoverTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aWatcherWithAnotherWallClockKeepsTheTimers() throws RuleException {
         for (long error : List.of(-5 * HOUR, 5 * HOUR)) {
             AlarmGroup other = new AlarmGroup();

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.base.Threads;
 import sensornet.feed.Arrival;
@@ -17,6 +18,7 @@ import sensornet.process.Await;
 
 class AlarmThreadTest {
     @Test
+    @Tag("long")
     void aThreadAtRestMakesProgressAndOneThatHangsDoesNot() {
         AlarmWatcher watcher = watcher(Set::of);
         Semaphore obstacle = new Semaphore(1);

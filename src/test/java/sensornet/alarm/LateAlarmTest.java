@@ -10,6 +10,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -100,6 +101,7 @@ class LateAlarmTest extends FreezerScenario {
 
     @ParameterizedTest
     @CsvSource({"9, 1", "4, 1", "3, 0"})
+    @Tag("long")
     void aTemperatureThatIsBadForFourFifthsOfTheTimeRings(int badInARow, int messages) throws RuleException {
         watch("freezer above -15 for 20m until -18");
         for (int minute = 0; minute < 90; minute++) {
@@ -147,6 +149,7 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aMildAlarmDoesNotCoverTheThawThatIsHandedInAfterItsEnd() throws RuleException {
         offlineForAnHour();
         upload(0, -14);
@@ -163,6 +166,7 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void hoursOfThawBetweenTwoAlarmsAreNoFlapping() throws RuleException {
         watch("freezer above -15");
         g.add("freezer silent for 2d");
@@ -177,6 +181,7 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void anAcknowledgementDoesNotCoverAPeakInALaterUpload() throws RuleException {
         offlineForAnHour();
         upload(0, -14);

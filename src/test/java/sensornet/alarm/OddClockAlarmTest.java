@@ -5,6 +5,7 @@ import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
 import static sensornet.alarm.AlarmGroup.SECOND;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,6 +106,7 @@ class OddClockAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aMemberThatCatchesUpOnHoursKeepsTheTimerOfAnOlderRule() throws RuleException {
         watch("freezer* above -15 for 4h");
         g.add("freezer* silent for 2d");

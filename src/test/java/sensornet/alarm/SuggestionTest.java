@@ -65,6 +65,7 @@ class SuggestionTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void aHealthyMonthRingsOnceAtMostAndAFailureRings(Appliance place) throws RuleException {
         List<String> faults = new ArrayList<>();
         long all = 0;

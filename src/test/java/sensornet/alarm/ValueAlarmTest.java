@@ -68,6 +68,7 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aSensorThatIsAlreadyBadRingsWhenTheRuleIsAdded() throws RuleException {
         g.reports("freezer", -20);
         g.run(10 * MINUTE);
@@ -204,6 +205,7 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void remindsEachHourUntilAcknowledged() throws RuleException {
         watch("freezer above -15");
         g.reports("freezer", -10);
@@ -228,6 +230,7 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aSnoozeHoldsAlarmsAndRemindersAndEnds() throws RuleException {
         watch("freezer above -15");
         g.ask((desk, now) -> desk.snooze("freezer", "30m", now));
@@ -246,6 +249,7 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aFlappingSensorGivesOneAlarmAndOneAllClearInTenMinutes() throws RuleException {
         watch("freezer above -15");
         for (int i = 0; i < 118; i++) {
@@ -279,6 +283,7 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aPatternTakesInANewSensorAndManyAlarmsAreBounded() throws RuleException {
         watch("f* above -15");
         for (int i = 0; i < Assessment.MAX_OPEN_PER_RULE + 5; i++) {

@@ -18,6 +18,7 @@ import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,12 +68,14 @@ class KafkaTlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
+    @Tag("long")
     void aBrokerHasToProveItsKeyOnEveryConnection(String protocol) throws Exception {
         start("127.0.0.1", protocol);
         assertNotEquals(nextSession(), nextSession());
     }
 
     @Test
+    @Tag("long")
     void aCertificateForAnotherHostIsStillRefused() throws Exception {
         Needs.linux("a second loopback address");
         start("127.0.0.2", "TLSv1.3");

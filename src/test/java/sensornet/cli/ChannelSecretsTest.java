@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.notify.channel.ChannelOption;
 import sensornet.notify.channel.NotificationService;
@@ -48,6 +49,7 @@ class ChannelSecretsTest {
     }
 
     @Test
+    @Tag("long")
     void noAcceptedSchemeCanPrintItsSecret() {
         List<String> leaks = new ArrayList<>();
         for (NotificationService service : NotificationService.values()) {

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.tls.TestCa;
 
@@ -105,6 +106,7 @@ class HttpTextTest {
     }
 
     @Test
+    @Tag("long")
     void anAnswerThatTricklesEndsAtTheDeadlineWhereverItIs() throws IOException {
         for (Stranger slow : List.of(trickles("", "H"), trickles(OK, "X: y\r\n"), trickles(OK + "X: ", "y"),
                 trickles(OK + "\r\n", " "), trickles(OK + "Transfer-Encoding: chunked\r\n\r\n", "1\r\nx\r\n"),
@@ -117,11 +119,13 @@ class HttpTextTest {
     }
 
     @Test
+    @Tag("long")
     void anAnswerThatNeverBeginsEndsAtTheDeadline() {
         assertTrue(refused(out -> Thread.sleep(60_000)).contains("no answer from http://127.0.0.1:"));
     }
 
     @Test
+    @Tag("long")
     void aTlsHandshakeThatTricklesEndsAtTheDeadline() {
         String record = "\u0016\u0003\u0003\u0040\u0000";
         String line = refused(new HttpText(new TestCa("group").tls("a")), serve(trickles(record, "x")));
@@ -148,6 +152,7 @@ class HttpTextTest {
     }
 
     @Test
+    @Tag("long")
     void aRefusalIsShownWithItsReasonInOneLine() throws IOException {
         String why = "more than 6 streams at a time: close one, or use another peer";
         String line = refused(says("HTTP/1.1 503 Service Unavailable\r\n\r\n" + why + "\nmore"));
@@ -187,6 +192,7 @@ class HttpTextTest {
     }
 
     @Test
+    @Tag("long")
     void ofManyNoneHoldsUpTheOthersForLongerThanTheLimitOfAll() throws InterruptedException {
         String slow = serve(trickles(OK + "\r\n", " "));
         List<HttpText.Said> said = assertTimeoutPreemptively(FOR_EVER,

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PageSumsTest {
@@ -35,6 +36,7 @@ class PageSumsTest {
     }
 
     @Test
+    @Tag("long")
     void pagesGrowInsteadOfMemoryAndStillShowEachBit() throws IOException {
         while (sums.length() < content.length - 50_000) {
             add(random.nextBoolean() ? 1 + random.nextInt(50_000) : PageSums.PIECE - (int) (sums.length() % PageSums.PIECE));

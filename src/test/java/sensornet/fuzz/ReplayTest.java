@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.fuzz.FuzzedTrio.Word;
 
@@ -80,6 +81,7 @@ class ReplayTest {
     }
 
     @Test
+    @Tag("long")
     void shuffledWhileReadingsComeAndTimeGoesBy() {
         for (int seed = 1; seed <= 10; seed++) {
             record();

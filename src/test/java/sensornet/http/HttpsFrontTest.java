@@ -18,6 +18,7 @@ import java.util.Base64;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -70,6 +71,7 @@ class HttpsFrontTest {
     }
 
     @Test
+    @Tag("long")
     void aCertificateOfTheGroupOrTheTokenOpensIt() throws IOException {
         serve(true);
         assertTrue(front.address().startsWith("https://127.0.0.2:"), front.address());

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.Needs;
 import sensornet.base.Counters;
@@ -54,6 +55,7 @@ class KeyedFrontTest {
     }
 
     @Test
+    @Tag("long")
     void commandsUseTlsWithEitherKeyAndAnotherKeyIsNamed() throws IOException {
         assertEquals("readings", withTls(OLD));
         assertEquals("readings", withTls(NEW, OLD));

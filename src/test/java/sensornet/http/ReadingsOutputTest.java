@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -50,6 +51,7 @@ class ReadingsOutputTest {
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
         // The handler looks at its clock once or twice for each batch that it reads.
         front.serve("/readings", new ReadingsHandler(feed, record.history(), table, () -> true, batches::incrementAndGet));
+        front.serve("/", exchange -> Answers.text(exchange, 404, "no such route\n")); // tail asks for the names of sensors
         front.start();
     }
 
@@ -106,6 +108,7 @@ class ReadingsOutputTest {
     }
 
     @Test
+    @Tag("long")
     void aSpanOfTimeCostsWhatItPrintsWhereverItsRowsStand() throws Exception {
         serve();
         long today = 20_000 * DAY;

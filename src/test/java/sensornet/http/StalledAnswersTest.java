@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StalledAnswersTest {
     private static final int THREADS = 3;
 
     @Test
+    @Tag("long")
     void clientsThatDoNotReadGiveTheThreadsBack() throws IOException {
         byte[] much = new byte[16 << 20];
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -20,6 +20,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.imports.file.FileLimits;
@@ -106,6 +107,7 @@ class FileFormatsTest {
     }
 
     @Test
+    @Tag("long")
     void filesPastALimitAreRefused() throws IOException {
         Path file = directory.resolve("file");
         assertRefused(Files.writeString(file, "time,temp\n" + "1".repeat(FileLimits.LINE + 1)), "line 2 is longer");

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ class FileKindsTest {
     }
 
     @TestFactory
+    @Tag("long")
     Stream<DynamicTest> kindsOfFiles() throws IOException {
         return kinds().stream().map(kind -> DynamicTest.dynamicTest(kind.get(0), () -> {
             List<String> words = List.of(kind.get(0).split(" "));
@@ -107,6 +109,7 @@ class FileKindsTest {
     }
 
     @TestFactory
+    @Tag("long")
     Stream<DynamicTest> filesThatAnEarlierReleaseMisread() throws IOException {
         Map<?, ?> cases = (Map<?, ?>) JsonReader.read(Files.readString(RESOURCES.resolve("cases/expected.json")));
         assertEquals(22, cases.size());

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.imports.cell.DateOrder;
@@ -47,6 +48,7 @@ class ImportPropertiesTest {
     }
 
     @Test
+    @Tag("long")
     void titlesGoByTheirPlaceHoweverTheColumnsAreLaidOut() throws Exception {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
@@ -92,6 +94,7 @@ class ImportPropertiesTest {
     }
 
     @Test
+    @Tag("long")
     void aTableAcrossTheEndOfSummerTimeIsReadBack() throws Exception {
         ZoneId zone = ZoneId.of("Europe/Berlin");
         for (int i = 0; i < 40; i++) {
@@ -120,6 +123,7 @@ class ImportPropertiesTest {
     }
 
     @Test
+    @Tag("long")
     void damagedFilesAreRefusedOrGiveValidRows() {
         List<byte[]> seeds = ImportFuzz.seeds();
         List<String> pieces = List.of(",", ";", "\"", "\n", "\t", " ", "9", "-", "e99", ":", "{", "}", "[", "(", "\u00b0F", "time", "",

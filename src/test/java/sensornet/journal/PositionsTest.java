@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.model.Identity;
 import sensornet.model.ViewId;
@@ -30,6 +31,7 @@ class PositionsTest {
     }
 
     @Test
+    @Tag("long")
     void aPositionOfTheSameHistoryIsFoundAgain() {
         List<ViewMark> marks = new ArrayList<>();
         long last = grow(marks, 0, 300);

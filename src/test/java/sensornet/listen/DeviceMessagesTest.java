@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.payload.QuantityNames;
@@ -98,6 +99,7 @@ class DeviceMessagesTest {
 
     /** Whole names and values are swapped, so that most messages stay JSON. */
     @Test
+    @Tag("long")
     void changedMessagesGiveReadingsOrOneLine() throws IOException {
         List<String> bodies = Files.readAllLines(CASES).stream().filter(line -> line.startsWith(">")).map(DeviceMessagesTest::body)
                 .toList();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.submit.MemoryRecord;
@@ -98,6 +99,7 @@ class DeviceServerTest {
     }
 
     @Test
+    @Tag("long")
     void aSenderThatStopsIsTimedOut() throws IOException {
         rig.serve(new DeviceServer.Bounds(2, Duration.ofMillis(200)), Duration.ofSeconds(30));
         try (Socket socket = rig.connect()) {
@@ -108,6 +110,7 @@ class DeviceServerTest {
     }
 
     @Test
+    @Tag("long")
     void slowSendersMakeRoomForADevice() throws IOException {
         rig.serve(new DeviceServer.Bounds(2, Duration.ofMinutes(1)), Duration.ofSeconds(30));
         try (Socket first = rig.connect(); Socket second = rig.connect()) {

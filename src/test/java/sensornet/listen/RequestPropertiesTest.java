@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeded properties of the readers of requests. */
@@ -67,6 +68,7 @@ class RequestPropertiesTest {
     }
 
     @Test
+    @Tag("long")
     void changedSeedsGiveReadingsOrOneLine() {
         List<byte[]> seeds = RequestFuzz.seeds();
         byte[] telling = "0123456789-.,|e=&\n\" {}".getBytes(UTF_8);

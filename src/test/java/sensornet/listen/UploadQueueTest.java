@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.feed.CommittedReading;
@@ -49,6 +50,7 @@ class UploadQueueTest {
     }
 
     @Test
+    @Tag("long")
     void aRepeatAfter503FindsItsFirstCopyInTheOutbox() throws IOException {
         rig.serve(DeviceServer.Bounds.USUAL, SHORT);
         rig.record.stall(true);
@@ -63,6 +65,7 @@ class UploadQueueTest {
     }
 
     @Test
+    @Tag("long")
     void anInfluxClientIsToldInItsOwnWordsThatTheGroupIsAway() throws IOException {
         rig.serve(DeviceServer.Bounds.USUAL, SHORT);
         rig.record.stall(true);
@@ -72,6 +75,7 @@ class UploadQueueTest {
     }
 
     @Test
+    @Tag("long")
     void aStallKeepsWhatNobodyWillSendAgain() throws IOException {
         rig.serve(DeviceServer.Bounds.USUAL, SHORT);
         rig.record.stall(true);

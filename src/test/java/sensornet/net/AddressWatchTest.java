@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AddressWatchTest {
     /** Strangers may have taken every thread when the address changes, and a move needs some. */
     @Test
+    @Tag("long")
     void aMoveForWhichThereWasNoThreadIsTriedAgain() throws Exception {
         CountDownLatch moves = new CountDownLatch(2);
         AddressWatch.Bound bound = new AddressWatch.Bound() {

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.base.Threads;
 import sensornet.model.Identity;
@@ -77,6 +78,7 @@ class DialGateTest {
 
     /** Thirty forged newcomers at the address of a third party. */
     @Test
+    @Tag("long")
     void aThirdPartyThatStrangersNameIsHardlyTroubled() throws Exception {
         AtomicInteger knocks = new AtomicInteger();
         try (Loopback loopback = new Loopback(); ServerSocket third = new ServerSocket(0, 50, Loopback.HOST)) {

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.Needs;
 import sensornet.base.Counters;
@@ -131,6 +132,7 @@ class ListenerTest {
     }
 
     @Test
+    @Tag("long")
     void aSilentClientIsClosedAndKeepsNobodyWaiting() throws Exception {
         Listener listener = listener();
         RawClient silent = client(listener);
@@ -140,6 +142,7 @@ class ListenerTest {
     }
 
     @Test
+    @Tag("long")
     void aTricklingClientIsClosedAtTheDeadlineOfTheWholeHandshake() throws Exception {
         RawClient slow = client(listener());
         long begin = System.nanoTime();
@@ -256,6 +259,7 @@ class ListenerTest {
     }
 
     @Test
+    @Tag("long")
     void sixHundredConnectionsLeaveRoomForAPeer() throws Exception {
         Listener listener = listener(new Listener.Limits(100, 32, 60_000));
         RawClient established = link(listener, "first");
@@ -306,6 +310,7 @@ class ListenerTest {
     }
 
     @Test
+    @Tag("long")
     void whileUnhealthyNoHandshakeIsAnswered() throws Exception {
         healthy = false;
         Listener listener = listener();

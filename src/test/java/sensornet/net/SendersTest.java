@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.base.Threads;
 import sensornet.model.Identity;
@@ -33,6 +34,7 @@ class SendersTest {
     }
 
     @Test
+    @Tag("long")
     void aClaimWaitsForADeliveryUnderWay() throws Exception {
         Senders.Slot slot = senders.enter(A);
         CountDownLatch inside = new CountDownLatch(1);

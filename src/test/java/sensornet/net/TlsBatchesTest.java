@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.base.Counters;
 import sensornet.model.Identity;
@@ -133,6 +134,7 @@ class TlsBatchesTest {
 
     /** Lines end anywhere in a record, records anywhere in a read, and all of it is many times what the buffers hold. */
     @Test
+    @Tag("long")
     void aLongStreamOfRecordsOfAllSizesArrivesInOrder() throws Exception {
         ByteBuffer all = lines(100_000);
         for (int size = 1; all.position() < all.capacity(); size = size * 7 % 20_011) {
@@ -142,6 +144,7 @@ class TlsBatchesTest {
     }
 
     @Test
+    @Tag("long")
     void fourRecordsAtMostLeaveWithOneWriteAndWhatItDoesNotTakeFollows() throws Exception {
         ByteBuffer all = lines(100_000);
         room = 0;

@@ -34,6 +34,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +153,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("long")
     void aCertificateOfAnotherCaIsNone() throws Exception {
         Listener listener = listener();
         TestCa other = new TestCa("other");
@@ -178,6 +180,7 @@ class TlsTest {
     /** A record that is too long, one that is empty, a goodbye, a malformed hello, and data without keys. */
     @ParameterizedTest
     @ValueSource(strings = {"160303ffff", "1603038000", "1603030000", "160303000101" + "15030300020100", "16030300050100000100", "160303000101" + "170303000100"})
+    @Tag("long")
     void rubbishInTheHandshakeEndsItsConnectionOnly(String start) throws Exception {
         Listener listener = listener("me", new Listener.Limits(512, 64, 600_000), new TlsTransport(CA.tls("me")));
         RawClient stranger = new RawClient(listener.port());
@@ -281,6 +284,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("long")
     void anExpiredCertificateOpensNoNewConnectionNotEvenByAnOldSession() throws Exception {
         Listener listener = listenerWithTickets();
         Instant end = Instant.now().plusMillis(2_500).truncatedTo(java.time.temporal.ChronoUnit.SECONDS);
@@ -298,6 +302,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("long")
     void aClientThatTricklesItsTlsHandshakeIsClosedAtTheDeadlineOfTheWhole() throws Exception {
         Listener.Limits short400 = new Listener.Limits(512, 64, 400);
         RawClient slow = new RawClient(listener("me", short400, new TlsTransport(CA.tls("me"))).port());
@@ -314,6 +319,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("long")
     void aServerThatTricklesItsTlsHandshakeIsGivenUpAtTheDeadlineOfTheWhole() throws Exception {
         ServerSocket server = new ServerSocket(0, 5, Loopback.HOST);
         open.add(server);
@@ -337,6 +343,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("long")
     void silentStrangersKeepNoPeerOut() throws Exception {
         Listener listener = listener("me", new Listener.Limits(512, 16, 60_000), new TlsTransport(CA.tls("me")));
         for (int i = 0; i < 200; i++) {
@@ -401,6 +408,7 @@ class TlsTest {
 
     /** After each timeout a few bytes more are let through. */
     @Test
+    @Tag("long")
     void aSignOfLifeThatComesInPiecesIsReadAcrossTimeouts() throws Exception {
         ServerSocket server = new ServerSocket(0, 5, Loopback.HOST);
         ServerSocket relay = new ServerSocket(0, 5, Loopback.HOST);
@@ -478,6 +486,7 @@ class TlsTest {
 
     /** JSSE changes the keys after 2^37 bytes. */
     @Test
+    @Tag("long")
     void aLinkGoesOnWhenTheOtherEndAsksForNewKeys() throws Exception {
         Ends link = link();
         Batch batch = new Batch(counters);
@@ -519,6 +528,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("long")
     void aWriterDoesNotWaitForAFullSocketAndTheRestOfItsRecordFollows() throws Exception {
         Ends link = link();
         Batch batch = new Batch(counters);

@@ -11,6 +11,7 @@ import static sensornet.notify.Notices.settings;
 
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,6 +77,7 @@ class NotifySettingsTest {
     }
 
     @Test
+    @Tag("long")
     void noPasswordShowsWhateverItHolds() {
         Random random = new Random(1);
         for (int i = 0; i < 3_000; i++) {
@@ -88,6 +90,7 @@ class NotifySettingsTest {
     }
 
     @Test
+    @Tag("long")
     void anyTextIsTakenOrRefusedWithOneLine() {
         Random random = new Random(2);
         for (int i = 0; i < 5_000; i++) {

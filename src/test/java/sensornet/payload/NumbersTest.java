@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NumbersTest {
@@ -51,6 +52,7 @@ class NumbersTest {
     }
 
     @Test
+    @Tag("long")
     void aValueIsThatOfTheJdk() {
         Random random = new Random(2);
         for (int i = 0; i < 100_000; i++) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is seen eight bytes at a time against regular expressions, which look at one. */
@@ -20,6 +21,7 @@ class UsualFieldTest {
     private final Random random = new Random(3);
 
     @Test
+    @Tag("long")
     void aTimeIsOneWhateverItsDigitsAndNothingElseIs() {
         int times = 0;
         for (int i = 0; i < 400_000; i++) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -66,6 +67,7 @@ class CalibrateTest {
     }
 
     @Test
+    @Tag("long")
     void theOffsetReplacesTheOptionAndStaysWithItsId() throws IOException {
         run("name", "old", "fridge");
         assertTrue(run("calibrate", "fridge", "--offset", "-0,4", "--certificate", "K-17").startsWith("0 "));
@@ -83,6 +85,7 @@ class CalibrateTest {
     }
 
     @Test
+    @Tag("long")
     void aRowOfAPeerIsNotCorrectedAgain() throws IOException {
         peer.record(List.of("probe,,4.0,,"));
         run("calibrate", "probe", "--offset", "-0.9F");
@@ -100,6 +103,7 @@ class CalibrateTest {
     }
 
     @Test
+    @Tag("long")
     void aReadingThatIsSentAgainUnderAnotherOffsetIsRecordedOnce() throws IOException {
         run("calibrate", "old", "--offset", "-0.5");
         restartListening();
@@ -118,6 +122,7 @@ class CalibrateTest {
     }
 
     @Test
+    @Tag("long")
     void theOnlyTemperatureIsCorrectedUnderAnyNameAndOnce() throws IOException {
         String reading = "DATA|%s|2026-03-01T%d:00:00Z||||co2_ppm=600|%s=4.0";
         peer.record(List.of(reading.formatted("c", 10, "probe_c"), reading.formatted("f", 10, "probe_f"),
@@ -143,6 +148,7 @@ class CalibrateTest {
     }
 
     @Test
+    @Tag("long")
     void mistakesChangeNothing() {
         assertTrue(run("calibrate", "olf", "--offset", "1").matches("2 .*did you mean 'old'.*"));
         for (String wrong : List.of("--offset=NaN", "--offset=1e9", "--offset=400", "--offset=1ppm", "--due=2027-02-30")) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -62,6 +63,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    @Tag("long")
     void twoIdsHaveOneHistoryWithoutItsExcludedStretch() {
         assertEquals("0 old is now called Freezer <1>", run("name", "old", "Freezer <1>"));
         assertTrue(run("name", "new", "Freezer <1>").startsWith("0 "));
@@ -85,6 +87,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    @Tag("long")
     void theNewestPlaceHoldsAndOutlastsANewNameAndANewId() {
         assertEquals("null", placeOf("old"));
         assertEquals("0 * is in Room 2.14: new, old", run("place", "*", "Room 2.14"));
@@ -102,6 +105,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    @Tag("long")
     void unitAndTitleAreSetForTheGroup() {
         assertEquals("0 Temperatures are shown in °F", run("set", "unit", "f"));
         assertEquals("0 The title is -80 store", run("set", "title", "-80\nstore"));
@@ -115,6 +119,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    @Tag("long")
     void hiddenSensorsAreListedOnlyOnRequestAndStoppedOnesAreCounted() throws IOException {
         assertEquals("0 o* is hidden and no longer recorded: old", run("hide", "o*", "--stop-recording"));
         assertFalse(peer.get("/sensors").contains("\"old\"") || peer.get("/status").contains("\"old\""));
@@ -128,6 +133,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    @Tag("long")
     void aChangeThatLeavesASensorUnwatchedSaysSo() {
         run("name", "new", "Freezer 1");
         assertTrue(run("alarm", "add", "Freezer* above 30").startsWith("0 "));
@@ -145,6 +151,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    @Tag("long")
     void aRuleIsShownWithThePresentNameOfItsSensor() {
         run("name", "new", "Freezer 1");
         run("alarm", "add", "\"Freezer 1\" above 30");
@@ -158,6 +165,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    @Tag("long")
     void aNameMayBeginWithAMinusAndAMisspeltOptionIsNoName() {
         assertEquals("0 new is now called -80 freezer", run("name", "new", "-80 freezer"));
         assertTrue(run("note", "-80 freezer", "-60 after defrost").endsWith(": -60 after defrost"));
@@ -180,6 +188,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    @Tag("long")
     void aCalibrationGoesToThePresentProbeAndOnlyWhereItCorrectsSomething() throws IOException {
         run("calibrate", "old", "--due", "2020-01-01");
         peer.record(List.of("new,2026-03-01T15:00:00Z,20,50,", "damp,2026-03-01T15:00:00Z,,50,"));
@@ -193,6 +202,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    @Tag("long")
     void anAccentMayBeTypedInEitherForm() {
         run("name", "new", "Ku\u0308hler");
         assertTrue(run("alarm", "add", "\"Ku\u0308hler\" above 30").startsWith("0 "));
@@ -202,6 +212,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    @Tag("long")
     void aHiddenSensorAndAnIdThatWasReplacedAreNotQuietForPrometheus() throws IOException {
         peer.record(List.of("old,2026-03-01T11:01:00Z,9,,", "old,2026-03-01T11:02:00Z,9,,"));
         Await.until("it is quiet", () -> peer.get("/metrics").contains("sensornet_sensor_quiet{sensor_id=\"old\"} 1"));
@@ -213,6 +224,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
+    @Tag("long")
     void aSensorThatNeverGaveAValueCanBeHiddenToo() throws IOException {
         try (InProcessPeer other = InProcessPeer.ready(Files.createDirectory(dir.resolve("other")), "--sensor", "junk=exec:false")) {
             Await.until("it is silent", () -> other.get("/status").contains("\"silent_sensors\":[{"));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -101,6 +102,7 @@ class HttpRoutesTest {
     }
 
     @Test
+    @Tag("long")
     void theLinesOfSeveralSensorsComeInOneAnswerAndBeginWhenClocksWereSet() throws IOException {
         peer.record(List.of("DATA|attic|1970-01-01T00:00:07Z|99||", "DATA|attic|2026-01-01T00:00:00Z|20.1||",
                 "DATA|attic|2026-01-01T00:00:10Z|20.3||",
@@ -116,6 +118,7 @@ class HttpRoutesTest {
     }
 
     @Test
+    @Tag("long")
     void sensorsAreSortedAndThoseThatAreWantedComeFirst() throws IOException {
         peer.record(List.of("DATA|s1|2026-01-01T00:00:03Z||40|", "DATA|s2|2026-01-01T00:00:01Z|50||", "DATA|s3|2026-01-01T00:00:02Z||45|",
                 "DATA|t|2026-01-01T00:00:02Z|1||"));

@@ -67,6 +67,7 @@ class SummaryFiguresTest {
     }
 
     @Test
+    @Tag("long")
     void aThawThatRaisedNoAlarmIsOutOfRange() throws IOException {
         try (SeededRecord record = endingNow()) {
             for (String id : List.of("healthy", "thawed", "tolerant", "twice")) {
@@ -87,6 +88,7 @@ class SummaryFiguresTest {
     }
 
     @Test
+    @Tag("long")
     void rowsThatALoggerMayStillHoldAreNoGapYet() throws IOException {
         try (SeededRecord record = endingNow()) {
             record.record(record.rows("logger", "logger", LAST_DAY - 50, STEPS - 6, -20, 0));
@@ -96,6 +98,7 @@ class SummaryFiguresTest {
     }
 
     @Test
+    @Tag("long")
     void onlyAGapBeyondTheSilenceLimitReachesTheHeadline() throws IOException {
         try (SeededRecord record = endingNow()) {
             for (String id : List.of("patient", "strict")) {
@@ -115,6 +118,7 @@ class SummaryFiguresTest {
     }
 
     @Test
+    @Tag("long")
     void aDoorStaysOpenWhileItsDeviceReports() throws IOException {
         try (SeededRecord record = endingNow()) {
             record.record(IntStream.range(LAST_DAY - 50, STEPS).mapToObj(step -> "{\"sensor_id\":\"hatch\",\"timestamp\":\""
@@ -126,6 +130,7 @@ class SummaryFiguresTest {
     }
 
     @Test
+    @Tag("long")
     void theChartAndTheSummaryGoByThePaceOrARuleSilent() throws IOException {
         try (SeededRecord record = endingNow()) {
             record.record(record.rows("probe", null, LAST_DAY - 50, LAST_DAY + 60, -20, 0));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +99,7 @@ class SensorHistoryTest {
     }
 
     @Test
+    @Tag("long")
     void everyPartHasTheValuesOfItsTimeHoweverLateTheyCame() throws IOException {
         write(3);
         checkMany();
@@ -109,6 +111,7 @@ class SensorHistoryTest {
     }
 
     @Test
+    @Tag("long")
     void whatAMergeCutOffIsForgotten() throws IOException {
         write(8_000);
         checkMany();
@@ -121,6 +124,7 @@ class SensorHistoryTest {
     }
 
     @Test
+    @Tag("long")
     void aNewColumnOrADamagedIndexMeansThatItIsMadeAnew() throws IOException {
         write(3_000);
         checkMany();

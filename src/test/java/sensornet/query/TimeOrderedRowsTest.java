@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class TimeOrderedRowsTest {
     }
 
     @Test
+    @Tag("long")
     void everyRowComesOnceAndInOrderWhateverTheFileAndTheMemory() throws IOException {
         Random random = new Random(7);
         List<IntToLongFunction> orders = List.of(i -> i * 1_000L, i -> -i * 1_000L, i -> random.nextInt(3_000_000), i -> 5,
@@ -116,6 +118,7 @@ class TimeOrderedRowsTest {
     }
 
     @Test
+    @Tag("long")
     void aPlanOfFewBlocksIsRenewedUntilTheEnd() throws IOException {
         write(i -> i * 1_000L, 0, "");
         assertEquals(IntStream.rangeClosed(1, ROWS).boxed().toList(), take(open(0, START, ROWS, 600), ROWS + 1));

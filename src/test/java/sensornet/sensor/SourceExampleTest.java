@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.sensor.guard.Gate;
@@ -30,6 +31,7 @@ class SourceExampleTest {
     Path dir;
 
     @Test
+    @Tag("long")
     void theSourceInTheDocsCompilesAndItsLineFitsIntoSources() throws Exception {
         String page = Files.readString(Path.of("docs", "architecture.md"));
         String section = page.substring(page.indexOf("## Adding a sensor source"));

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.shared.Declaration.Claim;
 import sensornet.shared.Declaration.State;
@@ -156,6 +157,7 @@ class SharedRulesTest {
     }
 
     @Test
+    @Tag("long")
     void theLargestDeclarationFitsIntoTheLogbookAndDamagedOnesAreRead() {
         Random random = new Random(1);
         for (int run = 0; run < 50; run++) {

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.logbook.Edit;
 import sensornet.logbook.EventText;
@@ -153,6 +154,7 @@ class ScenarioLogbookTest {
 
     /** More origins than one LOGBOOK_HAVE names, and more events than one block of the index. */
     @Test
+    @Tag("long")
     void aPeerThatComesBackFetchesOnlyTheEndOfALongHistory() {
         g.withNineRows("A", "B");
         List<String> history = IntStream.rangeClosed(1, 2_100)
@@ -172,6 +174,7 @@ class ScenarioLogbookTest {
     }
 
     @Test
+    @Tag("long")
     void aFullLogbookRefusesMoreAndTakesRemovals() {
         g.withNineRows("A");
         Map<String, String> large = Map.of("a", "x".repeat(2_000), "b", "x".repeat(2_000), "c", "x".repeat(2_000), "d", "x".repeat(2_000));

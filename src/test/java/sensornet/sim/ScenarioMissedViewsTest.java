@@ -1,5 +1,6 @@
 package sensornet.sim;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ class ScenarioMissedViewsTest {
     /** Its journal is a prefix of the group's: nothing of it is cut, however many views it missed. */
     @ParameterizedTest
     @CsvSource({"1, 30", "1, 44", "1, 100", "2, 44", "2, 70", "2, 100"})
+    @Tag("long")
     void aJournalThatIsAPrefixIsNotCut(int quorum, int restarts) {
         ScenarioGroup group = ScenarioGroup.withQuorum(quorum, "A", "B", "C").withNineRows("A", "B", "C");
         group.crash("C");
@@ -28,6 +30,7 @@ class ScenarioMissedViewsTest {
 
     /** It went its own way meanwhile: just that is cut, and put in after the group's history. */
     @Test
+    @Tag("long")
     void onlyWhatTheGroupDoesNotHaveIsCut() {
         ScenarioGroup group = ScenarioGroup.inDefaultMode("A", "B", "C").withNineRows("A", "B", "C");
         group.isolate("C");
@@ -48,6 +51,7 @@ class ScenarioMissedViewsTest {
     /** The one that missed the views is the coordinator of the next round, and has to fetch the best journal. */
     @ParameterizedTest
     @ValueSource(ints = {30, 80})
+    @Tag("long")
     void aCoordinatorWhoseJournalIsAPrefixCutsNothing(int restarts) {
         ScenarioGroup group = ScenarioGroup.withQuorum(2, "A", "B", "C").withNineRows("B", "A", "C");
         group.isolate("A");

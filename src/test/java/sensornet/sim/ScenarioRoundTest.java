@@ -4,6 +4,7 @@ import static sensornet.sim.Flow.all;
 import static sensornet.sim.Flow.flow;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.sim.ScenarioMessages.Held;
 import sensornet.wire.Message;
@@ -178,6 +179,7 @@ class ScenarioRoundTest {
      * of the next round carries the newest ones and a few of the others, and A's death ends in a new view.
      */
     @Test
+    @Tag("long")
     void f21aAReportFitsIntoALineHoweverLongTheViewListIs() {
         ScenarioGroup group = ScenarioGroup.withQuorum(2, "A", "B", "C").withNineRows("A", "B", "C");
         int rows = 9;

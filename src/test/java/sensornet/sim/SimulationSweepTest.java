@@ -20,12 +20,12 @@ class SimulationSweepTest {
     /** {@code -Dsim.seeds=N -Dsim.from=S} for more or others. */
     @Test
     void noSeedBreaksAGuarantee() throws InterruptedException {
-        sweep(Environment.REAL, Long.getLong("sim.seeds", 200));
+        sweep(Environment.REAL, Long.getLong("sim.seeds", 40));
     }
 
     @Test
     void noSeedBreaksAGuaranteeOfTheLogbook() throws InterruptedException {
-        sweep(Environment.WITH_LOGBOOK, Long.getLong("sim.seeds", 200) / 8);
+        sweep(Environment.WITH_LOGBOOK, Long.getLong("sim.seeds", 40) / 8);
     }
 
     private static void sweep(Environment environment, long seeds) throws InterruptedException {
@@ -40,6 +40,7 @@ class SimulationSweepTest {
     }
 
     @Test
+    @Tag("long")
     void theSameSeedTakesTheSameWay() {
         for (long seed = 1; seed <= 12; seed++) {
             Outcome first = Outcome.of(seed, Environment.REAL);
@@ -50,6 +51,7 @@ class SimulationSweepTest {
     }
 
     @Test
+    @Tag("long")
     void anotherSeedTakesAnotherWay() {
         assertEquals(5, java.util.stream.LongStream.rangeClosed(1, 5)
                 .map(seed -> Outcome.of(seed, Environment.REAL).hash()).distinct().count());

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ class RecordGrowthTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 29, 360, 5_000})
+    @Tag("long")
     void aBurstAcrossTwoLooksForecastsNothingWheneverItComes(int at) {
         double[] all = forecasts(at + 4 * DAY, minute -> minute == at || minute == at + 1 ? 500_000 : 10, minute -> false);
         assertEquals(10 * DAY, Arrays.stream(all).max().orElseThrow(), 100);
@@ -50,6 +52,7 @@ class RecordGrowthTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 60, DAY})
+    @Tag("long")
     void batchesThatKeepComingCountAtAllTimes(int every) {
         double[] all = forecasts(8 * DAY, minute -> minute % every == 0 ? 100 * every : 0, minute -> false);
         assertEquals(100 * DAY, Arrays.stream(all).skip(5 * DAY).min().orElseThrow(), 30 * DAY);

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +123,7 @@ class CheckedDiskTest {
     }
 
     @Test
+    @Tag("long")
     void columnsExpiryCutsAndRestartsAreNoDamageEvenForAReaderBesideThem() throws Exception {
         open();
         add(100, "");
@@ -270,6 +272,7 @@ class CheckedDiskTest {
     }
 
     @Test
+    @Tag("long")
     void theWalkFindsDamageThatNobodyAsksFor() throws IOException {
         open(Duration.ofMillis(10), SealedPart.SIZE);
         for (int i = 0; i < 8; i++) { // more than the walk reads at a time

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.StoreOp;
 import sensornet.store.log.SealedFiles;
@@ -29,6 +30,7 @@ class FloodGaugeTest {
     }
 
     @Test
+    @Tag("long")
     void oldEntriesAreSealedWhenTheFloodIsOverAndNobodyCopiesThem() throws IOException {
         StoreFixture f = new StoreFixture(new MemoryDisk(), false, 1 << 20);
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.file.FileChanges;
@@ -120,6 +121,7 @@ class JournalFollowerTest {
     }
 
     @Test
+    @Tag("long")
     void aNumberFarInsideALongJournalIsFound() throws IOException {
         findsAnyNumber();
     }

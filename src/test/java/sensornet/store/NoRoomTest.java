@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.JournalSnapshot;
 import sensornet.journal.StoreOp;
@@ -125,6 +126,7 @@ class NoRoomTest {
     }
 
     @Test
+    @Tag("long")
     void aCrashAtAnyStepOfThatLosesNothing() throws IOException {
         boolean finished = false;
         for (int steps = 0; !finished && steps < 200; steps++) {

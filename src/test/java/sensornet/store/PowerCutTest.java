@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.base.LogLines;
 import sensornet.journal.StoreOp;
@@ -98,6 +99,7 @@ class PowerCutTest {
     }
 
     @Test
+    @Tag("long")
     void whateverEndsAreLostTheStartSaysOneCalmLineAndKeepsEveryRow() throws IOException {
         for (int seed = 0; seed < 600; seed++) {
             Random random = new Random(seed);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
@@ -174,6 +175,7 @@ class StorePaceTest {
     }
 
     @Test
+    @Tag("long")
     void workThatNobodyOfferedIsNotAnnounced() throws Exception {
         StoreFixture f = new StoreFixture(new MemoryDisk(), true);
         AtomicInteger announced = new AtomicInteger();

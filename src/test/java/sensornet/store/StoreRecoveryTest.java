@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.StoreOp;
 import sensornet.model.History;
@@ -69,6 +70,7 @@ class StoreRecoveryTest {
 
     /** A cut at any byte: the lines before it count, the front part of the torn one is kept beside. */
     @Test
+    @Tag("long")
     void aTornTailIsMovedAsideAtWhateverByteItIsTorn() throws IOException {
         byte[] whole = journal();
         for (int size = 0; size < whole.length; size++) {
@@ -185,6 +187,7 @@ class StoreRecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void aTornCsvIsMadeAgainAndNothingIsCalledOrphaned() throws IOException {
         String whole = f.csv("s1");
         for (int size = 0; size < whole.length(); size++) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.JournalSnapshot;
 import sensornet.journal.StoreOp;
@@ -343,6 +344,7 @@ class StoreTest {
     }
 
     @Test
+    @Tag("long")
     void historiesLongerThanTheMemoryAreDeliveredAndReadFromTheFile() throws IOException {
         StoreFixture f = new StoreFixture(new MemoryDisk(), false, SealedPart.SIZE);
         int count = 120_000;

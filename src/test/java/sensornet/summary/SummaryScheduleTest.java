@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SummaryScheduleTest {
@@ -32,6 +33,7 @@ class SummaryScheduleTest {
     }
 
     @Test
+    @Tag("long")
     void inEveryZoneThePeriodsOfAYearFollowEachOtherWithoutGapOrOverlap() {
         Random random = new Random(57);
         for (String zone : new TreeSet<>(ZoneId.getAvailableZoneIds())) {

@@ -98,6 +98,7 @@ class SummaryTimerTest {
     }
 
     @Test
+    @Tag("long")
     void aLeaderWithAWrongClockIsOutvoted() {
         ahead.put("a", 22 * HOUR);
         start("a", "b", "c");
@@ -123,6 +124,7 @@ class SummaryTimerTest {
     }
 
     @Test
+    @Tag("long")
     void membersOfTheReleaseBeforeDoNotSwallowItAlsoAfterARollback() {
         start("a", "b", "c");
         logbooks.view("old", "b", "c", "a");

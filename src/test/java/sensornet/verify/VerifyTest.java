@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.Needs;
@@ -250,6 +251,7 @@ class VerifyTest {
     }
 
     @Test
+    @Tag("long")
     void thousandsOfSensorsAreMergedWithFewFilesOpen() throws IOException {
         Path a = record("a", 20_000, 3_000);
         Verdict v = verify(a, record("b", 20_000, 3_000));

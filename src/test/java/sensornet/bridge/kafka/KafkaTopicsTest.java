@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.FreePorts;
 import sensornet.bridge.TargetFailure;
@@ -51,6 +52,7 @@ class KafkaTopicsTest {
     }
 
     @Test
+    @Tag("long")
     void aBrokerThatIsTooOldIsNamedAsSuch() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
             Thread broker = new Thread(() -> answer(server), "old-broker");

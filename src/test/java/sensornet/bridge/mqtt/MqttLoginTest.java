@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -89,6 +90,7 @@ class MqttLoginTest {
     }
 
     @Test
+    @Tag("long")
     void onlyABrokerWithTheRightCertificateGetsTheReadings() throws Exception {
         String right = pem("ca.pem", "CERTIFICATE", ca.certificate().getEncoded()).toString();
         String wrong = pem("other.pem", "CERTIFICATE", new TestCa("another").certificate().getEncoded()).toString();
@@ -106,6 +108,7 @@ class MqttLoginTest {
     }
 
     @Test
+    @Tag("long")
     void aUserLogsInWithTheRightPasswordAndOverTls() throws Exception {
         Mosquitto.assumeInstalled();
         String authority = pem("ca.pem", "CERTIFICATE", ca.certificate().getEncoded()).toString();

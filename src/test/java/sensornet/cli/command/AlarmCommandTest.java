@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
@@ -59,6 +60,7 @@ class AlarmCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aGroupInFahrenheitListsAnOlderRuleWithItsUnit() throws IOException, UsageException {
         try (InProcessPeer started = InProcessPeer.ready(dir)) {
             peer = started;
@@ -95,6 +97,7 @@ class AlarmCommandTest {
     }
 
     @Test
+    @Tag("long")
     void anAlarmFromItsRuleToItsHistory() throws IOException, UsageException {
         try (StandIn webhook = new StandIn(); InProcessPeer started = InProcessPeer.ready(dir, "--notify",
                 "ops=http://" + webhook.address())) {

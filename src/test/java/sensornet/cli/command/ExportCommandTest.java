@@ -18,6 +18,7 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.cli.UsageException;
@@ -125,6 +126,7 @@ class ExportCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aWorkbookHasDatesAndNumbersAndNoFormula() throws IOException, UsageException {
         record.add("f", "2026-07-01T10:00:00Z", Duration.ofSeconds(1), 6_000, i -> i + ".5");
         record.name("f", "=1+1");
@@ -148,6 +150,7 @@ class ExportCommandTest {
     }
 
     @Test
+    @Tag("long")
     void tooManyRowsForExcelAreRefusedAndTheOldFileStays() throws IOException {
         record.add("f", "2026-01-01T00:00:00Z", Duration.ofSeconds(9_000), 120, i -> "1");
         Path file = Files.writeString(dir.resolve("out.xlsx"), "before");

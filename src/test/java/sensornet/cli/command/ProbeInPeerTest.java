@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class ProbeInPeerTest {
 
     @ParameterizedTest
     @CsvSource({"C,1,temperature_c,23", "F,1,temperature_c,-5.00", "C,2,ds18b20_2_temperature,23", "F,2,ds18b20_2_temperature_c,-5.00"})
+    @Tag("long")
     void theFindingOfAReplacedTasmotaProbeSaysWhatToType(String scale, int replaced, String column, String degrees) throws Exception {
         Needs.unix("sh");
         String option;
@@ -78,6 +80,7 @@ class ProbeInPeerTest {
     }
 
     @Test
+    @Tag("long")
     void aProbeKeepsItsIdAndOffsetAndItsReplacementGetsNeither() throws Exception {
         Needs.unix("symbolic links");
         FakeSysfs sysfs = new FakeSysfs(dir.resolve("sys"));

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.cli.UsageException;
@@ -289,6 +290,7 @@ class ReportCommandTest {
     }
 
     @Test
+    @Tag("long")
     void theFirstSheetHasTitleVerdictAndChecksAndABatteryALine() throws IOException, UsageException {
         record.fourth = "battery_pct";
         record.add("f", DAY, Duration.ofHours(1), 48, i -> (i % 2 == 0 ? "2.22" : "7.78") + ",,," + (90 - i));

@@ -17,6 +17,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.cli.UsageException;
@@ -80,6 +81,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
+    @Tag("long")
     void aSpareLeavesItsTimeOnTheBenchAndItsNoteBehind() throws IOException, UsageException {
         freezer(41);
         record.add("b", JUNE, STEP, 70 * DAY, i -> i < 39 * DAY ? "22" : "-20");
@@ -100,6 +102,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
+    @Tag("long")
     void aSuccessorCountsFromWhenItsPredecessorFellSilent() throws IOException, UsageException {
         freezer(20);
         record.add("b", JUNE, STEP, 50 * DAY, i -> i < 20 * DAY ? "22" : "-20");

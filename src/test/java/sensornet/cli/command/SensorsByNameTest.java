@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
@@ -78,6 +79,7 @@ class SensorsByNameTest {
     }
 
     @Test
+    @Tag("long")
     void aRetiredFreezerRingsNoMoreAndAnUndoWatchesItAgain() throws Exception {
         for (String rule : List.of("p4 above -15", "\"Freezer 4\" above -12", "Freezer* above -10", "p5 above -15")) {
             run(new AlarmCommand(), "add", rule);
@@ -102,6 +104,7 @@ class SensorsByNameTest {
     }
 
     @Test
+    @Tag("long")
     void aSensorThatIsCalledAfterItsFirstProbeGetsANameAsAWhole() throws Exception {
         run(new NameCommand(), "p4", "--undo");
         run(new NameCommand(), "p5", "p4");
@@ -110,6 +113,7 @@ class SensorsByNameTest {
     }
 
     @Test
+    @Tag("long")
     void aRuleShowsThePresentNameAndIsFoundByIt() throws Exception {
         run(new AlarmCommand(), "add", "Freezer 4 above 0 for 20m");
         run(new AlarmCommand(), "add", "p5 temperature_c below -30");
@@ -126,6 +130,7 @@ class SensorsByNameTest {
     }
 
     @Test
+    @Tag("long")
     void aSensorThatWasOnlyImportedIsNotGreen() throws Exception {
         Path file = Files.writeString(dir.resolve("logger.txt"), "time,temperature_c\n" + Instant.now().minusSeconds(600) + ",-20\n");
         run(new ImportCommand(), file.toString(), "--sensor", "logger");
@@ -135,6 +140,7 @@ class SensorsByNameTest {
     }
 
     @Test
+    @Tag("long")
     void listsAndAnswersHaveNames() throws Exception {
         has("without a rule: Freezer 4, Freezer 5", run(new AlarmCommand(), "list"));
         has("  Freezer 4  ", run(new AlarmCommand(), "try", "* above -15"));
@@ -150,6 +156,7 @@ class SensorsByNameTest {
     }
 
     @Test
+    @Tag("long")
     void anImportTakesANameUnlessItHasSeveralIds() throws Exception {
         String file = Files.writeString(dir.resolve("logger.csv"), "time,temperature_c\n2025-03-01T00:00:00Z,-18.25\n").toString();
         has("did you mean 'Freezer 4'?", refusal(new ImportCommand(), file, "--sensor", "Frezer 4"));

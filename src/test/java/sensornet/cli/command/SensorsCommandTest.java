@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.cli.Subcommands;
@@ -21,6 +22,7 @@ class SensorsCommandTest {
     Path dir;
 
     @Test
+    @Tag("long")
     void everySensorOfTheHostIsListedWithItsValueAndItsOption() throws Exception {
         host();
         assertEquals(List.of(
@@ -58,6 +60,7 @@ class SensorsCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aHungSensorIsSaidAndDoesNotHoldUpTheList() throws Exception {
         FakeSysfs sysfs = host();
         FakeSysfs.hanging(sysfs.iio(7, "1-0040", "hdc100x", "in_temp_input", "1"), "in_temp_input");

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -57,6 +58,7 @@ class SummaryCommandTest {
     }
 
     @Test
+    @Tag("long")
     void schedulesAndChecksAreKeptAndTheReportShowsTheCheck() throws IOException {
         peer.record(List.of("{\"sensor\":\"fridge\",\"temperature\":4}"));
         assertHas(run(0, "summary", "add", "daily 8:00 UTC"), "No channel gets it yet");
@@ -101,6 +103,7 @@ class SummaryCommandTest {
     }
 
     @Test
+    @Tag("long")
     void allIsNotWellWhileANoteLeavesReadingsOut() throws IOException {
         Instant now = Instant.now();
         peer.record(IntStream.rangeClosed(-160, 0).mapToObj(step -> "{\"timestamp\":\"" + now.plusSeconds(600L * step)

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import sensornet.cli.UsageException;
@@ -59,6 +60,7 @@ class TailCommandTest {
 
     /** A peer ends an answer that is not read for half a minute. A slow program behind the pipe makes this happen again and again. */
     @Test
+    @Tag("long")
     void anAnswerThatBreaksOffIsContinuedAsOftenAsItGetsFurther() throws IOException, UsageException {
         atOnce = 1;
         assertEquals(0, tail());
@@ -66,6 +68,7 @@ class TailCommandTest {
     }
 
     @Test
+    @Tag("long")
     void itGivesUpIfItGetsNoFurther() {
         assertThrows(IOException.class, this::tail);
         assertEquals(3, asked);

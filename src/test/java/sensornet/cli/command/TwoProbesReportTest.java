@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class TwoProbesReportTest {
 
     @ParameterizedTest
     @CsvSource({"15, 15, 6", "15, 15, 0", "60, 60, 59", "15, 600, 7", "180, 5, 1"})
+    @Tag("long")
     void aWarmProbeBesideAColdOneIsOneExcursion(int warmEvery, int coldEvery, int offset) throws IOException, UsageException {
         probe("a", 0, warmEvery, second -> within(second, TEN_O_CLOCK, 180) ? "-4" : "-21");
         probe("b", offset, coldEvery, second -> "-21");
@@ -100,6 +102,7 @@ class TwoProbesReportTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
+    @Tag("long")
     void theTimeOutOfRangeIsThatOfEitherProbe(long seed) throws IOException, UsageException {
         Random random = new Random(seed);
         boolean[] isOut = new boolean[SECONDS];

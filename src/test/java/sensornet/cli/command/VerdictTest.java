@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,7 @@ class VerdictTest {
 
     @ParameterizedTest
     @CsvSource({"2025-06-03T10:00:00Z, 1", "2025-06-04T10:00:00Z, 48"})
+    @Tag("long")
     void aHostThatWasBackSoonOrDiedLaterIsNotTheCause(String since, int hours) throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         alarm(Map.of("type", "host", "host", "lab2"), since, Duration.ofHours(hours), "");
@@ -157,6 +159,7 @@ class VerdictTest {
     }
 
     @Test
+    @Tag("long")
     void gapsThatWouldNotRingGetNoLine() throws IOException, UsageException {
         probe("f-radio", "lab1", i -> i % DAY > 100 && i % DAY < 108 || i > 5 * DAY + 200 && i < 5 * DAY + 210 ? null : "-80");
         record.add("f-radio", "2025-05-24T00:00:00Z", Duration.ofMinutes(5), 7 * DAY, i -> i % DAY > 100 && i % DAY < 108 ? null : "-80");

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
@@ -89,6 +90,7 @@ class DoctorCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aHostWithoutBluetoothSaysSoOnceAndGoesOn() throws Exception {
         Needs.linux("Bluetooth");
         assumeFalse(new BluetoothRadio(Path.of("/sys")).hasAdapter(), "it would use this machine's adapter");
@@ -102,6 +104,7 @@ class DoctorCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aMissingAdapterIsNamedAlthoughNoPeerRuns() throws Exception {
         Needs.linux("Bluetooth");
         List<String> found = doctor("PEER_SENSOR=bluetooth");
@@ -109,6 +112,7 @@ class DoctorCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aRunningPeerIsFoundByItsDirectory() throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--notify", "siren=run:true")) {
             peer.record(List.of("{\"sensor\":\"freezer\",\"temperature\":-20}"));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class EnvFileTest {
     }
 
     @Test
+    @Tag("long")
     void aFileIsRefusedOrTakesAFurtherLineWithoutHarmToTheOthers() throws IOException {
         Random random = new Random(56);
         List<String> pieces = List.of("A=", "B=", "'", "\"", "\\", "\n", "\r", " ", "#", "$", "ü", "x");

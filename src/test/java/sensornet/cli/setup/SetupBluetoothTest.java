@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -46,6 +47,7 @@ class SetupBluetoothTest {
     }
 
     @Test
+    @Tag("long")
     void aListOfAddressesReplacesTheSourceAndGoesIntoTheJoinLine() throws Exception {
         Files.createDirectories(dir.resolve("sys/class/net/lab0"));
         String first = SetupCommandTest.run(dir, "a", "", "--no-start", "--yes", "--bind=lab0", "--sensor=bluetooth");

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -69,6 +70,7 @@ class SetupChangeTest {
     }
 
     @Test
+    @Tag("long")
     void thePingIsOfferedWithItsPeriodAndAnOlderScriptNeedsNoAnswer() throws Exception {
         String answers = "a\n127.0.0.1\nnone\n\n\nno\n";
         String out = setup("a", answers + "nonsense\nhttp://127.0.0.1:1/check\n", "--notify", NTFY + "lab");
@@ -101,6 +103,7 @@ class SetupChangeTest {
     }
 
     @Test
+    @Tag("long")
     void theFirstPersonChoosesTheServerAndTheSecondAtOnceOnThePublicOneIsWarnedOf() throws Exception {
         setup("a", "", "--yes");
         assertFalse(setup("a", "13\nAnna\n\n\n\n").contains("will not get"), "Enter agrees to no outside service");

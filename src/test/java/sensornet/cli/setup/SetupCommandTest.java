@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -155,6 +156,7 @@ class SetupCommandTest {
     }
 
     @Test
+    @Tag("long")
     void noProbeTakesTheIdOfAnother() throws Exception {
         attach(0, "w1_slave_temp", "28-00000000000a", 4_000);
         setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.toString());
@@ -218,6 +220,7 @@ class SetupCommandTest {
     }
 
     @Test
+    @Tag("long")
     void whatAChangeWouldDeleteOrLeaveUnwatchedIsToldAndNeedsMoreThanYes() throws Exception {
         runningLab();
         String before = read("a/peer.env");

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.MemoryLogbooks;
@@ -90,6 +91,7 @@ class HostReportsTest {
     }
 
     @Test
+    @Tag("long")
     void anyFindingsFitAnEventKeepTheirVerdictAndAreWrittenOnce() {
         Random random = new Random(1);
         for (int round = 0; round < 200; round++) {

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +109,7 @@ class ServicesTest {
     }
 
     @Test
+    @Tag("long")
     void anExcerptFitsAndNamesOrCountsEveryAlarm() {
         Random random = new Random(1);
         for (int round = 0; round < 200; round++) {

@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +79,7 @@ class WebConnectionTest {
     }
 
     @Test
+    @Tag("long")
     void aTunnelLogsInAndChecksTheNameAndTheDirectWayStays(@TempDir Path directory) throws Exception {
         SSLContext usual = SSLContext.getDefault();
         SSLContext own = certificate(directory.resolve("store.p12"));

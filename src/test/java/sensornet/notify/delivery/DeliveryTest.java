@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
@@ -88,6 +89,7 @@ class DeliveryTest {
     }
 
     @Test
+    @Tag("long")
     void aBurstIsOneMessageForPeopleAndOneEachForPrograms() {
         SendingGroup group = SendingGroup.ofThree(HOOK, PHONE);
         for (int i = 0; i < 3; i++) {

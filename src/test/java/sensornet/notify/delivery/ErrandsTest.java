@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
@@ -99,6 +100,7 @@ class ErrandsTest {
     }
 
     @Test
+    @Tag("long")
     void eachMemoArrivesThroughRandomDeathsAndOutagesAndTwiceOnlyIfItsSenderDied() {
         Random random = new Random(1);
         group.service = (host, send) -> random.nextInt(3) == 0 ? SendResult.failed("down") : SendResult.SENT;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.sensor.Eventually;
@@ -98,6 +99,7 @@ class DeviceSourcesTest {
     }
 
     @Test
+    @Tag("long")
     void aHungDeviceHoldsUpNothingButItselfAndComesBack() throws Exception {
         FakeSysfs sysfs = new FakeSysfs(dir);
         Path hung = sysfs.iio(0, "1-0076", "bme280", "in_temp_input", "1000");

@@ -21,6 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.sensor.TakenReadings;
@@ -109,6 +110,7 @@ class SensorLimitTest {
     }
 
     @Test
+    @Tag("long")
     void aFloodOfNewIdsWaitsForALongJoin() throws Exception {
         AtomicInteger askedAtHundred = new AtomicInteger();
         SensorLimit limit = new SensorLimit(dir, 300, () -> {

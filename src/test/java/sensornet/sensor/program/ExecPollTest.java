@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -97,6 +98,7 @@ class ExecPollTest {
     }
 
     @Test
+    @Tag("long")
     void aProgramThatHangsIsEndedWithAllItsChildrenAndHoldsUpNothingElse() throws IOException {
         Path script = script("sleep 1000 &", "echo $! >> " + dir + "/child", "sleep 1000");
         try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("x=exec:" + script, "y=exec:echo ,,1,,"),
@@ -110,6 +112,7 @@ class ExecPollTest {
     }
 
     @Test
+    @Tag("long")
     void aProgramThatPrintsNothingOrRubbishIsSaid() throws IOException {
         try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("x=exec:true", "y=exec:echo 21.5; echo ,,1,,",
                 "z=exec:yes \"z,,2,,$(printf %200s)\" | head -c 1200000"))) {
@@ -123,6 +126,7 @@ class ExecPollTest {
 
     /** telegraf 8142. */
     @Test
+    @Tag("long")
     void everyLineOfALongOutputIsTaken() throws IOException {
         Path script = script("seq 1 1500 | awk '{printf \"sensor.room_%04d_temperature,2026-03-01T06:00:00.000Z,%.1f,50,1013.2\\n\",$1,$1%40}'");
         try (Measuring measuring = new Measuring(dir, List.of("x=exec:" + script))) {
@@ -132,6 +136,7 @@ class ExecPollTest {
     }
 
     @Test
+    @Tag("long")
     void aChildThatKeepsThePipeDoesNotHoldUpTheReading() throws IOException {
         Path script = script("echo ',,21.50,,'", "sleep 3 &");
         try (Measuring measuring = new Measuring(dir, List.of("x=exec:" + script))) {
@@ -140,6 +145,7 @@ class ExecPollTest {
     }
 
     @Test
+    @Tag("long")
     void halfALineThatAChildHasPrintedIsNoReading() throws IOException {
         Path script = script("printf 's,,1,2,1013.2\\n'", "(printf 's,,1,2,10'; sleep 5; echo 13.2) &", "sleep 0.2");
         try (Measuring measuring = new Measuring(dir, List.of("x=exec:" + script))) {
@@ -149,6 +155,7 @@ class ExecPollTest {
     }
 
     @Test
+    @Tag("long")
     void aRunningProgramEndsWithThePeerAndInSilence() throws IOException {
         Path script = script("echo $$ > " + dir + "/pid.tmp", "mv " + dir + "/pid.tmp " + dir + "/pid", "sleep 1000");
         try (Logged log = new Logged()) {
@@ -164,6 +171,7 @@ class ExecPollTest {
     }
 
     @Test
+    @Tag("long")
     void whatAProgramLeavesInTheBackgroundIsEndedWithIt() throws IOException {
         assumeTrue(Files.isDirectory(Path.of("/proc/self")), "only Linux shows whose orphans they are");
         Path children = Files.createFile(dir.resolve("children"));

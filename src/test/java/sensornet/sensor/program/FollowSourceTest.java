@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -116,6 +117,7 @@ class FollowSourceTest {
     }
 
     @Test
+    @Tag("long")
     void aProgramIsReadOnlyAsFastAsTheGroupTakes() throws Exception {
         Path progress = dir.resolve("progress");
         Path script = script("i=0", "while [ $i -lt 200000 ]; do i=$((i+1)); echo \",,$i,,\"; echo $i > " + progress + "; done");
@@ -145,6 +147,7 @@ class FollowSourceTest {
     }
 
     @Test
+    @Tag("long")
     void aProgramThatHangsSilentlyIsEndedIfAUserSaysHowLongSilenceCanBe() throws IOException {
         Path script = script("echo ',,1,,'", "exec sleep 1000");
         try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("radio=follow:" + script),
@@ -156,6 +159,7 @@ class FollowSourceTest {
     }
 
     @Test
+    @Tag("long")
     void theWholeTreeOfProcessesEndsWithThePeerAlsoIfItDoesNotWantTo() throws IOException {
         Path script = script("trap '' TERM", "sleep 1000 &", "echo $! > " + dir + "/child", "echo \",,$$,,\"", "while true; do sleep 0.1; done");
         try (Logged log = new Logged()) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,6 +30,7 @@ class SerialSourceTest {
     Path dir;
 
     @Test
+    @Tag("long")
     void aDeviceMayComeLateAndBeUnpluggedAndNoHalfLineIsRecorded() throws Exception {
         Path port = dir.resolve("usb-O'Board $x");
         try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("serial:" + port + "@115200"))) {
@@ -49,6 +51,7 @@ class SerialSourceTest {
 
     /** Ctrl-C reaches the reader of the port before the peer has begun to stop. */
     @Test
+    @Tag("long")
     void aSignalToTheReaderIsNoUnplugging() throws Exception {
         Path port = dir.resolve("port");
         try (Logged log = new Logged(); Pty device = new Pty(port);

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.sensor.TakenReadings;
 
@@ -61,6 +62,7 @@ class PolledSourceTest {
     }
 
     @Test
+    @Tag("long")
     void theMockDriftsSlowlyWithinPlausibleBounds() {
         for (String id : List.of("peer1", "peer2", "a", "Keller")) {
             MockSource mock = new MockSource(id);

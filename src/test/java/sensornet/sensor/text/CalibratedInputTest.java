@@ -8,6 +8,7 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Clock;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,7 @@ class CalibratedInputTest {
     }
 
     @Test
+    @Tag("long")
     void bothPathsAgreeUnderOptionsAndChangingCalibrations() throws InterruptedException {
         for (int seed = 0; seed < 18; seed++) {
             SeededInput input = new SeededInput(seed);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -209,6 +210,7 @@ class LiveTitlesTest {
     }
 
     @Test
+    @Tag("long")
     void everyDeviceOfALineArrives() throws Exception {
         String line = IntStream.range(0, 700).mapToObj(i -> "{\"id\":" + i + ",\"temp\":4}")
                 .collect(Collectors.joining(",", "{\"sensors\":[", "]}\n"));

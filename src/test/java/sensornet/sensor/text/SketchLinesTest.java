@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SketchLinesTest {
@@ -106,6 +107,7 @@ class SketchLinesTest {
     }
 
     @Test
+    @Tag("long")
     void anyValuesComeBackAndNoDamagedSentenceIsTaken() {
         Random random = new Random(1);
         for (int i = 0; i < 200; i++) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.sensor.Measuring;
 import sensornet.sensor.source.Reading;
@@ -230,6 +231,7 @@ class SpellingsTest {
     }
 
     @Test
+    @Tag("long")
     void idsThatNeverComeAgainAreSaid() {
         taken("id,temperature\n" + IntStream.range(0, 900).mapToObj(i -> "x" + i * 7919 % 1000 + ",1").collect(Collectors.joining("\n")));
         assertEquals(1, log.size(), log.toString());

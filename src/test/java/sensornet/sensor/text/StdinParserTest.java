@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.sensor.TakenReadings;
 import sensornet.sensor.source.PayloadBuffer;
@@ -79,6 +80,7 @@ class StdinParserTest {
 
     /** Lines near the canonical ones: whatever the fast path takes, the careful path takes alike. */
     @Test
+    @Tag("long")
     void theFastPathGivesWhatTheCarefulPathGives() throws Exception {
         Random random = new Random(7);
         String[] ids = {"s1", "a.b-c_D", "CON", "com1.x", "x".repeat(64), "x".repeat(65), "", "-a", "sensor_id", "DATA"};

@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.model.Run;
 import sensornet.sensor.Logged;
@@ -167,6 +168,7 @@ class StdinSourceTest {
     }
 
     @Test
+    @Tag("long")
     void howTheInputIsCutIntoReadsChangesNothing() throws Exception {
         Random random = new Random(3);
         StringBuilder input = new StringBuilder();

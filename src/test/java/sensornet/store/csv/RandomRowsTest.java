@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.base.LogLines;
 import sensornet.journal.StoreOp;
@@ -51,6 +52,7 @@ class RandomRowsTest {
     }
 
     @Test
+    @Tag("long")
     void aStartTakesNoFileForChangedWhereverItEndsAndWhereverTheMarkIs() throws IOException {
         for (int round = 0; round < 100; round++) {
             List<String> payloads = payloads(FORMS.size() - 1);

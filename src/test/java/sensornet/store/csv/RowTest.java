@@ -12,6 +12,7 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.payload.Digits;
 import sensornet.store.file.Bytes;
@@ -24,6 +25,7 @@ class RowTest {
     private final Random random = new Random(4711);
 
     @Test
+    @Tag("long")
     void aRowIsWhatOpencsvWritesAndReadsBack() throws Exception {
         for (int i = 0; i < 20_000; i++) {
             long seq = 1 + (random.nextLong() >>> (2 + random.nextInt(62)));

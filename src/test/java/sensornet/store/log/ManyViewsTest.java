@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.JournalSnapshot;
 import sensornet.journal.JournalState;
@@ -23,6 +24,7 @@ class ManyViewsTest {
 
     /** Some seconds on a slow machine; when each view was compared with each, it took minutes to start and minutes to read. */
     @Test
+    @Tag("long")
     void aJournalOfVeryManyViewsIsOpenedAndReadInTimeThatGrowsWithItsLength() throws IOException {
         Bytes journal = new Bytes(1 << 20);
         for (int i = 1; i <= VIEWS; i++) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -46,6 +47,7 @@ class RunningRepairTest extends DamagedRecord {
 
     @ParameterizedTest
     @EnumSource(Harm.class)
+    @Tag("long")
     void aRunningStoreRepairsItsGrowingFileExactly(Harm harm) throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             record(seed, seed % 2 == 0 ? UNSEALED : 5_000);
@@ -131,6 +133,7 @@ class RunningRepairTest extends DamagedRecord {
     }
 
     @Test
+    @Tag("long")
     void aRepairInTheMiddleOfSealingLosesNothing() throws IOException {
         for (int steps = 0; steps < 60; steps++) {
             record(15, UNSEALED);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.StoreOp;
 import sensornet.model.History;
@@ -20,6 +21,7 @@ import sensornet.store.StoreFixture;
 /** Without a quorum, a host takes the end of its journal from its rows. */
 class TailRepairTest extends DamagedRecord {
     @Test
+    @Tag("long")
     void onlyAHostWithoutAQuorumTakesTheEndOfItsJournalFromTheRows() throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             record(seed, seed % 2 == 0 ? UNSEALED : 5_000);
@@ -78,6 +80,7 @@ class TailRepairTest extends DamagedRecord {
     }
 
     @Test
+    @Tag("long")
     void afterExpiryTheRowsKeepTheirNumbers() throws IOException {
         longRecord();
         f.execute(new StoreOp.Trim(10_000));
@@ -96,6 +99,7 @@ class TailRepairTest extends DamagedRecord {
     }
 
     @Test
+    @Tag("long")
     void withoutTheBaseTheyAreNumberedAnew() throws IOException {
         longRecord();
         f.execute(new StoreOp.Trim(10_000));

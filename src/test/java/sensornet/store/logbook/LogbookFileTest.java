@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.logbook.EventLog;
 import sensornet.logbook.EventText;
@@ -151,6 +152,7 @@ class LogbookFileTest {
     }
 
     @Test
+    @Tag("long")
     void aRepairKeepsTheNumberOfPositionsAndMovesNoEventToAnEarlierOne() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.internal.past.Past;
@@ -84,6 +85,7 @@ class LogbookIndexTest {
     }
 
     @Test
+    @Tag("long")
     void theLastEventsAreThoseOfAFullScan() throws IOException {
         for (int seed = 0; seed < 10; seed++) {
             MadeUpPast made = new MadeUpPast(dir, new Random(seed));
