@@ -717,8 +717,8 @@
                   <excludedGroups>long</excludedGroups>
                   <!-- These seldom wait, and each further JVM would load and compile the same classes again. -->
                   <forkCount>2</forkCount>
-                  <!-- Only failures are shown, and the lines of the class TestProgress. -->
-                  <printSummary>false</printSummary>
+                  <!-- Only the result is shown, and the lines of the class TestProgress. -->
+                  <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
                   <redirectTestOutputToFile>true</redirectTestOutputToFile>
                   <systemPropertyVariables>
                     <progress.reports>target/surefire-reports</progress.reports>
@@ -731,8 +731,8 @@
                 <phase>${fullTier.phase}</phase>
                 <goals><goal>test</goal></goals>
                 <configuration>
-                  <forkCount>2</forkCount>
-                  <!-- The slowest, FuzzTest, starts early. -->
+                  <forkCount>${test.forks}</forkCount>
+                  <!-- The slowest, such as FuzzTest, start early. -->
                   <runOrder>alphabetical</runOrder>
                   <!-- These do run long enough for the optimising compiler, if it inlines little. -->
                   <argLine>-XX:+UseParallelGC -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500</argLine>

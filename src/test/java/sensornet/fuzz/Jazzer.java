@@ -40,15 +40,22 @@ final class Jazzer {
         }
     }
 
-    /** When a run ends. */
-    record Limit(String option, long seconds, int compilerLevel) {
+    /**
+     * When a run ends.
+     *
+     * @param disabledHooks beside the unused detectors
+     */
+    record Limit(String option, long seconds, int compilerLevel, List<String> disabledHooks) {
         static Limit ofSeconds(long seconds) {
-            return new Limit("-max_total_time=" + seconds, seconds, 4);
+            return new Limit("-max_total_time=" + seconds, seconds, 4, List.of());
         }
 
-        /** The same work on any machine, where a few seconds can pass with the seeds alone. Too short for the optimising compiler. */
+        /**
+         * The same work on any machine, where a few seconds can pass with the seeds alone. Too short for the optimising compiler, and for
+         * the guide through regular expressions, which finds no fault itself and takes most of the time.
+         */
         static Limit ofInputs(int inputs) {
-            return new Limit("-runs=" + inputs, 120, 1);
+            return new Limit("-runs=" + inputs, 120, 1, List.of("RegexRoadblocks"));
         }
     }
 
@@ -79,12 +86,13 @@ final class Jazzer {
         for (Path finding : findings(target)) {
             Files.copy(finding, seeds.resolve(finding.getFileName()), java.nio.file.StandardCopyOption.REPLACE_EXISTING);
         }
+        Stream<String> disabled = Stream.concat(UNUSED_DETECTORS.stream(), limit.disabledHooks().stream());
         Path log = directory.resolve("log");
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=" + limit.compilerLevel(), "-cp", classPath(),
                 MAIN, "--target_class=" + target.type.getName(), "--instrumentation_includes=sensornet.**",
                 "--custom_hook_includes=sensornet.**", "--reproducer_path=" + directory,
-                "--disabled_hooks=" + UNUSED_DETECTORS.stream().map("com.code_intelligence.jazzer.sanitizers."::concat).collect(AS_PATH),
+                "--disabled_hooks=" + disabled.map("com.code_intelligence.jazzer.sanitizers."::concat).collect(AS_PATH),
                 "-artifact_prefix=" + found + "/", limit.option(), "-max_len=" + target.maxLength,
                 "-timeout=20", "-rss_limit_mb=0", "-print_final_stats=1", "-seed=1", corpus.toString(),
                 seeds.toString()));

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,8 @@ class CompatibilityIT {
             "/series?sensor=attic&all", "/alarms", "/alarms/history", "/alarms/limits?sensor=attic");
     private static final List<String> LINES = List.of("DATA|attic|2024-01-01T00:00:01Z|20.10|40|1013.2",
             "DATA|hall|2024-01-01T00:00:02Z|-0.5||", "attic,2024-01-01T01:00:03+01:00,+20.30,,", "DATA|attic|2024-01-01T00:00:04.5Z||41|");
+    /** By command; they are the same for the comparison with each release. */
+    private static final Map<String, Set<String>> PRESENT_OPTIONS = new HashMap<>();
 
     @RegisterExtension
     final Peers peers = new Peers();
@@ -137,7 +140,7 @@ class CompatibilityIT {
             String option = "(?m)(?<=^ {2,6}|^  -\\w, )--[a-z][a-z0-9-]+";
             Set<String> gone = find(option, run(release.launch(), args));
             assertTrue(gone.size() > 1, "no options were found in the help of '" + command + "'");
-            gone.removeAll(find(option, run(present, args)));
+            gone.removeAll(PRESENT_OPTIONS.computeIfAbsent(command, same -> find(option, run(present, args))));
             assertEquals(Set.of(), gone, "options of '" + command + "'");
         }
     }

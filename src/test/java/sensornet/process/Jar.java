@@ -29,8 +29,8 @@ final class Jar {
     }
 
     private static Process startProgram(List<String> program, String... args) {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m", "-XX:TieredStopAtLevel=1"));
+        List<String> command = new ArrayList<>(List.of(PeerProcess.javaCommand()));
+        command.addAll(PeerProcess.Launch.PLAIN.jvm());
         if (program.contains(PeerProcess.JAR.toString())) {
             command.addAll(ClassArchive.options());
         }

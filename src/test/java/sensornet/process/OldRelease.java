@@ -2,10 +2,12 @@ package sensornet.process;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -40,8 +42,13 @@ enum OldRelease {
     Path classes() throws IOException {
         Commands.assumeWorks("git", "cat-file", "-e", commit + "^{commit}");
         Path classes = Path.of("target", "old-release", commit).toAbsolutePath();
-        if (!Files.exists(classes)) {
-            build(classes);
+        Path lock = Files.createDirectories(classes.getParent()).resolve(commit + ".lock");
+        // The test JVMs ask for the releases in the same order, and would each compile them.
+        try (FileChannel turn = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            turn.lock();
+            if (!Files.exists(classes)) {
+                build(classes);
+            }
         }
         return classes;
     }
@@ -51,7 +58,7 @@ enum OldRelease {
     }
 
     private void build(Path classes) throws IOException {
-        Path work = Files.createTempDirectory(Files.createDirectories(classes.getParent()), commit + ".building");
+        Path work = Files.createTempDirectory(classes.getParent(), commit + ".building");
         Commands.run("sh", "-c", "git archive " + commit + " src | tar -x --exclude=src/test -C \"$0\"", work.toString());
         Path out = work.resolve("src/main/resources");
         Path libraries = Files.copy(Path.of("target", "peer-bridges.jar"), out.resolve(LIBRARIES));
@@ -65,13 +72,7 @@ enum OldRelease {
         if (ToolProvider.getSystemJavaCompiler().run(null, null, null, args.toArray(String[]::new)) != 0) {
             throw new AssertionError("the sources of " + commit + " cannot be compiled any more");
         }
-        try {
-            Files.move(out, classes);
-        } catch (IOException e) {
-            if (!Files.exists(classes)) { // else a test in another JVM was faster
-                throw e;
-            }
-        }
+        Files.move(out, classes);
     }
 
     /** The old release must find nothing of the present one, such as its commands or its set-up of the log. */

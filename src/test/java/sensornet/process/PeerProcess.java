@@ -33,8 +33,9 @@ final class PeerProcess {
      * @param program what Java runs
      */
     record Launch(List<String> command, List<String> jvm, List<String> program) {
-        /** A peer of a test lives for seconds, too short for the optimising compiler to pay. */
-        static final Launch PLAIN = new Launch(List.of(), List.of("-Xmx64m", "-XX:TieredStopAtLevel=1"));
+        /** A peer of a test lives for seconds, too short for the optimising compiler to pay. The other options make its start cheaper. */
+        static final Launch PLAIN = new Launch(List.of(), List.of("-Xmx64m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+                "-XX:-UsePerfData", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
         /** Less work until it runs, for tests that start very many. */
         static final Launch CHEAP = new Launch(List.of(), List.of("-Xmx48m", "-Xshare:auto",
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
