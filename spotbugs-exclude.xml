@@ -129,4 +129,10 @@
     <Class name="sensornet.journal.JournalState"/>
     <Bug pattern="CT_CONSTRUCTOR_THROW"/>
   </Match>
+  <Match>
+    <!-- The stream is standard output, which stays open until the process ends. -->
+    <Class name="sensornet.cli.LogSetup"/>
+    <Method name="terminal"/>
+    <Bug pattern="OBL_UNSATISFIED_OBLIGATION_EXCEPTION_EDGE"/>
+  </Match>
 </FindBugsFilter>

@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
 import sensornet.findings.Meeting;
+import sensornet.group.Settings;
 import sensornet.group.ViewListener;
 import sensornet.model.Identity;
 import sensornet.model.Member;
@@ -139,10 +139,9 @@ final class Whereabouts implements AddressWatch.Bound, ViewListener {
     @Override
     public void onInstalled() {
         hasMetOthers |= !isAlone();
-        if (!hasMetOthers && !hasLoggedSeeds && !config.seeds().isEmpty()) {
+        if (!hasMetOthers && !hasLoggedSeeds) {
             hasLoggedSeeds = true;
-            LOG.warn("No group was found at --seed {}, so this peer begins alone and goes on asking. A seed needs the TCP port that the"
-                    + " other peer has as --port, not the UDP port of discovery", seeds());
+            config.seeds().forEach(this::logSilentSeed);
         }
         if (!hasLoggedHint) {
             hint().ifPresent(line -> {
@@ -152,8 +151,14 @@ final class Whereabouts implements AddressWatch.Bound, ViewListener {
         }
     }
 
-    private String seeds() {
-        return config.seeds().stream().map(seed -> new HostPort(seed.host(), seed.port()).toString()).collect(Collectors.joining(", "));
+    private void logSilentSeed(Settings.Seed seed) {
+        String line = "No group was found at --seed " + new HostPort(seed.host(), seed.port())
+                + ", so this peer begins alone and goes on asking";
+        if (seed.port() == config.broadcastPort() && seed.port() != config.port()) {
+            LOG.warn("{}. That is the UDP port of discovery: give the TCP port that the other peer has as --port", line);
+        } else {
+            LOG.info("{}", line);
+        }
     }
 
     /** For a peer on a network that has met no other since its start. It cannot know whether there are any. */

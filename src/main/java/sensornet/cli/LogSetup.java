@@ -96,10 +96,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
     /** It does not write through {@code System.out}, whose lock a blocked write would keep from the rest of the program. */
     private static Appender<ILoggingEvent> terminal(LoggerContext logging) {
-        boolean isBrief = Terminal.showsOutput();
-        LogLine full = new LogLine(false);
         TerminalAppender terminal = new TerminalAppender(new FileOutputStream(FileDescriptor.out), Terminal.charset(),
-                event -> isBrief || event.getLevel() == Level.TRACE ? LogLine.brief(event) : full.doLayout(event));
+                Terminal.showsOutput() ? LogLine::brief : new LogLine(false)::doLayout);
         terminal.setContext(logging);
         terminal.start();
         return terminal;

@@ -1,31 +1,41 @@
 package sensornet.cli;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import sensornet.base.text.NearestWord;
 
-/** Guesses which word a user meant. */
+/** Guesses which command or option a user meant. No guess is better than a wrong one. */
 final class Similar {
+    private static final int MOST_GUESSES = 3;
+    private static final int SHORTEST_BEGINNING = 3;
+
     private Similar() {
     }
 
-    /** {@code did you mean X? } with the word that was most likely meant; "" if there is none. */
+    /** {@code did you mean X?} with the word that is a slip away, or else with those that begin like it; "" if there is none. */
     static String to(String typed, Collection<String> words) {
-        String plain = NearestWord.plain(typed);
-        return NearestWord.completing(typed, words).or(() -> onlyOneEndingIn(plain, words)).or(() -> longestBeginningOf(plain, words))
-                .map(w -> "did you mean " + w + "?").orElse("");
+        Map<String, String> byPlain = new TreeMap<>();
+        words.forEach(word -> byPlain.put(plain(word), word));
+        String wanted = plain(typed).equals("id") ? "peer-id" : plain(typed);
+        List<String> guesses = NearestWord.slip(wanted, byPlain.keySet()).map(List::of)
+                .orElseGet(() -> byPlain.keySet().stream().filter(word -> beginsAlike(wanted, word)).toList());
+        if (guesses.isEmpty() || guesses.size() > MOST_GUESSES) {
+            return "";
+        }
+        return "did you mean " + String.join(" or ", guesses.stream().map(byPlain::get).toList()) + "?";
     }
 
-    /** {@code --id} means {@code --peer-id}, but {@code --timeout} could mean several. */
-    private static Optional<String> onlyOneEndingIn(String typed, Collection<String> words) {
-        List<String> found = words.stream().filter(word -> NearestWord.plain(word).endsWith("-" + typed)).toList();
-        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    /** {@code --sensor_interval_seconds} means {@code --sensor-interval}, but {@code --sensor-name} does not mean {@code --sensor}. */
+    private static boolean beginsAlike(String typed, String word) {
+        boolean stopsEarly = typed.length() >= SHORTEST_BEGINNING && word.startsWith(typed);
+        boolean goesOn = word.contains("-") && typed.startsWith(word + "-");
+        return stopsEarly || goesOn;
     }
 
-    /** {@code --sensor_interval_seconds} means {@code --sensor-interval}. */
-    private static Optional<String> longestBeginningOf(String typed, Collection<String> words) {
-        return words.stream().filter(word -> typed.startsWith(NearestWord.plain(word) + "-")).max(Comparator.comparingInt(String::length));
+    private static String plain(String word) {
+        return word.toLowerCase(Locale.ROOT).replace('_', '-').replaceFirst("^-+", "");
     }
 }

@@ -13,8 +13,8 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 
 /**
- * Logs each new row at level TRACE, which {@code --show-readings} turns on and sends to the console. It reads the journal on a thread of
- * its own, because a follower of the feed would make the alarms wait for the terminal.
+ * Logs each new row if its logger has the level TRACE; {@code --show-readings} sets that, and sends the lines to the console only. It reads
+ * the journal on a thread of its own, because a follower of the feed would make the alarms wait for the terminal.
  */
 @Internal
 public final class ReadingLines implements AutoCloseable {
@@ -50,13 +50,13 @@ public final class ReadingLines implements AutoCloseable {
     private void run() {
         long fetched = next - 1 - held;
         if (fetched > 0) {
-            LOG.trace("Earlier rows fetched from the group: {}", fetched);
+            LOG.info("Earlier rows fetched from the group: {}", fetched);
         }
         do {
             try {
                 follow();
             } catch (IOException | RuntimeException e) {
-                LOG.debug("cannot read the journal just now", e); // the feed warns if that lasts
+                // The journal cannot be read just now. The feed warns if that lasts.
             }
         } while (!closed && Threads.sleep(REST_MS));
     }
@@ -78,17 +78,17 @@ public final class ReadingLines implements AutoCloseable {
     private void showNews(Replay replay) throws IOException, InterruptedException {
         long unchanged = replay.settle();
         if (unchanged >= 0) {
-            LOG.trace("Two groups have merged, so the rows from number {} on come again, in the order of the whole group", unchanged + 1);
+            LOG.info("Two groups have merged, so the rows from number {} on come again, in the order of the whole group", unchanged + 1);
         }
         long first = replay.next();
         long end = feed.delivered();
         if (end - first < MOST_AT_ONCE) {
-            replay.read(end, MOST_AT_ONCE).forEach(reading -> LOG.trace(line(reading)));
+            replay.read(end, MOST_AT_ONCE).forEach(reading -> LOG.info(line(reading)));
             return;
         }
         end = awaitEndOfFlood(end);
         if (replay.skipTo(end + 1)) {
-            LOG.trace("{} rows came too fast to show, numbers {} to {}", end - first + 1, first, end);
+            LOG.info("{} rows came too fast to show, numbers {} to {}", end - first + 1, first, end);
         }
     }
 

@@ -165,12 +165,17 @@ class PeerCommandTest {
                 Map.entry("--HEARTBEAT_TIMEOUT=5", "unknown option --HEARTBEAT_TIMEOUT=5: did you mean --heartbeat-timeout?"),
                 Map.entry("--timeout 5", "unknown option --timeout"),
                 Map.entry("--host a", "unknown option --host"),
+                Map.entry("--keep", "unknown option --keep: did you mean --keep-data or --keep-for?"),
+                Map.entry("--sensor-name a", "unknown option --sensor-name"),
+                Map.entry("--tcp-port 1", "unknown option --tcp-port"),
+                Map.entry("-v", "unknown option -v"),
+                Map.entry("tail --id", "unknown option --id"),
                 Map.entry("tail -n 5", "unknown option -n"),
                 Map.entry("stop", "unknown command 'stop': the commands are " + COMMANDS + ", help; without a command, a peer runs"),
                 Map.entry("list", "unknown command 'list': the commands are " + COMMANDS + ", help; without a command, a peer runs"),
                 Map.entry("--show-readings=maybe", "--show-readings maybe must be true or false"),
                 Map.entry("--xyzzy", "unknown option --xyzzy"),
-                Map.entry("--heart=1s", "unknown option --heart=1s: did you mean --heartbeat-timeout?"),
+                Map.entry("--heart=1s", "unknown option --heart=1s: did you mean --heartbeat-interval or --heartbeat-timeout?"),
                 Map.entry("xyzzy", "unknown command 'xyzzy': the commands are " + COMMANDS + ", help;"
                         + " without a command, a peer runs"),
                 Map.entry("verfy data", "unknown command 'verfy': did you mean verify? The commands are " + COMMANDS + ", help;"

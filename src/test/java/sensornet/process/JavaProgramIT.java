@@ -55,6 +55,24 @@ class JavaProgramIT {
         assertTrue(output().contains("my own line"), this::output);
     }
 
+    @Test
+    void aCommandShowsOnlyWhatALibraryCallsAnErrorAndNothingOfKafka() throws IOException {
+        start("""
+                import org.slf4j.LoggerFactory;
+                class Program {
+                    public static void main(String[] args) {
+                        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                            LoggerFactory.getLogger("library").warn("hidden");
+                            LoggerFactory.getLogger("org.apache.kafka.clients").error("hidden");
+                            LoggerFactory.getLogger("library").error("two\\nlines", new Exception("hidden"));
+                        }));
+                        sensornet.cli.PeerCommand.main(new String[] {"--version"});
+                    }
+                }""");
+        Await.until("it has ended", () -> !program.isAlive());
+        assertEquals(List.of("peer: two lines"), output().lines().skip(1).toList());
+    }
+
     /** The program's hook ends only after that of the peer, which would have halted the process by then. */
     @Test
     void afterSigtermThePeerLeavesAndTheHookOfTheProgramRunsToItsEnd() throws IOException {

@@ -27,7 +27,7 @@ class LauncherSignalIT {
     void aSignalWhileTheLauncherLooksAtItsPeersStopsThem() throws Exception {
         Path launcher = script("scripts/start-peers.sh", Files.readString(Path.of("scripts/start-peers.sh")));
         script("scripts/peer", "#!/bin/sh\n: >'" + launcher + ".started'\nexec sleep 300\n");
-        script("target/peer.jar", "");
+        script("scripts/build-jar.sh", "#!/bin/sh\n");
         Path console = root.resolve("console");
         // timeout gives it a process group of its own.
         Process timeout = new ProcessBuilder("timeout", "300", "bash", "-c", INTERRUPTED, launcher.toString())

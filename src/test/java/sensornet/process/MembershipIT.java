@@ -109,12 +109,13 @@ class MembershipIT {
         // Broadcasts go to an address that nobody on this machine listens on.
         PeerProcess other = peers.start("p2", "--broadcast-address", "127.0.0.2", "--seed", "127.0.0.1:" + port);
         Peers.awaitOneGroup(List.of(seed, other));
+        assertFalse(other.logged("That is the UDP port"));
     }
 
     @Test
     void aSeedWithThePortOfDiscoveryIsNamedInTheLog() {
         String seed = "127.0.0.1:" + peers.broadcastPort();
-        peers.start("p1", "--seed", seed).awaitLogged("No group was found at --seed " + seed);
+        peers.start("p1", "--seed", seed).awaitLogged(seed + ", so this peer begins alone and goes on asking. That is the UDP port");
     }
 
     /** All peers have the same seed, as is usual with a name that stands for all hosts: here for one that is down, and for both peers. */

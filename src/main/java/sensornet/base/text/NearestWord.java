@@ -11,7 +11,7 @@ import sensornet.base.Internal;
 @Internal
 public final class NearestWord {
     private static final int FEW_ERRORS = 2;
-    private static final int LETTERS_PER_ERROR = 3;
+    private static final int SHORT_WORD = 5;
 
     private NearestWord() {
     }
@@ -33,21 +33,17 @@ public final class NearestWord {
                 .map(w -> "; did you mean " + w + "?").orElse("");
     }
 
-    /** The word that is a slip of the finger away, or begins like the text. Both are compared {@linkplain #plain plainly}. */
+    /** The word that is two edits away at most, or begins like the text. */
     public static Optional<String> completing(String typed, Collection<String> words) {
-        String wanted = plain(typed);
-        return words.stream().filter(word -> isSlip(wanted, plain(word)) || wanted.length() > FEW_ERRORS && plain(word).startsWith(wanted))
-                .min(Comparator.comparingInt(word -> edits(wanted, plain(word))));
+        return words.stream().filter(w -> typed.length() > FEW_ERRORS && w.startsWith(typed) || edits(typed, w) <= FEW_ERRORS)
+                .min(Comparator.comparingInt(w -> edits(typed, w)));
     }
 
-    /** In lower case, without the dashes of an option, and with a hyphen for each underscore. */
-    public static String plain(String word) {
-        return word.toLowerCase(Locale.ROOT).replace('_', '-').replaceFirst("^-+", "");
-    }
-
-    /** A short word may have fewer errors, since two edits turn it into many others: stop into setup, or id into bind. */
-    private static boolean isSlip(String typed, String word) {
-        return edits(typed, word) <= Math.min(FEW_ERRORS, typed.length() / LETTERS_PER_ERROR);
+    /** The nearest word, if the text is surely a slip for it. Two edits make too many others of a short word, such as setup of stop. */
+    public static Optional<String> slip(String typed, Collection<String> words) {
+        int allowed = typed.length() < SHORT_WORD ? 1 : FEW_ERRORS;
+        return words.stream().filter(word -> typed.length() > FEW_ERRORS && word.charAt(0) == typed.charAt(0))
+                .filter(word -> edits(typed, word) <= allowed).min(Comparator.comparingInt(word -> edits(typed, word)));
     }
 
     /** The Levenshtein distance, except that two swapped neighbours count as one edit. */

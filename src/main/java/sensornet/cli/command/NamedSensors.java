@@ -3,7 +3,6 @@ package sensornet.cli.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import sensornet.base.text.NearestWord;
 import sensornet.base.text.UserText;
 import sensornet.cli.UsageException;
 import sensornet.client.SensorStatus;
@@ -18,7 +17,7 @@ final class NamedSensors {
     /**
      * An id stays what it is, even if no sensor has it yet, and a name brings all its probes.
      *
-     * @param tell gets a line for an unknown id that looks like a misspelt name
+     * @param tell gets a line for each such id, since it may be a misspelt name
      */
     static List<String> ids(List<String> typed, List<SensorStatus> known, Consumer<String> tell) throws UsageException {
         List<String> ids = new ArrayList<>();
@@ -38,14 +37,10 @@ final class NamedSensors {
             }
         }
         String unknown = "no sensor has the id or name " + Texts.shown(word);
-        String hint = NearestWord.completing(word, known.stream().map(SensorStatus::name).toList())
-                .map(name -> ": did you mean " + Texts.shown(name) + "?").orElse("");
         if (!Ids.isId(word)) {
-            throw new UsageException(unknown + (hint.isEmpty() ? ": 'peer status' lists them" : hint));
+            throw new UsageException(unknown + ": 'peer status' lists them");
         }
-        if (!hint.isEmpty()) {
-            tell.accept(unknown + hint);
-        }
+        tell.accept(unknown + " so far: 'peer status' lists them");
         return List.of(word);
     }
 }

@@ -184,13 +184,18 @@ public final class TailCommand implements Subcommand {
     /** With {@code --follow} it waits for a peer: taking a name for an id would pass over that sensor's rows. */
     private List<String> sensorIds(ParseResult line, HttpText asker, List<String> found, PrintStream err) throws UsageException, IOException {
         List<String> typed = line.matchedOptionValue("--sensor", List.of());
+        boolean follows = line.hasMatchedOption("--follow");
         for (List<String> peers = found; !typed.isEmpty(); peers = PeerOptions.findAgain(line, peers)) {
             try {
-                return NamedSensors.ids(typed, new PeerClient(asker, peers, ASK_MS).sensors(), text -> tell(err, text));
+                PeerClient client = new PeerClient(asker, peers, ASK_MS);
+                if (follows && !client.status().view().isInForce()) {
+                    throw new IOException("the peer has not joined its group yet, so it may not know all names");
+                }
+                return NamedSensors.ids(typed, client.sensors(), text -> tell(err, text));
             } catch (PeerClient.TooOld | PeerClient.Refused withoutNames) {
-                return NamedSensors.ids(typed, List.of(), text -> tell(err, text));
+                return NamedSensors.ids(typed, List.of(), text -> { });
             } catch (IOException e) {
-                if (!line.hasMatchedOption("--follow")) {
+                if (!follows) {
                     throw e;
                 }
                 tell(err, e.getMessage() + "; trying again");

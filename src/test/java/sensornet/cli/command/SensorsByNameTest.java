@@ -69,8 +69,8 @@ class SensorsByNameTest {
         assertEquals(List.of("f1", "f2"), tailed("--sensor", "Fridge"));
         assertEquals(List.of("p4", "f2"), tailed("--sensor", "f2", "--sensor", "Freezer 4"));
         assertEquals(List.of(), tailed("--sensor", "not-here-yet"));
-        has("no sensor has the id or name 'fridge': did you mean 'Fridge'?", run(new TailCommand(), "--sensor", "fridge"));
-        has("did you mean 'Freezer 4'?", refusal(new TailCommand(), "--sensor", "Frezer 4"));
+        has("no sensor has the id or name 'fridge' so far", run(new TailCommand(), "--sensor", "fridge"));
+        assertFalse(run(new TailCommand(), "--sensor", "f1").contains("no sensor"));
         has("'peer status' lists them", refusal(new TailCommand(), "--sensor", "Cold room"));
     }
 
