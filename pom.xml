@@ -415,6 +415,8 @@
         <configuration>
           <!-- Else the jar would keep a class that has been deleted. -->
           <forceCreation>true</forceCreation>
+          <!-- A build of 0.7.0 leaves it in target/classes, and it would silence the log of every program that uses our jar. -->
+          <excludes><exclude>logback.xml</exclude></excludes>
           <archive>
             <manifest><mainClass>sensornet.cli.PeerCommand</mainClass></manifest>
           </archive>
@@ -665,7 +667,7 @@
         <configuration>
           <!-- Process tests mostly wait. Each has a broadcast port and directories of its own. -->
           <forkCount>${test.forks}</forkCount>
-          <!-- The same on every machine. The slow ones come first, so that none runs alone at the end. -->
+          <!-- The same on every machine. The slowest, WalkIT, then starts early, and does not run alone at the end. -->
           <runOrder>reversealphabetical</runOrder>
           <includesFile>${quick.processTests}</includesFile>
           <!-- The jar, which is the default, has no bridges. -->
@@ -796,8 +798,6 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <includesFile combine.self="override"/>
-              <!-- Here the tests of the bridges are the slowest. -->
-              <runOrder>alphabetical</runOrder>
             </configuration>
           </plugin>
         </plugins>

@@ -108,8 +108,13 @@ for directory in $(sed 's|/[^/]*$||' "$out/lines" | sort | uniq -c | sort -n | a
 done
 
 echo
-cat "$out"/*.log | grep -E '^(survived|unreached) src/' | sort -t: -k1,1 -k2,2n || true
+cat "$out"/*.log | grep '^survived src/' | sort -t: -k1,1 -k2,2n || true
+cat "$out"/*.log | awk '/^unreached src\// { print $2 }' | sort -u -t: -k1,1 -k2,2n | awk -F: '
+    $1 != file { printf "%sunreached %s, lines", file ? "\n" : "", $1; file = $1 }
+    { printf " %s", $2 }
+    END { if (file) print "" }'
 cat "$out/left-out"
 cat "$out"/*.log | awk '/^(found|survived|unreached) src\// { n[$1]++ } END {
-    printf "Mutants in changed lines: %d were found, %d survived, and %d are reached by no test.\n", n["found"], n["survived"], n["unreached"] }'
+    printf "Of the mutants in changed lines, %d were found and %d survived. No unit test of their package reaches another %d.\n",
+        n["found"], n["survived"], n["unreached"] }'
 echo "Process tests, tests of other packages and test classes that are long as a whole did not run."
