@@ -3,13 +3,11 @@
 #
 #   scripts/mutate.sh [BASE [PATH...]]     the changes since the commit BASE, committed or not; by default since HEAD. PATH narrows them
 #
-# It ends within ten minutes, or MUTATE_SECONDS, and names what it has left out. Survivors do not change the exit code.
+# It ends within ten minutes, or MUTATE_SECONDS, and names what it has left out. Exit code 1 means that the build or PIT failed, not that a mutant survived.
 # Needs GNU timeout. See CONTRIBUTING.md.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 out=target/mutate
-# Some seconds are left for ending PIT, and for the list.
-deadline=$((${MUTATE_SECONDS:-600} - 15))
 
 fail() {
     echo "mutate: $*" >&2
@@ -50,13 +48,20 @@ mutate() { # DIRECTORY TESTS LOG
     timeout -k 5 $((deadline - SECONDS)) "${apart[@]}" java -XX:TieredStopAtLevel=1 -Dmutate.lines="$out/lines" -cp "$classpath" \
         org.pitest.mutationtest.commandline.MutationCoverageReport --targetClasses "$classes" --targetTests "$2" \
         --mutableCodePaths "$PWD/target/classes" --sourceDirs src/main/java --reportDir "$out" --outputFormats VERDICTS \
-        --failWhenNoMutations=false --threads 3 --jvmArgs -XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx1g </dev/null >"$3" 2>&1
+        --failWhenNoMutations=false --threads 3 --jvmArgs -XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx1g </dev/null >"$3" 2>&1 &
+    # timeout has a process group of its own, which Ctrl-C does not reach. It passes a signal on to PIT and its children.
+    trap "kill $!; exit 130" INT TERM HUP
+    wait $!
 }
 
 leave_out() { # DIRECTORY REASON
-    local file
+    local file part
     for file in $(files_of "$1"); do
-        grep -qsE "^(found|survived|unreached) $file:" "$out"/*.log || echo "left out $file: $2" >>"$out/left-out"
+        part=
+        if grep -qsE "^(found|survived|unreached) $file:" "$out"/*.log; then
+            part="perhaps a part of "
+        fi
+        echo "left out $part$file: $2" >>"$out/left-out"
     done
 }
 
@@ -66,6 +71,12 @@ esac
 base=${1:-HEAD}
 git rev-parse -q --verify "$base^{commit}" >/dev/null || fail "$base is no commit: name one, such as HEAD~3"
 command -v timeout >/dev/null || fail "timeout is missing: install GNU coreutils"
+[[ ${MUTATE_SECONDS:=600} =~ ^[1-9][0-9]*$ ]] || fail "MUTATE_SECONDS=$MUTATE_SECONDS must be a number of seconds"
+# Some seconds are left for ending PIT, and for the list.
+deadline=$((MUTATE_SECONDS - 15))
+for path in "${@:2}"; do
+    [[ -e $path ]] || fail "$path does not exist: give it from the project's directory, such as src/main/java/sensornet/order"
+done
 rm -rf "$out"
 mkdir -p "$out/classes"
 changed_lines "${@:2}" >"$out/lines"
@@ -81,10 +92,13 @@ classpath=$out/classes:src/mutate/resources:target/test-classes:target/classes:$
 javac --release 17 -Xlint:all,-path -proc:none -d "$out/classes" -cp "$classpath" src/mutate/java/sensornet/mutate/*.java
 # A mutant may send to a wrong address. Where that is allowed, the run gets a network that has only loopback.
 apart=(env)
-if unshare -n ip link set lo up 2>/dev/null; then
-    apart=(unshare -n sh -c 'ip link set lo up && exec "$@"' sh)
+if unshare -rn ip link set lo up 2>/dev/null; then
+    apart=(unshare -rn sh -c 'ip link set lo up && exec "$@"' sh)
+else
+    echo "There is no network namespace here, so the mutants can reach this machine's network."
 fi
 
+failed=0
 : >"$out/left-out"
 : >"$out/none.log"
 # The package with the fewest changed lines comes first, so that a large one cannot take the time of all others.
@@ -92,7 +106,7 @@ for directory in $(sed 's|/[^/]*$||' "$out/lines" | sort | uniq -c | sort -n | a
     package=$(class_names <<<"$directory")
     tests=$(tests_of "$directory" || true)
     if [[ -z $tests ]]; then
-        leave_out "$directory" "its package has no unit test"
+        leave_out "$directory" "its package has no unit test, or only classes that are long as a whole"
     elif ((SECONDS >= deadline)); then
         leave_out "$directory" "the time was up"
     else
@@ -101,8 +115,11 @@ for directory in $(sed 's|/[^/]*$||' "$out/lines" | sort | uniq -c | sort -n | a
         mutate "$directory" "$tests" "$out/$package.log" || code=$?
         case $code in
             0) ;;
-            124 | 137) echo "left out a part of $package: the time was up" >>"$out/left-out" && leave_out "$directory" "the time was up" ;;
-            *) leave_out "$directory" "PIT failed, perhaps because a test fails without a mutant; see $out/$package.log" ;;
+            124 | 137) leave_out "$directory" "the time was up" ;;
+            *)
+                leave_out "$directory" "PIT failed, perhaps because a test fails without a mutant; see $out/$package.log"
+                failed=1
+                ;;
         esac
     fi
 done
@@ -118,3 +135,4 @@ cat "$out"/*.log | awk '/^(found|survived|unreached) src\// { n[$1]++ } END {
     printf "Of the mutants in changed lines, %d were found and %d survived. No unit test of their package reaches another %d.\n",
         n["found"], n["survived"], n["unreached"] }'
 echo "Process tests, tests of other packages and test classes that are long as a whole did not run."
+exit "$failed"

@@ -168,6 +168,8 @@ class PeerCommandTest {
                 Map.entry("--keep", "unknown option --keep: did you mean --keep-data or --keep-for?"),
                 Map.entry("--sensor-name a", "unknown option --sensor-name"),
                 Map.entry("--tcp-port 1", "unknown option --tcp-port"),
+                Map.entry("--log x", "unknown option --log: did you mean --log-dir?"),
+                Map.entry("--http 1", "unknown option --http: did you mean --http-bind or --http-port or --http-token-file?"),
                 Map.entry("-v", "unknown option -v"),
                 Map.entry("tail --id", "unknown option --id"),
                 Map.entry("tail -n 5", "unknown option -n"),

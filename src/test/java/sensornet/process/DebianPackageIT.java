@@ -20,7 +20,7 @@ class DebianPackageIT {
     private static String built() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("target"))) {
             List<Path> packages = files.filter(f -> f.getFileName().toString().matches("sensornet_.*_all\\.deb")).toList();
-            assertEquals(1, packages.size(), packages::toString);
+            assertEquals(1, packages.size(), () -> "target needs one package, which -Pfull builds, but has " + packages);
             return packages.get(0).toString();
         }
     }

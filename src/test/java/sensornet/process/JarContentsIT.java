@@ -80,7 +80,7 @@ class JarContentsIT {
     /** CycloneDX insists on a network, and Maven passes over it with {@code -o}. What CI builds has a bill. */
     @BeforeAll
     static void aBillWasMade() {
-        assumeTrue(Files.exists(BILL), BILL + " is missing: it is not made offline (mvn -o)");
+        assumeTrue(Files.exists(BILL), BILL + " is missing: it is made with -Pfull, and not offline (mvn -o)");
     }
 
     @Test
