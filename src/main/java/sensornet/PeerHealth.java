@@ -32,6 +32,7 @@ import sensornet.internal.health.HostReports;
 import sensornet.logbook.Logbook;
 import sensornet.model.Member;
 import sensornet.notify.ChannelHealth;
+import sensornet.notify.PeopleDesk;
 import sensornet.notify.delivery.LostChannels;
 import sensornet.query.SensorTable;
 import sensornet.sensor.device.Sysfs;
@@ -149,6 +150,7 @@ final class PeerHealth implements AutoCloseable {
         found.addAll(new DegradedHosts(logbook).findings());
         List<ChannelHealth> channels = alarms.channels();
         found.addAll(ChannelFindings.of(channels, hasRules));
+        found.addAll(PeopleDesk.findings(logbook));
         found.addAll(LostChannels.findings(logbook, channels.stream().map(ChannelHealth::name).toList()));
         members.stream().filter(MemberFindings::reports).forEach(member -> found.addAll(reports.of(member.id())));
         // A report may be older than the view, and than a retirement.

@@ -137,6 +137,7 @@ final class PeerServices implements AutoCloseable {
         PeerPages.serve(http, status, sources, disk, config.broadcastPort(), version, new HttpText(config.tls()));
         PeerPages.serveLogbook(http, sources, logbook, catalog, imports.desk(), summaries, health::findings,
                 new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, held));
+        PeerPages.servePeople(http, sources, logbook, config.notifySettings(), alarms.notifier());
     }
 
     void listen(Listeners listeners, Counters counters) {

@@ -1,6 +1,7 @@
 // The open alarms: their sentences on top of the page, and what a person can do about them.
 
-import {act, commit, done, field, form, select} from './dialog.js';
+import {mayChange} from './access.js';
+import {act, commit, done, field, form, menu, select} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
 import {isRinging, sideOf, stateText} from './glance.js';
 import {wordsOf} from './kinds.js';
@@ -157,9 +158,24 @@ function row(alarm, isFolded, isOpen) {
 
 const commentField = () => field('Comment (optional)', make('input', {name: 'comment', maxlength: 500, autocomplete: 'off', placeholder: 'What did you find, or do?'}));
 
+/** Whether the alarm is open, and goes to a working channel whose messages have buttons. */
+function hasButtons(alarm) {
+  const named = board.rules.find(one => one.rule === alarm.rule)?.to?.split(/, ?/);
+  const isNamed = channel => !named || named.includes(channel.name) || named.includes(channel.kind);
+  return !alarm.until && board.channels.some(channel => channel.buttons && channel.hosts.length && !channel.problem && isNamed(channel));
+}
+
+/** The report says who has acknowledged, so the form needs a name. A colleague with the read-only link is sent to her phone. */
+function acknowledgeForm(alarms, options) {
+  const open = () => form({...options, fields: [commentField()], needsName: true});
+  if (mayChange() || !alarms.every(hasButtons)) return open();
+  menu('Acknowledge in the ntfy message', 'This browser may only look. Open the alarm in the app ntfy, and tap Acknowledge there.',
+    [['I have the link that changes things', open]]);
+}
+
 export function acknowledge(alarm) {
   const value = seenValue(alarm);
-  form({title: 'Acknowledge', about: alarm.ending ?? sentence(alarm) + ' Reminders stop. The all-clear still comes.', fields: [commentField()], action: 'Acknowledge',
+  acknowledgeForm([alarm], {title: 'Acknowledge', about: alarm.ending ?? sentence(alarm) + ' Reminders stop. The all-clear still comes.', action: 'Acknowledge',
     send: ({comment}) => commit('alarms/ack', {sensor: alarm.alarm, comment, value})});
 }
 
@@ -167,7 +183,7 @@ export function acknowledge(alarm) {
 function acknowledgeAll() {
   const seen = board.alarms.filter(alarm => alarm.state === 'raised').map(alarm => ({...alarm, value: seenValue(alarm)})), total = seen.length;
   if (total === 1) return acknowledge(seen[0]);
-  form({title: `Acknowledge ${total} alarms`, about: names([...new Set(seen.map(subject))], 12) + '.', fields: [commentField()], action: 'Acknowledge all',
+  acknowledgeForm(seen, {title: `Acknowledge ${total} alarms`, about: names([...new Set(seen.map(subject))], 12) + '.', action: 'Acknowledge all',
     async send({comment}) {
       const left = seen.filter(({alarm}) => !board.alarms.some(one => one.alarm === alarm && one.state !== 'raised'));
       for (const {alarm, value} of left) await tell('alarms/ack', {sensor: alarm, comment, value});

@@ -44,10 +44,17 @@ export function showRules() {
     alarm.acknowledgements.length ? null : button('Acknowledge', () => acknowledge(alarm)))));
 }
 
-function channel({name, kind, after_seconds: after, problem, broken, hosts}) {
+const people = () => import('./people.js');
+
+function channel({name, kind, after_seconds: after, problem, broken, hosts, person}) {
   const [level, word] = broken || !hosts.length ? ['bad', 'broken'] : problem ? ['warn', 'failing'] : hosts.length < 2 ? ['warn', 'one host only'] : ['good', 'ready'];
-  return entry(name === kind ? name : `${name} (${kind})`, (hosts.length ? 'From ' + names(hosts) : 'No host has it')
-    + (after ? `, if nobody acknowledges in ${length(after)}` : '') + (problem ? '. Last try: ' + problem : '.'), make('span', {class: 'tag ' + level}, word));
+  const state = (hosts.length ? 'From ' + names(hosts) : 'No host has it')
+    + (after ? `, if nobody acknowledges in ${length(after)}` : '') + (problem ? '. Last try: ' + problem : '') + '.';
+  const tag = make('span', {class: 'tag ' + level}, word);
+  if (!person) return entry(name === kind ? name : `${name} (${kind})`, state + ' Change it with peer setup on each host.', tag);
+  const newCode = button('New code', async () => (await people()).newCode(person), {class: 'main'});
+  const edit = button('Edit', async () => (await people()).edit(person, after), {'aria-label': 'Edit ' + name});
+  return entry(name, state, tag, hosts.length ? null : newCode, edit);
 }
 
 /** A row of the table. What is unusual about the rule stands in small print. */
@@ -76,5 +83,6 @@ function testChannels() {
 
 export function listen() {
   $('add-rule').addEventListener('click', () => addRule());
+  $('add-person').addEventListener('click', async () => (await people()).add());
   $('test').addEventListener('click', testChannels);
 }

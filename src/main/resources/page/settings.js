@@ -46,7 +46,7 @@ function edit() {
 }
 
 /** @param {string[]} rows a 1 for each dark module */
-function qrCode(rows) {
+export function qrCode(rows) {
   const size = rows.length + 2 * BORDER;
   const canvas = make('canvas', {width: size, height: size, class: 'qr', role: 'img', 'aria-label': 'QR code of the link'});
   const pen = canvas.getContext('2d');

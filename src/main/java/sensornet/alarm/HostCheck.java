@@ -46,7 +46,8 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
         LogbookEntry<String> last = due.get(due.size() - 1);
         Alarm alarm = result.alarm(LOSS, last.event().key(), last.at(result.now), Alarm.Evidence.NONE, "Rules or other settings may be"
                 + " lost: the logbook of host " + Sentences.some(due.stream().map(LogbookEntry::value).distinct().toList())
-                + " was damaged. Check the rules with peer alarm list, add what is missing, and then run peer alarm ack group");
+                + " was damaged. Check the rules with peer alarm list and the people with peer person list, add what is missing,"
+                + " and then run peer alarm ack group");
         result.found(alarm);
         if (!open.isEmpty() && !isTold(last, open)) {
             result.renew(alarm, "more was lost", 0);

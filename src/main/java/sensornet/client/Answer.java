@@ -44,7 +44,7 @@ public record Answer(Map<?, ?> members) {
         return list(name).map(Answer::of).map(reader).toList();
     }
 
-    List<String> texts(String name) {
+    public List<String> texts(String name) {
         return list(name).map(String::valueOf).toList();
     }
 
@@ -61,7 +61,7 @@ public record Answer(Map<?, ?> members) {
         return members.get(name) instanceof Number number ? number.longValue() : 0;
     }
 
-    boolean is(String name) {
+    public boolean is(String name) {
         return Boolean.TRUE.equals(members.get(name));
     }
 

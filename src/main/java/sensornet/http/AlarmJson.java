@@ -121,7 +121,8 @@ final class AlarmJson {
     private static void channel(JsonWriter json, ChannelHealth channel) {
         json.beginObject().member("name", channel.name()).member("kind", channel.kind()).member("after_seconds", channel.afterMs() / 1000.0)
                 .member("waiting", channel.waiting()).member("problem", orNull(channel.problem())).member("broken", channel.broken())
-                .member("dark_seconds", channel.darkMs() / 1000.0).name("hosts").beginArray();
+                .member("dark_seconds", channel.darkMs() / 1000.0).member("buttons", channel.hasButtons())
+                .member("person", orNull(channel.person())).name("hosts").beginArray();
         channel.hosts().forEach(json::value);
         json.endArray().endObject();
     }

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -19,6 +20,9 @@ import sensornet.imports.undo.ImportUndo;
 import sensornet.internal.health.FindingList;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
+import sensornet.notify.Notifier;
+import sensornet.notify.NotifySettings;
+import sensornet.notify.PeopleDesk;
 import sensornet.query.CsvReadings;
 import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
@@ -121,6 +125,13 @@ public final class PeerPages {
         ImportRoutes.serve(front, imports, logbook);
         new SummaryRoutes(summaries).serve(front);
         exports.serve(front);
+    }
+
+    /** The paths of people need this host's channels. */
+    @Internal
+    public static void servePeople(HttpFront front, Sources sources, Logbook logbook, NotifySettings own, Notifier notifier) {
+        PeopleDesk desk = new PeopleDesk(logbook, own, () -> UUID.randomUUID().toString());
+        new PeopleRoutes(desk, logbook, sources.alarms(), notifier::channelFindings).serve(front);
     }
 
     /** Tells setup which of this host's sources have given a reading. */

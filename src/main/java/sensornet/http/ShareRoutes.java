@@ -33,8 +33,13 @@ final class ShareRoutes {
         if (!page.matches("https?://[\\w.:\\[\\]-]+") || link.length() > MAX_LINK) {
             throw query.refuse("page", "a short address such as http://sensors.local:8080");
         }
+        Answers.json(exchange, withCode(new JsonWriter().beginObject(), link).endObject().toString());
+    }
+
+    /** Adds the link and the rows of its QR code to an object. */
+    static JsonWriter withCode(JsonWriter json, String link) {
         QrCode code = QrCode.encodeText(link, QrCode.Ecc.LOW);
-        JsonWriter json = new JsonWriter().beginObject().member("link", link).name("rows").beginArray();
+        json.member("link", link).name("rows").beginArray();
         for (int y = 0; y < code.size; y++) {
             StringBuilder row = new StringBuilder();
             for (int x = 0; x < code.size; x++) {
@@ -42,7 +47,7 @@ final class ShareRoutes {
             }
             json.value(row.toString());
         }
-        Answers.json(exchange, json.endArray().endObject().toString());
+        return json.endArray();
     }
 
     /** The start has the token, since a page on a home screen may not get the browser's cookies. */

@@ -275,8 +275,9 @@ public final class Replication implements ViewListener {
         }
         exchanges.values().forEach(Exchange::request);
         List<Member> older = members.stream().filter(m -> !m.identity().reads(WireVersion.CALIBRATION)).toList();
+        List<Member> withoutPeople = members.stream().filter(m -> !m.identity().reads(WireVersion.PEOPLE)).toList();
         setRoster(new Roster(roster.self(), ids(keepers), ids(members), view.quorate(), exchanges.isEmpty(), ids(older),
-                ids(keepers.stream().filter(m -> m.identity().reads(WireVersion.FINDINGS)).toList())));
+                ids(keepers.stream().filter(m -> m.identity().reads(WireVersion.FINDINGS)).toList()), ids(withoutPeople)));
         advance();
     }
 
@@ -328,7 +329,7 @@ public final class Replication implements ViewListener {
         boolean inView = !roster.keepers().isEmpty();
         if (inView && behind == 0 && !roster.caughtUp()) {
             setRoster(new Roster(roster.self(), roster.keepers(), roster.members(), roster.recording(), true, roster.older(),
-                    roster.deputies()));
+                    roster.deputies(), roster.withoutPeople()));
         }
         confirm(inView ? lowest : -1);
     }

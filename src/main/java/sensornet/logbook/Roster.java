@@ -1,6 +1,7 @@
 package sensornet.logbook;
 
 import java.util.List;
+import sensornet.base.Internal;
 
 /**
  * Who is in this peer's view. Both lists are empty while it has none: before the first view, and while it joins another group.
@@ -13,14 +14,24 @@ import java.util.List;
  * @param caughtUp whether this peer holds all that the keepers held when the view began. False for a moment after each new view
  * @param older the members that run a release before 0.4.0
  * @param deputies the keepers that stand in for a watcher that does not act: those of release 0.5.0 or later
+ * @param withoutPeople the members that run a release before 0.8.0, and so do not know the people in the logbook
  */
 public record Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp, List<String> older,
-        List<String> deputies) {
+        List<String> deputies, @Internal List<String> withoutPeople) {
+    @Internal
     public Roster {
         keepers = List.copyOf(keepers);
         members = List.copyOf(members);
         older = List.copyOf(older);
         deputies = List.copyOf(deputies);
+        withoutPeople = List.copyOf(withoutPeople);
+    }
+
+    /** Where all deputies run this release. */
+    public Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp, List<String> older,
+            List<String> deputies) {
+        this(self, keepers, members, recording, caughtUp, older, deputies,
+                members.stream().filter(member -> !deputies.contains(member)).toList());
     }
 
     /** Where no keeper runs release 0.4.0. */

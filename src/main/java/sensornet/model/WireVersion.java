@@ -1,5 +1,7 @@
 package sensornet.model;
 
+import sensornet.base.Internal;
+
 /** The versions of the wire format. Each contains the one before it. See "Versions" in docs/protocol.md. */
 public final class WireVersion {
     /** Release 0.1.0: temperature, humidity and pressure. */
@@ -12,8 +14,11 @@ public final class WireVersion {
     public static final int CALIBRATION = 4;
     /** Release 0.5.0. It has no new message, and says that a peer reports its findings: without a report, it has none. */
     public static final int FINDINGS = 5;
+    /** Release 0.8.0. It has no new message, and says that a peer sends to the people in the logbook. */
+    @Internal
+    public static final int PEOPLE = 6;
     /** What this release reads. */
-    public static final int NEWEST = FINDINGS;
+    public static final int NEWEST = PEOPLE;
 
     private WireVersion() {
     }

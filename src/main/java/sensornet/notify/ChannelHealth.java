@@ -19,9 +19,11 @@ import sensornet.internal.health.Finding;
  * @param darkMs its {@code dark=}, or 0
  * @param faults by host: why it cannot send on this channel
  * @param isBeingChecked whether it has only just begun to fail, and neither a test nor a waiting message depends on it
+ * @param person her name if the logbook has this channel as a person; empty for an option
  */
 public record ChannelHealth(String name, String kind, long afterMs, List<String> hosts, int waiting, String problem, boolean broken,
-        long darkMs, @Internal Map<String, String> faults, @Internal boolean isBeingChecked) {
+        long darkMs, @Internal Map<String, String> faults, @Internal boolean isBeingChecked, @Internal boolean hasButtons,
+        @Internal String person) {
 
     @Internal
     public ChannelHealth {
@@ -32,7 +34,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
     @Internal
     public ChannelHealth(String name, String kind, long afterMs, List<String> hosts, int waiting, String problem, boolean broken,
             long darkMs, Map<String, String> faults) {
-        this(name, kind, afterMs, hosts, waiting, problem, broken, darkMs, faults, false);
+        this(name, kind, afterMs, hosts, waiting, problem, broken, darkMs, faults, false, false, "");
     }
 
     public ChannelHealth(String name, String kind, long afterMs, List<String> hosts, int waiting, String problem, boolean broken,
@@ -54,14 +56,20 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
         String what = "channel " + name;
         if (hosts.isEmpty()) {
             return Optional.of(Finding.trouble("channel_gone", name, "no running host has " + what,
-                    "give its --" + option() + " to more hosts"));
+                    person.isEmpty() ? "give its --" + option() + " to more hosts" : newCode(person)));
         }
         if (!problem.isEmpty()) {
             return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem,
                     "check the service and its --" + option() + ", and then try it with peer alarm test"));
         }
-        return hosts.size() > 1 ? Optional.empty() : Optional.of(Finding.advice(Finding.CHANNEL_ON_ONE_HOST, name,
+        boolean needsNoAdvice = hosts.size() > 1 || !person.isEmpty(); // her base gets it
+        return needsNoAdvice ? Optional.empty() : Optional.of(Finding.advice(Finding.CHANNEL_ON_ONE_HOST, name,
                 "only " + hosts.get(0) + " has " + what, "give its --" + option() + " to a second host"));
+    }
+
+    /** What helps a person whose base no running host has. */
+    static String newCode(String person) {
+        return "if the owner's topic was replaced, press New code on the page, or run peer person set " + person + " --new-code";
     }
 
     private String howItFails() {

@@ -3,8 +3,10 @@ package sensornet.notify;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -35,6 +37,7 @@ import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Delivery;
 import sensornet.notify.delivery.Delivery.Send;
 import sensornet.notify.delivery.DeliveryState;
+import sensornet.notify.delivery.Person;
 import sensornet.notify.delivery.SendResult;
 
 /**
@@ -54,7 +57,7 @@ public final class Notifier implements AutoCloseable {
     private final Delivery delivery;
     private final Predicate<String> hushed;
     private final ChannelRequest.Surroundings around;
-    private final Map<String, Sender> senders = new HashMap<>();
+    private final NotifySettings settings;
     private final Map<ChannelRequest, Thread> requests = new ConcurrentHashMap<>();
     /** At most one for each channel and task. */
     private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
@@ -63,6 +66,8 @@ public final class Notifier implements AutoCloseable {
     private final AtomicBoolean hasStepped = new AtomicBoolean();
     private final Semaphore work = new Semaphore(0);
     private final long origin = System.nanoTime();
+    /** By channel id. The map is replaced when people change. */
+    private volatile Map<String, Sender> senders = Map.of();
     private volatile DeliveryState state = DeliveryState.empty();
     private volatile SummaryHooks summaries;
     private volatile Thread thread;
@@ -90,7 +95,8 @@ public final class Notifier implements AutoCloseable {
         around = new ChannelRequest.Surroundings(site == null ? "" : site.group(), link, new TapHandler(logbook, site, () -> summaries),
                 () -> summaries, site == null ? id -> SensorLabel.NONE : site::label, this::ringing,
                 site == null ? List::of : site::lastValues);
-        settings.destinations().forEach(destination -> senders.put(destination.spec().id(), destination.sender()));
+        this.settings = settings;
+        senders = sendersWith(Map.of());
         Map<String, ChannelTraits> traits = new HashMap<>();
         senders.forEach((id, sender) -> traits.put(id, sender.traits()));
         delivery = new Delivery(logbook, settings.specs(), site == null ? Map.of() : traits, hushed, recording);
@@ -120,7 +126,7 @@ public final class Notifier implements AutoCloseable {
             }
         });
         if (!senders.isEmpty()) {
-            LOG.info("Channels of this host: {}", String.join(", ", senders.keySet().stream().sorted().toList()));
+            LOG.info("Channels of this host: {}", String.join(", ", senders.keySet()));
         }
         thread = Threads.start("notify", this::run);
     }
@@ -141,7 +147,9 @@ public final class Notifier implements AutoCloseable {
 
     /** What a rule may say after {@code to}, in the whole group; empty if no host has a channel. */
     public Set<String> channelNames() {
-        return state.channelNames();
+        Set<String> names = state.channelNames();
+        Person.all(logbook).forEach(person -> names.add(person.name())); // her test may come before the next step
+        return names;
     }
 
     /** The channels and pings of the whole group. */
@@ -153,7 +161,7 @@ public final class Notifier implements AutoCloseable {
     public List<Finding> channelFindings() {
         boolean pings = state.hasPing(); // the service of the ping notices the power cut that a local server misses
         return Stream.concat(state.findings().stream(),
-                senders.keySet().stream().sorted().flatMap(id -> senders.get(id).findings(id).stream()))
+                senders.entrySet().stream().flatMap(channel -> channel.getValue().findings(channel.getKey()).stream()))
                 .filter(finding -> !(pings && finding.kind().equals(Finding.DARK_LOCAL))).toList();
     }
 
@@ -216,6 +224,9 @@ public final class Notifier implements AutoCloseable {
             record();
             giveUpHung();
             Delivery.Step step = delivery.step(now(), System.currentTimeMillis());
+            if (!step.state().people().equals(state.people())) {
+                senders = sendersWith(step.state().people());
+            }
             state = step.state();
             for (Send send : step.sends()) {
                 ChannelRequest request = new ChannelRequest(send, senders.get(send.channel().id()), around);
@@ -229,6 +240,17 @@ public final class Notifier implements AutoCloseable {
             limited.warn("fault", "Messages are delayed by an internal error: " + e);
             return now() + AFTER_FAULT_MS;
         }
+    }
+
+    /** A person keeps her sender while her topic stays, since it remembers the quota and what the server has refused. */
+    private Map<String, Sender> sendersWith(Map<String, Person> people) {
+        Map<String, Sender> next = new TreeMap<>();
+        people.forEach((id, person) -> {
+            Optional<Sender> kept = Optional.ofNullable(senders.get(id)).filter(sender -> sender.traits().equals(person.traits()));
+            kept.or(() -> settings.senderOf(person)).ifPresent(sender -> next.put(id, sender));
+        });
+        settings.destinations().forEach(option -> next.put(option.spec().id(), option.sender()));
+        return next;
     }
 
     private void record() {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import sensornet.alarm.Notice;
@@ -14,6 +15,7 @@ import sensornet.notify.channel.NotificationService;
 import sensornet.notify.channel.Sender;
 import sensornet.notify.channel.WebhookSender;
 import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.Person;
 
 /** The channels of this host: {@code --notify} and {@code --ping}. They never leave it; the group learns only their specs. */
 public record NotifySettings(List<Destination> destinations) {
@@ -78,6 +80,11 @@ public record NotifySettings(List<Destination> destinations) {
 
     public List<ChannelSpec> specs() {
         return destinations.stream().map(Destination::spec).toList();
+    }
+
+    /** Empty if this host does not have her base. */
+    Optional<Sender> senderOf(Person person) {
+        return destinations.stream().flatMap(option -> option.sender().forPerson(person).stream()).findFirst();
     }
 
     /** The values in one line of the environment. A comma separates them only before the next URL, since URLs hold commas too. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.ImportedRows;
 import sensornet.http.AlarmService;
+import sensornet.internal.message.Errand;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Delivery;
@@ -179,7 +180,9 @@ final class AlarmGroup {
                 member(id).run().forEach(send -> {
                     received.addAll(send.notices());
                     sends.add(send);
-                    member(id).finished(send, SendResult.SENT);
+                    if (!(send.errand() instanceof Errand.Listen)) { // a stream stays open
+                        member(id).finished(send, SendResult.SENT);
+                    }
                 });
             }
         }

@@ -21,12 +21,14 @@ import sensornet.alarm.WeekRecord.Interval;
 import sensornet.alarm.WeekRecord.Tone;
 import sensornet.http.AlarmService;
 import sensornet.internal.health.Part;
+import sensornet.notify.delivery.ChannelSpec;
 
 /** A seeded week of four freezers on three hosts, for the {@link WeekJudge}. Every few hours each device and the site draw what happens. */
 final class LabWeek {
     private static final long SHIFT = 6 * HOUR;
     private static final int SHIFTS = 28;
     private static final List<String> HOSTS = List.of("a", "b", "c");
+    private static final ChannelSpec WEBHOOK = ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0);
     /** From a message to the tap on its button. */
     private static final long REACTION = 2 * MINUTE;
 
@@ -47,6 +49,7 @@ final class LabWeek {
     /** Copies too. */
     final List<Received> received = new ArrayList<>();
 
+    final WeekPeople people;
     private final AlarmGroup g = new AlarmGroup();
     private final GivenNames names = new GivenNames();
     private final Random random;
@@ -62,12 +65,15 @@ final class LabWeek {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
         List<String> rules = kind == Kind.RADIOS ? installRadios(isHealthy) : installLoggers(seed, isHealthy);
         freezers.forEach(freezer -> record.courses().add(freezer.course()));
+        people = new WeekPeople(seed);
+        g.channels = List.of(WEBHOOK, WeekPeople.BASE);
         g.names = names;
         g.start("a", "b", "c");
         pass(kind == Kind.RADIOS ? HOUR : 4 * HOUR); // the pace of hourly uploads takes longer to show
         rules.forEach(rule -> ask((desk, now) -> desk.add(rule, now)));
         for (int shift = 0; shift < SHIFTS; shift++) {
             long end = now() + SHIFT;
+            changePeople();
             freezers.forEach(freezer -> freezer.beginShift(now()));
             for (int i = 0; i < 2; i++) {
                 pass(20 * MINUTE + upTo(HOUR));
@@ -111,6 +117,13 @@ final class LabWeek {
             ask((desk, now) -> desk.put(rule, newRule, null, now));
         }
         return !isDisturbed;
+    }
+
+    private void changePeople() {
+        listen(now());
+        String running = HOSTS.stream().filter(host -> g.member(host) != null).findFirst().orElseThrow();
+        people.change(g.member(running).logbook, now());
+        g.settle();
     }
 
     private void look() {
@@ -157,6 +170,7 @@ final class LabWeek {
             case 0 -> names.give(freezers.get(random.nextInt(freezers.size())).course().device().sensor(), "Freezer " + names.version());
             case 1, 3 -> {
                 g.kill(host);
+                changePeople();
                 pass(what == 1 ? upTo(100 * SECOND) : upTo(HOUR));
                 g.start(host);
             }
@@ -194,7 +208,7 @@ final class LabWeek {
         return random.nextLong(ms / TICK) * TICK;
     }
 
-    private long now() {
+    long now() {
         return g.wall("");
     }
 
@@ -223,7 +237,9 @@ final class LabWeek {
     }
 
     private void listen(long time) {
-        for (Notice notice : g.received) {
+        g.sends.forEach(send -> people.hear(send, time));
+        g.sends.removeIf(send -> !send.channel().equals(WEBHOOK));
+        for (Notice notice : g.sends.stream().flatMap(send -> send.notices().stream()).toList()) {
             received.add(new Received(time, notice));
             if (keys.add(notice.key())) {
                 Heard heard = new Heard(time, notice.alarm(), notice.sensor() + notice.host(), tone(notice), isLimit(notice.rule()),
@@ -234,7 +250,7 @@ final class LabWeek {
                 }
             }
         }
-        g.received.clear();
+        g.sends.clear();
     }
 
     private static Tone tone(Notice notice) {

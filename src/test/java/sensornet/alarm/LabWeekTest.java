@@ -39,7 +39,8 @@ class LabWeekTest {
     @ParameterizedTest
     @MethodSource("weeks")
     void everyThawAndEverySilenceIsToldAndNothingElse(long seed, LabWeek.Kind kind) {
-        WeekRecord week = new LabWeek(seed, kind, false).record;
+        LabWeek lab = new LabWeek(seed, kind, false);
+        WeekRecord week = lab.record;
         List<WeekFault> faults = firstOfEachKind(WeekJudge.faults(week));
         if (!faults.isEmpty()) {
             week.outages().forEach(outage -> System.out.println(seed + " " + outage + " outage"));
@@ -48,6 +49,8 @@ class LabWeekTest {
         }
         assertEquals(List.of(), faults, "the first of each kind");
         assertTrue(week.heard().stream().filter(WeekRecord.Heard::rings).count() > 25, "the week was eventful");
+        assertEquals(List.of(), lab.people.faults(week, lab.now()));
+        assertTrue(lab.people.alarmsTold() > 0, "colleagues were told");
     }
 
     /** In this week, a merge brings a dead sensor's last reading to a host that takes it for live. */

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import sensornet.cli.Durations;
 
-/** Fuzz target: a value of {@code --notify} or {@code --ping}. It is taken, or refused with one line. Nothing is ever sent. */
+/**
+ * Fuzz target: a value of {@code --notify} or {@code --ping}, or a person's name or delay. It is taken, or refused with one line. Nothing
+ * is ever sent.
+ */
 public final class ChannelUrlFuzz {
     static final String SECRET = "zq7secret";
 
@@ -20,6 +23,16 @@ public final class ChannelUrlFuzz {
         NotifySettings.split(text);
         read(List.of(text), null);
         read(List.of(), text);
+        readOfPerson(() -> oneLine(PersonText.name(text)));
+        readOfPerson(() -> PersonText.delay(text).toMillis());
+    }
+
+    private static void readOfPerson(Runnable reader) {
+        try {
+            reader.run();
+        } catch (IllegalArgumentException e) {
+            oneLine(e.getMessage());
+        }
     }
 
     private static void read(List<String> notify, String ping) {

@@ -84,15 +84,23 @@ public final class NtfyServer implements AutoCloseable {
     public void tap(Map<?, ?> message, String label) throws IOException {
         Map<?, ?> button = ((List<?>) message.get("actions")).stream().<Map<?, ?>>map(action -> (Map<?, ?>) action)
                 .filter(action -> label.equals(action.get("label"))).findFirst().orElseThrow();
-        assertEquals("http://" + address() + "/lab-reply", button.get("url"));
-        reply((String) button.get("body"));
+        assertEquals("http://" + address() + "/" + message.get("topic") + "-reply", button.get("url"));
+        reply((String) message.get("topic"), (String) button.get("body"));
     }
 
     public void reply(String body) throws IOException {
-        URLConnection connection = URI.create("http://" + address() + "/lab-reply").toURL().openConnection();
+        reply("lab", body);
+    }
+
+    private void reply(String topic, String body) throws IOException {
+        URLConnection connection = URI.create("http://" + address() + "/" + topic + "-reply").toURL().openConnection();
         connection.setDoOutput(true);
         connection.getOutputStream().write(body.getBytes(UTF_8));
         connection.getInputStream().close();
+    }
+
+    public long pid() {
+        return process.pid();
     }
 
     @Override

@@ -21,6 +21,7 @@ public final class CommandList {
                 new ReportCommand(),
                 new ImportCommand(),
                 new AlarmCommand(),
+                new PersonCommand(),
                 new SummaryCommand(),
                 new NameCommand(),
                 new PlaceCommand(),

@@ -43,7 +43,8 @@ final class SummaryCommand implements Subcommand {
         return spec;
     }
 
-    private static CommandSpec add(CommandSpec parent, String name, String purpose) {
+    /** Adds a word to a command that asks or changes the group. */
+    static CommandSpec add(CommandSpec parent, String name, String purpose) {
         CommandSpec spec = CommandSpec.create().name(name);
         spec.usageMessage().header(purpose);
         ChangeOptions.addTo(spec);

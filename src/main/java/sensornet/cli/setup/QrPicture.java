@@ -4,6 +4,7 @@ import io.nayuki.qrcodegen.QrCode;
 import java.io.PrintStream;
 import sensornet.base.Internal;
 import sensornet.base.host.Terminal;
+import sensornet.notify.channel.NtfyTopic;
 
 /** A QR code in a terminal. */
 @Internal
@@ -16,6 +17,13 @@ public final class QrPicture {
     private static final String RESET = "\u001b[0m";
 
     private QrPicture() {
+    }
+
+    /** Says how a phone subscribes. */
+    public static void printTopic(NtfyTopic topic, PrintStream out) {
+        out.println("\nInstall the app ntfy. On Android, scan this code; or subscribe in the app to the topic\n  " + topic.name()
+                + "\non the server " + topic.server());
+        print(topic.appLink(), out);
     }
 
     /** Two modules in each character, which makes them square. */

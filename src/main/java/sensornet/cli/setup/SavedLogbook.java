@@ -25,6 +25,7 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.ChannelOffer;
 import sensornet.notify.delivery.LostChannels;
+import sensornet.notify.delivery.Person;
 import sensornet.store.logbook.LogbookScan;
 
 /** What the group has decided, as a data directory has it, so that setup needs no peer. A new card has nothing. */
@@ -35,7 +36,7 @@ final class SavedLogbook {
     private static final String HIDE = "hide";
     private static final String IMPORT = "import";
     private static final Set<String> KINDS = Set.of(NAME, RULE, DARK, HIDE, IMPORT, ChannelOffer.KIND, LostChannels.KIND, ProbeClaim.KIND,
-            SensorOrigins.MEMO);
+            SensorOrigins.MEMO, Person.KIND);
 
     private final Map<String, LogbookEvent> newest = new TreeMap<>();
     private final Set<String> targets = new HashSet<>();
@@ -47,7 +48,7 @@ final class SavedLogbook {
                     newest.merge(event.kind() + " " + event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
                 }
                 if (event.kind().equals(ChannelOffer.KIND)) { // also the older ones
-                    channels(event).forEach(channel -> targets.add(event.key() + " " + channel.traits().target()));
+                    ChannelOffer.entries(event).forEach(channel -> targets.add(event.key() + " " + channel.traits().target()));
                 }
                 return true;
             });
@@ -103,18 +104,18 @@ final class SavedLogbook {
         return all(ChannelOffer.KIND).stream().map(LogbookEvent::key).toList();
     }
 
-    private static Stream<ChannelOffer.Entry> channels(LogbookEvent offer) {
-        return ChannelOffer.of(offer).stream().flatMap(each -> each.channels().values().stream());
+    List<Person> people() {
+        return all(Person.KIND).stream().flatMap(event -> Person.of(event).stream()).toList();
     }
 
     List<String> channelNamesBeside(String host) {
-        return all(ChannelOffer.KIND).stream().filter(offer -> !offer.key().equals(host)).flatMap(SavedLogbook::channels)
+        return all(ChannelOffer.KIND).stream().filter(offer -> !offer.key().equals(host)).flatMap(ChannelOffer::entries)
                 .map(channel -> channel.spec().name()).toList();
     }
 
     /** The ids of those that it has, and of those that it has lost with its data. */
     List<String> channelsOf(String host) {
-        Stream<String> offered = all(ChannelOffer.KIND).stream().filter(offer -> offer.key().equals(host)).flatMap(SavedLogbook::channels)
+        Stream<String> offered = all(ChannelOffer.KIND).stream().filter(offer -> offer.key().equals(host)).flatMap(ChannelOffer::entries)
                 .map(channel -> channel.spec().id());
         Stream<String> lost = all(LostChannels.KIND).stream().filter(event -> event.host().equals(host))
                 .map(event -> event.field(LostChannels.CHANNEL));

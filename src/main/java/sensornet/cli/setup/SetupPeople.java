@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import sensornet.base.text.DurationText;
 import sensornet.cli.Opt;
 import sensornet.notify.channel.ChannelOption;
+import sensornet.notify.channel.NtfyTopic;
 import sensornet.notify.delivery.ChannelSpec;
 
 /** A person is a channel with her name, since an acknowledgement is recorded under the name of the channel whose button was tapped. */

@@ -18,6 +18,7 @@ import sensornet.cli.Opt;
 import sensornet.cli.setup.Hardware.AttachedSensor;
 import sensornet.internal.choice.GroupSetting;
 import sensornet.notify.channel.ChannelOption;
+import sensornet.notify.channel.NtfyTopic;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.program.BluetoothRadio;
 import sensornet.sensor.source.SensorIds;

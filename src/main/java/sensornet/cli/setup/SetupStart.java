@@ -29,6 +29,7 @@ import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.mdns.GroupName;
 import sensornet.notify.NotifySettings;
+import sensornet.notify.channel.NtfyTopic;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.store.DataDirectory;
 

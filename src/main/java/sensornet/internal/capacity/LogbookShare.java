@@ -14,7 +14,8 @@ public enum LogbookShare {
      * holds the 2,000 alarms that can be open, with their reminders, acknowledgements, all-clears and receipts.
      */
     ALARMS(64, "alarms and messages", "repair or hide the sensors that have alarms, and repair the channels that fail",
-            "alarm", "rule", "host", "retire", "message", "delivery", "sender", "channels", "notify", "findings", "summary", "check"),
+            "alarm", "rule", "host", "retire", "message", "delivery", "sender", "channels", "notify", "findings", "summary", "check",
+            "person"),
     /** Old imports are folded, so only those that were undone pile up. */
     IMPORTS(16, "imports", "each import that was undone stays in it, so check the plan before you import", "import"),
     NOTES(8, "notes", "remove notes that are not needed any more", "note"),

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 public record Finding(String kind, Severity severity, String subject, String text, String remedy) {
     // The kinds that more than one class names.
     public static final String CHANNEL_ON_ONE_HOST = "channel_on_one_host";
+    public static final String BUTTONS_REFUSED = "buttons_refused";
     public static final String DARK_LOCAL = "dark_local";
     public static final String HOST_MISSING = "host_missing";
     public static final String PAST_LIMIT = "past_limit";

@@ -23,7 +23,7 @@ public record ChannelOption(String name, String after, List<Sender> senders) {
     public static final int MAX_LENGTH = 4_000;
     private static final String HIDDEN = "****";
     private static final Pattern FORM = Pattern.compile("(?s)(?:([^=:/]*)=)?(((?i:" + NotificationService.anyPrefix() + ")).*)");
-    private static final Pattern NAME = Pattern.compile("\\p{L}[\\p{L}\\p{N}._-]{0,31}");
+    private static final Pattern NAME = Pattern.compile("\\p{L}[\\p{L}\\p{M}\\p{N}._-]{0,31}");
     private static final Pattern AFTER = Pattern.compile("(?i)([?&])after=([^&]*)(&?)");
     private static final Pattern AFTER_COMMAND = Pattern.compile("(\\?)after=([^&\\s'\"]*)()$");
     private static final Pattern DURATION = Pattern.compile("[0-9][0-9.dhms]{0,30}");

@@ -71,7 +71,7 @@ final class NtfyConnectionCheck {
         List<Finding> found = new ArrayList<>();
         boolean isLoopback = LOOPBACK.matcher(host).matches();
         if (refusesButtons) {
-            found.add(Finding.trouble("buttons_refused", channel, "the server refuses the buttons of channel " + channel
+            found.add(Finding.trouble(Finding.BUTTONS_REFUSED, channel, "the server refuses the buttons of channel " + channel
                     + ", which send no login (HTTP 401 or 403)", "on the server, run: ntfy access everyone TOPIC-reply write"));
         }
         if (traits.hasButtons() && isLoopback) {

@@ -38,6 +38,14 @@ final class NtfyEndpoint {
         authorization = token.isEmpty() ? WebCall.basic(url.user, url.password) : "Bearer " + token;
     }
 
+    /** Another topic on the same server, with the same login. */
+    NtfyEndpoint(NtfyEndpoint other, String topic) {
+        this.topic = topic;
+        uri = other.uri.resolve("/" + topic);
+        secret = other.secret;
+        authorization = other.authorization;
+    }
+
     /** Another topic that only those can name who know this one. */
     URI beside(String suffix) {
         String name = topic + suffix;

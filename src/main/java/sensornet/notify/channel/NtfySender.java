@@ -6,6 +6,7 @@ import static sensornet.notify.channel.ChannelUrl.require;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ButtonTap;
@@ -13,6 +14,7 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.json.JsonWriter;
 import sensornet.notify.delivery.ChannelSpec.Kind;
+import sensornet.notify.delivery.Person;
 import sensornet.notify.delivery.SendResult;
 
 /** Sends to one topic of ntfy. */
@@ -50,6 +52,23 @@ final class NtfySender extends ReadableSender {
                 NtfySchedule.parse(url.parameter("dark")));
         check = new NtfyConnectionCheck(topic, traits);
         require((tags + click).matches("[ -~]{0,400}"), "tags= and click= must be ASCII, and 400 characters together at most");
+    }
+
+    /** She gets only the server and the login of the base. Its {@code click=} may be the owner's link, which changes things. */
+    private NtfySender(NtfySender base, Person person) {
+        topic = new NtfyEndpoint(base.topic, NtfyTopic.of(base).derive(person.salt()));
+        quota = new NtfyQuota(topic);
+        priority = "5";
+        schedule = new NtfySchedule(topic, quota, priority);
+        tags = "";
+        click = "";
+        traits = person.traits();
+        check = new NtfyConnectionCheck(topic, traits);
+    }
+
+    @Override
+    public Optional<Sender> forPerson(Person person) {
+        return traits.target().equals(person.base()) ? Optional.of(new NtfySender(this, person)) : Optional.empty();
     }
 
     static List<Sender> of(ChannelUrl url) {

@@ -1,11 +1,14 @@
 package sensornet.notify.channel;
 
 import java.util.List;
+import java.util.Optional;
 import sensornet.alarm.Notice;
+import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.Person;
 import sensornet.notify.delivery.SendResult;
 
 /** Speaks to one destination. Implementations are classes and not records, so that no {@code toString} shows a secret. */
@@ -42,6 +45,12 @@ public interface Sender {
     /** No API. Blocks for a bounded time, except that it listens until the errand is aborted. A sender skips what it does not know. */
     default SendResult perform(Errand errand, Errand.Context context) {
         return SendResult.SENT;
+    }
+
+    /** Empty unless this is her base. */
+    @Internal
+    default Optional<Sender> forPerson(Person person) {
+        return Optional.empty();
     }
 
     /** No API. What the owner should change in a URL that works, or empty. */

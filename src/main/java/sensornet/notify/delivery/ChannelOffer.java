@@ -52,6 +52,10 @@ public record ChannelOffer(Map<String, Entry> channels, boolean checksConnection
         return Edit.put(KIND, host, fields);
     }
 
+    public static Stream<Entry> entries(LogbookEvent offer) {
+        return of(offer).stream().flatMap(each -> each.channels().values().stream());
+    }
+
     public static Optional<ChannelOffer> of(LogbookEvent event) {
         Map<String, Entry> channels = new LinkedHashMap<>();
         for (int i = 0; !event.field("c" + i).isEmpty(); i++) {

@@ -28,7 +28,7 @@ final class ChannelState {
     final ChannelSpec spec;
     final ChannelTraits traits;
     final HostRotation rotation = new HostRotation();
-    long firstClock = Long.MAX_VALUE;
+    long firstClock;
     private final Map<String, Seen<SendRecord>> sent = new HashMap<>();
     private final Map<String, Seen<SendRecord>> refusals = new HashMap<>();
     /** By host: the faults of its present start. */
@@ -41,6 +41,7 @@ final class ChannelState {
     ChannelState(ChannelOffer.Entry entry) {
         spec = entry.spec();
         traits = entry.traits();
+        firstClock = entry.firstClock();
     }
 
     /** What a rule may call it. */
@@ -193,15 +194,15 @@ final class ChannelState {
         return alarm.messages().stream().anyMatch(this::isSent);
     }
 
-    /** A stand-in that was told hears of the end too, though the lost channel is back. */
+    /** Who was told hears of the end too: a stand-in though the lost channel is back, and a person though her entry has changed. */
     boolean concerns(AlarmMessages alarm, Routing.Route route) {
-        boolean addressed = spec.kind() == Kind.PING ? alarm.isTest()
-                : route.named().contains(this) || route.standIns().contains(this) || wasTold(alarm);
-        return addressed && !(alarm.isOver() && alarm.last().clock() < firstClock);
+        boolean addressed = spec.kind() == Kind.PING ? alarm.isTest() : route.named().contains(this) || route.standIns().contains(this);
+        boolean hadEnded = alarm.isOver() && alarm.last().clock() < firstClock;
+        return (addressed && !hadEnded) || wasTold(alarm);
     }
 
     /** @param errand the failure of an errand, which is shown unless alarms fail too; or null */
-    ChannelHealth health(int waiting, Turn errand, boolean isBeingChecked) {
+    ChannelHealth health(int waiting, Turn errand, boolean isBeingChecked, boolean isPerson) {
         Map<String, String> faults = new TreeMap<>();
         faults().forEach((host, fault) -> faults.put(host, fault.problem()));
         List<String> hosts = rotation.hosts.stream().map(Seen::host).sorted().toList();
@@ -218,7 +219,7 @@ final class ChannelState {
             problem = "on " + hosts.get(0) + ", " + faults.get(hosts.get(0));
         }
         return new ChannelHealth(spec.id(), traits.service(), spec.kind() == Kind.PING ? 0 : spec.delayMs(), hosts, waiting, problem,
-                broken, traits.darkMs(), faults, isBeingChecked);
+                broken, traits.darkMs(), faults, isBeingChecked, traits.hasButtons(), isPerson ? spec.name() : "");
     }
 
     Receipt receipt(Notice notice) {

@@ -29,7 +29,7 @@ import sensornet.notify.delivery.SendResult.Verdict;
  */
 public final class Delivery {
     /** Before another try to write to a full logbook. */
-    private static final long FULL_MS = 1_000;
+    static final long FULL_MS = 1_000;
     private static final long RECORDING_CHECK_MS = 1_000;
     /** With fewer alarms than this, reading the logbook at each step costs nothing worth saving. */
     private static final int MANY_ALARMS = 100;
@@ -43,24 +43,23 @@ public final class Delivery {
     private final TaskScheduler errands;
     private final Predicate<String> hushed;
     private final BooleanSupplier recording;
-    private final Map<String, LocalChannel> localChannels = new LinkedHashMap<>();
+    private final LocalChannels localChannels;
     private final KindReader<Notice> messages = new KindReader<>(Notice.KIND,
             event -> Notice.of(event).filter(notice -> notice.key().equals(event.key())));
     private final KindReader<ChannelOffer> offers = new KindReader<>(ChannelOffer.KIND, ChannelOffer::of);
+    private final KindReader<Person> people = new KindReader<>(Person.KIND, Person::of);
     private final KindReader<Turn> turns = new KindReader<>(Turn.KIND, Turn::of);
     private final KindReader<SendRecord> records = new KindReader<>(SendRecord.KIND, SendRecord::of);
     private final Sweeper sweeper = new Sweeper();
     private final Reachability reachability = new Reachability();
     private final DegradedHosts degraded;
     private final LostChannels lost;
+    private final OwnOffer offer;
     /** What a full logbook did not take, by key. It counts here, or the same message would go out again and again. */
     private final Map<String, Seen<SendRecord>> unrecorded = new LinkedHashMap<>();
     private BooleanSupplier maySend = () -> true;
     private DeliveryState state = DeliveryState.empty();
-    /** The clock of the offer of this start; 0 before it is made. */
-    private long offer;
     private long sendsSince = Long.MAX_VALUE;
-    private long nextOfferAt = Long.MIN_VALUE;
     /** Until then {@link #state} is good enough, while the view stays and this host does not change a turn. */
     private long nextReadAt = Long.MIN_VALUE;
 
@@ -99,15 +98,14 @@ public final class Delivery {
         this.recording = recording;
         degraded = new DegradedHosts(logbook);
         lost = new LostChannels(logbook);
-        own.forEach(spec -> localChannels.put(spec.id(), new LocalChannel(spec,
-                traits.getOrDefault(spec.id(), new ChannelTraits(spec.kind().word(), spec.id(), false, 0)))));
-        List<LocalChannel> withTraits = localChannels.values().stream().filter(local -> traits.containsKey(local.spec.id())).toList();
-        errands = new TaskScheduler(logbook, withTraits, hushed, this::allWellAt);
+        errands = new TaskScheduler(logbook, hushed, this::allWellAt);
+        localChannels = new LocalChannels(own, traits, errands);
+        offer = new OwnOffer(logbook, localChannels.options(), errands.checksConnections(), lost);
     }
 
     /** No API. Whether an errand under way should be broken off, as when another host has its turn now. */
     public boolean isCalledOff(Send send) {
-        return errands.isCalledOff(send);
+        return localChannels.isDropped(send) || errands.isCalledOff(send);
     }
 
     /** Nothing is sent while this is false. Call {@link #step} when it has become true. */
@@ -126,22 +124,23 @@ public final class Delivery {
         flush(timer);
         List<Send> sends = new ArrayList<>();
         if (now < nextReadAt && logbook.roster().equals(state.roster) && maySend.getAsBoolean()) {
-            localChannels.values().forEach(local -> local.proceed(hushed).ifPresent(sends::add));
+            localChannels.forEach(local -> local.proceed(hushed).ifPresent(sends::add));
+            localChannels.begun(sends);
             return new Step(sends, nextReadAt, state);
         }
         read(now, wallMs);
         nextReadAt = state.alarms.size() < MANY_ALARMS ? Long.MIN_VALUE : now + state.alarms.size() / ALARMS_PER_MS;
         // A peer that is behind would send what the others have long sent.
         if (state.roster.caughtUp()) {
-            boolean hasWritten = writeOffer(timer);
+            boolean hasWritten = offer.write(state, timer);
             if (hasWritten) {
                 read(now, wallMs);
             }
             if (maySend.getAsBoolean()) {
                 sendsSince = Math.min(sendsSince, now);
                 reachability.observe(state, hushed, timer);
-                localChannels.values().forEach(local -> next(local, timer).ifPresent(sends::add));
-                sends.addAll(errands.step(state, offer, timer));
+                localChannels.forEach(local -> next(local, timer).ifPresent(sends::add));
+                sends.addAll(errands.step(state, offer.clock(), timer));
             }
         }
         if (degraded.sweeps(state.roster) || state.roster.caughtUp() && !unrecorded.isEmpty()) {
@@ -150,11 +149,12 @@ public final class Delivery {
         } else if (state.roster.caughtUp()) {
             sweeper.pause();
         }
+        localChannels.begun(sends);
         return new Step(sends, timer.next(), state);
     }
 
     private void read(long now, long wallMs) {
-        localChannels.values().forEach(local -> local.following.clear());
+        localChannels.forEach(local -> local.following.clear());
         Roster roster = logbook.roster();
         boolean catchingUp = !roster.caughtUp() || !state.roster.caughtUp();
         // Events may arrive between these reads. A turn is written after its record, and a record is removed after its message:
@@ -163,38 +163,14 @@ public final class Delivery {
         List<Seen<Turn>> senders = turns.read(logbook, now, wallMs, catchingUp);
         List<Seen<SendRecord>> sent = records.read(logbook, now, wallMs, catchingUp);
         sent.addAll(unrecorded.values());
+        List<Seen<Notice>> notices = messages.read(logbook, now, wallMs, catchingUp);
+        // People come last, so that no message is seen without the changes that were made before it.
+        List<PersonChannel> ofPeople = PersonChannel.of(people.read(logbook, now, wallMs, catchingUp), hosts);
+        localChannels.follow(ofPeople);
         DeliveryState before = state;
-        state = new DeliveryState(roster, hosts, senders, messages.read(logbook, now, wallMs, catchingUp), sent);
+        state = new DeliveryState(roster, PersonChannel.layOver(hosts, ofPeople, roster), ofPeople, senders, notices, sent);
         errands.read(state, new BackgroundTask.Reading(logbook, now, wallMs, catchingUp));
         state.dateFailures(before, now);
-    }
-
-    /** Tells the group of this host's channels, unless it knows them. Returns whether it wrote. */
-    private boolean writeOffer(StepTimer timer) {
-        String self = state.roster.self();
-        Optional<Seen<ChannelOffer>> known = state.offers.stream().filter(o -> o.key().equals(self)).findFirst();
-        boolean current = localChannels.isEmpty() ? known.isEmpty() : known.isPresent() && known.get().clock() == offer;
-        if (current) {
-            return false;
-        }
-        if (!timer.isDue(nextOfferAt)) {
-            timer.lookAgainAt(nextOfferAt);
-            return false;
-        }
-        nextOfferAt = timer.now + FULL_MS;
-        Map<String, ChannelOffer.Entry> entries = new LinkedHashMap<>();
-        localChannels.forEach((id, local) -> entries.put(id,
-                new ChannelOffer.Entry(local.spec, state.channels.containsKey(id) ? state.channels.get(id).firstClock : 0, local.traits)));
-        try {
-            known.ifPresent(former -> lost.missingSince(former, localChannels.keySet()).forEach(note -> logbook.append("", note)));
-            Edit edit = localChannels.isEmpty() ? Edit.remove(ChannelOffer.KIND, self)
-                    : new ChannelOffer(entries, errands.checksConnections(), errands.checksConnections()).edit(self);
-            offer = logbook.append("", edit).clock();
-            return true;
-        } catch (LogbookFullException e) {
-            timer.lookAgainAt(nextOfferAt);
-            return false;
-        }
     }
 
     private Optional<Send> next(LocalChannel local, StepTimer timer) {
@@ -247,7 +223,7 @@ public final class Delivery {
     }
 
     private boolean isSelf(Seen<ChannelOffer> host) {
-        return host.host().equals(state.roster.self()) && host.clock() == offer;
+        return host.host().equals(state.roster.self()) && host.clock() == offer.clock();
     }
 
     /** Returns the messages that the channel should get now, and asks for a step for the rest. */
@@ -312,6 +288,14 @@ public final class Delivery {
 
     /** Records how a request ended. */
     public void finished(Send send, SendResult result, long now) {
+        boolean isDropped = localChannels.isDropped(send);
+        localChannels.ended(send);
+        if (!isDropped) {
+            record(send, result, now);
+        }
+    }
+
+    private void record(Send send, SendResult result, long now) {
         errands.finished(send, result, now);
         if (send.errand() != null) {
             nextReadAt = Long.MIN_VALUE;
@@ -329,9 +313,11 @@ public final class Delivery {
         Verdict verdict = test && !result.isSent() ? Verdict.FORBIDDEN : result.verdict();
         if (verdict != Verdict.FAILED && !send.notices().isEmpty()) {
             List<String> keys = result.isSent() ? local.covered : send.notices().stream().map(Notice::key).toList();
+            String problem = Notice.line(result.problem(), Turn.MAX_PROBLEM);
+            String receiver = state.nameInRecords(local.spec.id());
             for (int i = 0; i < keys.size(); i += SendRecord.MAX_KEYS) {
                 List<String> some = keys.subList(i, Math.min(keys.size(), i + SendRecord.MAX_KEYS));
-                SendRecord record = new SendRecord(local.spec.id(), some, verdict, Notice.line(result.problem(), Turn.MAX_PROBLEM), offer);
+                SendRecord record = new SendRecord(receiver, some, verdict, problem, offer.clock());
                 String key = record.edit(self).key();
                 unrecorded.put(key, new Seen<>(key, self, 0, record, now, now));
             }
@@ -344,8 +330,8 @@ public final class Delivery {
         }
         local.succeeded(send, now);
         if (channel != null && channel.rotation.turn != null && !channel.rotation.isWithAnother(self)
-                && !channel.rotation.turn.value().equals(Turn.working(self, offer))) {
-            pass(local, Turn.working(self, offer), timer);
+                && !channel.rotation.turn.value().equals(Turn.working(self, offer.clock()))) {
+            pass(local, Turn.working(self, offer.clock()), timer);
         }
     }
 

@@ -29,6 +29,8 @@ public final class DeliveryState {
     final List<Seen<SendRecord>> records;
     final List<AlarmMessages> alarms;
     final Map<String, ChannelState> channels = new TreeMap<>();
+    /** By the id of their channel. */
+    private final Map<String, Person> people = new HashMap<>();
     final Routing routing;
     /** For each {@code to} of the messages. */
     private final Map<String, Routing.Route> routes = new HashMap<>();
@@ -41,13 +43,18 @@ public final class DeliveryState {
     /** For each channel on which a host or an errand fails, this says until when that failure counts as new. */
     private final Map<String, Long> checkedUntil = new HashMap<>();
 
-    DeliveryState(Roster roster, List<Seen<ChannelOffer>> offers, List<Seen<Turn>> turns, List<Seen<Notice>> messages,
-            List<Seen<SendRecord>> records) {
+    DeliveryState(Roster roster, List<Seen<ChannelOffer>> offers, List<PersonChannel> ofPeople, List<Seen<Turn>> turns,
+            List<Seen<Notice>> messages, List<Seen<SendRecord>> records) {
         this.roster = roster;
         this.offers = offers;
         this.turns = turns;
         this.records = records;
         alarms = AlarmMessages.group(messages);
+        // A person whose base no host offers still has a channel, so that it shows as gone.
+        for (PersonChannel channel : ofPeople) {
+            people.put(channel.id(), channel.person());
+            channels.put(channel.id(), new ChannelState(channel.entry()));
+        }
         // Where hosts differ on a channel's kind or delay, the latest start decides.
         for (Seen<ChannelOffer> offer : offers) {
             offer.value().channels().forEach((id, entry) -> channels.put(id, new ChannelState(entry)));
@@ -62,14 +69,28 @@ public final class DeliveryState {
             });
         }
         turns.stream().filter(turn -> channels.containsKey(turn.key())).forEach(turn -> channels.get(turn.key()).rotation.turn = turn);
-        records.stream().filter(r -> channels.containsKey(r.value().channel())).forEach(r -> channels.get(r.value().channel()).add(r));
+        Map<String, ChannelState> receivers = new HashMap<>();
+        channels.forEach((id, channel) -> receivers.put(nameInRecords(id), channel));
+        records.stream().filter(r -> receivers.containsKey(r.value().channel())).forEach(r -> receivers.get(r.value().channel()).add(r));
         routing = new Routing(channels.values(), records);
         alarms.forEach(alarm -> routes.computeIfAbsent(alarm.first().value().to(), routing::route));
     }
 
+    /** What a {@link SendRecord} calls the channel. A person's records name her target, so that a new topic gets the open alarms too. */
+    String nameInRecords(String id) {
+        Person person = people.get(id);
+        return person == null ? id : person.name() + "-" + person.traits().target();
+    }
+
+    /** By the id of their channel. */
+    @Internal
+    public Map<String, Person> people() {
+        return Map.copyOf(people);
+    }
+
     void add(Seen<SendFault> fault) {
         faults.add(fault);
-        if (isCurrent(fault) && channels.containsKey(fault.value().channel())) {
+        if (isCurrent(fault)) {
             channels.get(fault.value().channel()).written.put(fault.host(), fault.value());
         }
     }
@@ -86,7 +107,8 @@ public final class DeliveryState {
     }
 
     boolean isCurrent(Seen<SendFault> fault) {
-        return offers.stream().anyMatch(offer -> offer.host().equals(fault.host()) && offer.clock() == fault.value().offer());
+        return channels.containsKey(fault.value().channel())
+                && offers.stream().anyMatch(offer -> offer.host().equals(fault.host()) && offer.clock() == fault.value().offer());
     }
 
     Routing.Route route(AlarmMessages alarm) {
@@ -95,7 +117,7 @@ public final class DeliveryState {
 
     /** Before anything is known. */
     public static DeliveryState empty() {
-        return new DeliveryState(Roster.outside(""), List.of(), List.of(), List.of(), List.of());
+        return new DeliveryState(Roster.outside(""), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     boolean isRunning(String host) {
@@ -119,7 +141,7 @@ public final class DeliveryState {
         return channels.values().stream().map(channel -> {
             int waiting = waiting(channel, hushed, now);
             boolean isBeingChecked = waiting == 0 && now < checkedUntil.getOrDefault(channel.spec.id(), now);
-            return channel.health(waiting, failedErrands.get(channel.spec.id()), isBeingChecked);
+            return channel.health(waiting, failedErrands.get(channel.spec.id()), isBeingChecked, people.containsKey(channel.spec.id()));
         }).toList();
     }
 

@@ -33,7 +33,8 @@ final class LocalChannel {
     private static final long MIN_REFUSED_MS = 10_000;
     private static final long MAX_REFUSED_MS = 3_600_000;
 
-    final ChannelSpec spec;
+    /** Only the delay of a person changes. */
+    ChannelSpec spec;
     final ChannelTraits traits;
     final Pacing pacing = new Pacing();
     final Takeover takeover = new Takeover();

@@ -2,7 +2,6 @@ package sensornet.notify.delivery;
 
 import static sensornet.internal.message.ServiceAnswer.Quota.RESERVE;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
+import sensornet.base.BoundedMap;
 import sensornet.internal.health.Overdue;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
@@ -20,6 +20,7 @@ import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.ChannelSpec.Kind;
+import sensornet.sensor.source.Reading;
 
 /**
  * Sends the messages that are no alarms. Each {@link Memo}, such as a summary, goes once to each of its channels. And those who have heard
@@ -36,6 +37,8 @@ final class MemoTask implements BackgroundTask {
     private static final long REPORT_MS = 8 * MINUTE_MS;
     /** One tap may acknowledge many alarms, whose events arrive one by one. */
     private static final long GATHER_MS = 300;
+    /** Far more than a host has at a time, but people come and go. */
+    private static final int MAX_CHANNELS = 1_000;
 
     /**
      * A quiet line about an open alarm, for those who were told of it.
@@ -64,7 +67,7 @@ final class MemoTask implements BackgroundTask {
     private List<Seen<Update>> updates = List.of();
     private List<Seen<Memo>> memos = List.of();
     /** By channel: what to record when the memo under way has arrived. */
-    private final Map<String, List<Edit>> records = new HashMap<>();
+    private final Map<String, List<Edit>> records = BoundedMap.of(MAX_CHANNELS);
 
     @Override
     public String key(ChannelSpec spec, ChannelTraits traits) {

@@ -83,25 +83,34 @@ final class TaskScheduler {
         }
     }
 
-    TaskScheduler(Logbook logbook, List<LocalChannel> own, Predicate<String> hushed, LongUnaryOperator allWellAt) {
+    TaskScheduler(Logbook logbook, Predicate<String> hushed, LongUnaryOperator allWellAt) {
         this.logbook = logbook;
         degraded = new DegradedHosts(logbook);
         dark = new DarkMessageTask(allWellAt);
         tasks = List.of(new ButtonListenerTask(), dark, new MemoTask(), new PushoverEmergencyTask(hushed));
-        for (LocalChannel local : own) {
-            localChannels.put(local.spec.id(), local);
-            long staggerMs = local.spec.kind() == Kind.NTFY ? quotas.size() * STAGGER_MS : 0;
-            checks.put(local.spec.id(), new ConnectionCheck(logbook, local, staggerMs));
-            if (local.spec.kind() == Kind.NTFY) {
-                quotas.put(local.spec.id(), new QuotaWatch(local));
-            }
-            for (BackgroundTask task : tasks) {
-                String key = task.key(local.spec, local.traits);
-                if (key != null) {
-                    jobs.putIfAbsent(key, new Job(key, task, local));
-                }
+    }
+
+    void add(LocalChannel local) {
+        localChannels.put(local.spec.id(), local);
+        long staggerMs = local.spec.kind() == Kind.NTFY ? quotas.size() * STAGGER_MS : 0;
+        checks.put(local.spec.id(), new ConnectionCheck(logbook, local, staggerMs));
+        if (local.spec.kind() == Kind.NTFY) {
+            quotas.put(local.spec.id(), new QuotaWatch(local));
+        }
+        for (BackgroundTask task : tasks) {
+            String key = task.key(local.spec, local.traits);
+            if (key != null) {
+                jobs.putIfAbsent(key, new Job(key, task, local));
             }
         }
+    }
+
+    /** Do not call {@link #finished} for its requests afterwards. */
+    void remove(LocalChannel local) {
+        localChannels.remove(local.spec.id());
+        checks.remove(local.spec.id());
+        quotas.remove(local.spec.id());
+        jobs.values().removeIf(job -> job.local == local);
     }
 
     boolean checksConnections() {

@@ -1,28 +1,50 @@
-package sensornet.cli.setup;
+package sensornet.notify.channel;
 
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import sensornet.notify.channel.ChannelOption;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import sensornet.base.Internal;
 import sensornet.notify.delivery.ChannelSpec;
 
 /** What a phone subscribes to. It has no login of ours. */
-record NtfyTopic(URI address) {
-    static final String PUBLIC_SERVER = "ntfy.sh";
+@Internal
+public record NtfyTopic(URI address) {
+    public static final String PUBLIC_SERVER = NtfyEndpoint.HOSTED;
+    /** 96 bits cannot be guessed, and can still be typed into the app. */
+    private static final int DERIVED_BYTES = 12;
     private static final Pattern LOGIN = Pattern.compile("(?<=://)[^/?]*@");
     private static final Pattern LOGIN_PARAMETER = Pattern.compile("(?i)(?<=[?&])(token|auth)=[^&]*");
 
     /** Those of a value of {@code --notify}; none for another service, or an empty text. */
-    static List<NtfyTopic> in(String channel) {
+    public static List<NtfyTopic> in(String channel) {
         return channel.isEmpty() ? List.of() : ChannelOption.parse(channel).senders().stream()
-                .filter(sender -> sender.kind() == ChannelSpec.Kind.NTFY).map(sender -> new NtfyTopic(URI.create(sender.destination())))
-                .toList();
+                .filter(sender -> sender.kind() == ChannelSpec.Kind.NTFY).map(NtfyTopic::of).toList();
+    }
+
+    public static NtfyTopic of(Sender ntfy) {
+        return new NtfyTopic(URI.create(ntfy.destination()));
+    }
+
+    /** The name of a person's topic. It tells her nothing about this one, and must never change, since phones have subscribed to it. */
+    String derive(String salt) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(name().getBytes(StandardCharsets.UTF_8), mac.getAlgorithm()));
+            return "sensornet-" + HexFormat.of().formatHex(mac.doFinal(salt.getBytes(StandardCharsets.UTF_8)), 0, DERIVED_BYTES);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has HmacSHA256", e);
+        }
     }
 
     /** The URL of another topic on the server of that ntfy channel, with the same login. */
-    static String beside(String channel, String topic) {
+    public static String beside(String channel, String topic) {
         URI address = in(channel).get(0).address();
         String login = LOGIN.matcher(channel).results().map(MatchResult::group).findFirst().orElse("");
         String query = LOGIN_PARAMETER.matcher(channel).results().map(MatchResult::group).collect(Collectors.joining("&"));
@@ -30,16 +52,16 @@ record NtfyTopic(URI address) {
                 + (query.isEmpty() ? "" : "?" + query);
     }
 
-    String name() {
+    public String name() {
         return address.getPath().substring(1);
     }
 
-    String server() {
+    public String server() {
         return address.getScheme() + "://" + address.getRawAuthority();
     }
 
     /** Opens the Android app, which then subscribes. */
-    String appLink() {
+    public String appLink() {
         return "ntfy://" + address.getRawAuthority() + address.getPath() + (address.getScheme().equals("http") ? "?secure=false" : "");
     }
 }

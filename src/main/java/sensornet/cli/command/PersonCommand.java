@@ -1,0 +1,116 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URI;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.cli.PathText;
+import sensornet.cli.Subcommand;
+import sensornet.cli.Table;
+import sensornet.cli.UsageException;
+import sensornet.cli.setup.QrPicture;
+import sensornet.client.Answer;
+import sensornet.json.JsonWriter;
+import sensornet.notify.PersonText;
+import sensornet.notify.channel.NtfyTopic;
+
+/** {@code person}: the colleagues who get alarms on their phones. */
+final class PersonCommand implements Subcommand {
+    private static final String AFTER = "--after";
+    private static final String BASE = "--base";
+    private static final String NEW_CODE = "--new-code";
+
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("person");
+        spec.usageMessage().header("Adds and removes colleagues who get alarms, for all hosts at once.", "",
+                "  java -jar peer.jar person add Anna --after 30m", "  java -jar peer.jar person set Anna --after 0s", "");
+        named(spec, "add", "Adds a person, prints her topic for the app ntfy, and sends a test to it.")
+                .addOption(after(" Default: 30m.")).addOption(base());
+        named(spec, "set", "Changes her delay, or gives her a new topic.").addOption(after("")).addOption(base())
+                .addOption(OptionSpec.builder(NEW_CODE).description("Replace her topic. Her phone has to subscribe anew.").build());
+        named(spec, "remove", "Removes her. She gets nothing more, and her buttons do nothing.");
+        SummaryCommand.add(spec, "list", "Shows the people, and when each is told.").addOption(Format.option("table", "json"));
+        named(spec, "show", "Prints her topic and its QR code again.");
+        named(spec, "test", "Rings her phone, and no other.");
+        return spec;
+    }
+
+    private static CommandSpec named(CommandSpec parent, String word, String purpose) {
+        return SummaryCommand.add(parent, word, purpose)
+                .addPositional(AlarmCommand.parameter(0, "NAME", "Up to 32 letters; in quotes if it has a blank."));
+    }
+
+    private static OptionSpec after(String byDefault) {
+        return OptionSpec.builder(AFTER).type(String.class).paramLabel("DURATION")
+                .description("Tell her only if nobody has acknowledged an alarm by then; 0s tells her at once." + byDefault).build();
+    }
+
+    private static OptionSpec base() {
+        return OptionSpec.builder(BASE).type(String.class).paramLabel("CHANNEL")
+                .description("Your own ntfy channel, from which a new topic is made. Needed once, if several could be yours.").build();
+    }
+
+    @Override
+    public int run(ParseResult all, PrintStream out, PrintStream err) throws UsageException, IOException {
+        if (!all.hasSubcommand()) {
+            throw new UsageException("person needs one more word: there are add, set, remove, list, show and test; see person --help");
+        }
+        ParseResult line = all.subcommand();
+        for (String arg : line.originalArgs()) {
+            PathText.checkLetters("'" + Table.printable(arg) + "'", arg);
+        }
+        String word = line.commandSpec().name();
+        if (word.equals("list")) {
+            return GroupQuestion.show(line, "/people", AlarmCommand.ASK_MS, json -> list(new Answer(json)), out);
+        }
+        if (word.equals("set") && !line.hasMatchedOption(NEW_CODE) && (line.hasMatchedOption(BASE) || !line.hasMatchedOption(AFTER))) {
+            throw new UsageException("person set needs --after DURATION, or --new-code, which --base may go with");
+        }
+        Answer answer = post(line, word, out);
+        if (word.equals("test") && !answer.is("sent")) {
+            throw new IOException("the test has failed: see peer doctor");
+        }
+        if (word.equals("add") || line.hasMatchedOption(NEW_CODE)) {
+            post(line, "test", out); // She is added whatever the server says, so a refusal is only a warning.
+            out.println("When the phone has subscribed, this rings it: peer person test " + Table.printable(answer.text("name")));
+        }
+        return OK;
+    }
+
+    /** Prints the answer too. */
+    private static Answer post(ParseResult line, String word, PrintStream out) throws UsageException, IOException {
+        Answer answer = GroupQuestion.post(line, "/people/" + word, body(line), said -> said.require("text"));
+        answer.text("text").lines().map(Table::printable).forEach(out::println);
+        if (!answer.text("topic").isEmpty()) {
+            QrPicture.printTopic(new NtfyTopic(URI.create(answer.text("server") + "/" + answer.text("topic"))), out);
+        }
+        return answer;
+    }
+
+    /** Bad usage is refused without a peer. */
+    private static String body(ParseResult line) throws UsageException {
+        try {
+            JsonWriter body = new JsonWriter().beginObject().member("name", PersonText.name(line.matchedPositionalValue(0, "")));
+            if (line.hasMatchedOption(AFTER)) {
+                String after = line.matchedOptionValue(AFTER, "");
+                PersonText.delay(after);
+                body.member("after", after);
+            }
+            body.member("base", line.matchedOptionValue(BASE, "")).member("new_code", line.hasMatchedOption(NEW_CODE));
+            return body.endObject().toString();
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    private static String list(Answer answer) {
+        List<Answer> people = answer.require("people").each("people", person -> person);
+        Table table = new Table("person", "is told", "problem");
+        people.forEach(person -> table.row(person.text("name"), person.text("told"), person.text("problem")));
+        return people.isEmpty() ? "No person has been added: see person add --help.\n" : table.toString();
+    }
+}

@@ -1,0 +1,118 @@
+package sensornet.http;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import sensornet.internal.health.Finding;
+import sensornet.json.JsonWriter;
+import sensornet.logbook.Logbook;
+import sensornet.notify.ChannelHealth;
+import sensornet.notify.PeopleDesk;
+import sensornet.notify.PersonText;
+import sensornet.notify.Receipt;
+import sensornet.notify.delivery.Person;
+
+/** {@code /people} and the paths below it. Whoever knows a topic can acknowledge alarms, so even {@code show} needs the change token. */
+final class PeopleRoutes {
+    private final PeopleDesk desk;
+    private final Logbook logbook;
+    private final AlarmService alarms;
+    /** Those of this host, which are fresh after a test. */
+    private final Supplier<List<Finding>> findings;
+
+    @FunctionalInterface
+    private interface Request {
+        PeopleDesk.Decision decide() throws ChangeRefused;
+    }
+
+    PeopleRoutes(PeopleDesk desk, Logbook logbook, AlarmService alarms, Supplier<List<Finding>> findings) {
+        this.desk = desk;
+        this.logbook = logbook;
+        this.alarms = alarms;
+        this.findings = findings;
+    }
+
+    void serve(HttpFront front) {
+        front.serve("/people", exchange -> Answers.json(exchange, list()));
+        front.serveChange("/people/add", refusing(r -> change(r, () -> desk.add(r.text("name"), delay(r), r.text("base", "")))));
+        front.serveChange("/people/set", refusing(r -> change(r, () -> set(r))));
+        front.serveChange("/people/remove", refusing(r -> change(r, () -> desk.remove(r.text("name")))));
+        front.serveChange("/people/show", refusing(r -> json(desk.show(r.text("name")))));
+        front.serveChange("/people/test", refusing(this::test));
+    }
+
+    private Change refusing(Change change) {
+        return request -> {
+            LogbookChanges.awaitCatchUp(logbook);
+            try {
+                return change.apply(request);
+            } catch (IllegalArgumentException e) {
+                throw new ChangeRefused(400, e.getMessage());
+            }
+        };
+    }
+
+    private String list() {
+        LogbookChanges.awaitCatchUp(logbook);
+        List<ChannelHealth> channels = alarms.channels();
+        JsonWriter json = new JsonWriter().beginObject().name("people").beginArray();
+        for (Person person : desk.people()) {
+            String problem = channels.stream().filter(channel -> channel.person().equals(person.name())).map(ChannelHealth::warning)
+                    .filter(warning -> !warning.isEmpty()).findFirst().orElse("");
+            json.beginObject().member("name", person.name()).member("after_seconds", person.afterMs() / 1000.0)
+                    .member("told", PersonText.when(person.afterMs())).member("problem", problem).endObject();
+        }
+        json.endArray().name("bases").beginArray();
+        desk.bases().forEach(json::value);
+        return json.endArray().member("obstacle", desk.obstacle()).endObject().toString();
+    }
+
+    private static Optional<Duration> delay(ChangeRequest request) throws ChangeRefused {
+        return Optional.ofNullable(request.text("after", null)).map(PersonText::delay);
+    }
+
+    private PeopleDesk.Decision set(ChangeRequest request) throws ChangeRefused {
+        if (request.flag("new_code")) {
+            return desk.newCode(request.text("name"), delay(request), request.text("base", ""));
+        }
+        return desk.setDelay(request.text("name"), PersonText.delay(request.text("after")));
+    }
+
+    private String change(ChangeRequest request, Request what) throws ChangeRefused {
+        PeopleDesk.Decision decision;
+        CompletableFuture<Logbook.Outcome> outcome;
+        synchronized (this) { // or a request that comes twice would add her twice
+            decision = what.decide();
+            outcome = LogbookChanges.append(logbook, request.author(), decision.edits());
+        }
+        LogbookChanges.awaitConfirmed(outcome);
+        return json(decision);
+    }
+
+    private static String json(PeopleDesk.Decision decision) {
+        JsonWriter json = new JsonWriter().beginObject().member("name", decision.name()).member("text", decision.text());
+        decision.topic().ifPresent(topic -> {
+            json.member("topic", topic.name()).member("server", topic.server());
+            ShareRoutes.withCode(json, topic.appLink());
+        });
+        return json.endObject().toString();
+    }
+
+    /** A server with accounts may take the owner's topic and refuse hers, or only her buttons. */
+    private String test(ChangeRequest request) throws IOException {
+        String name = desk.show(request.text("name")).name(); // refuses her if she is gone, or other phones would ring in her place
+        List<Receipt> receipts = alarms.test(request.author(), name);
+        boolean isSent = receipts.stream().anyMatch(receipt -> receipt.status() == Receipt.Status.SENT);
+        List<String> lines = new ArrayList<>();
+        lines.add(isSent ? "A test message was sent to " + name + "." : "Warning: the test message has not reached " + name + ".");
+        receipts.stream().filter(receipt -> receipt.status() == Receipt.Status.FAILED).forEach(receipt -> lines.add("Warning: on "
+                + receipt.host() + ", " + receipt.problem() + ". Check that the server runs, and lets the hosts write to this topic."));
+        findings.get().stream().filter(found -> found.kind().equals(Finding.BUTTONS_REFUSED) && found.subject().equals(name))
+                .forEach(found -> lines.add("Warning: " + found.line()));
+        return new JsonWriter().beginObject().member("text", String.join("\n", lines)).member("sent", isSent).endObject().toString();
+    }
+}

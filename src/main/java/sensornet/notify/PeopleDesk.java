@@ -1,0 +1,194 @@
+package sensornet.notify;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import sensornet.alarm.AlarmRecords;
+import sensornet.alarm.Rule;
+import sensornet.base.Internal;
+import sensornet.base.text.NearestWord;
+import sensornet.base.text.UserText;
+import sensornet.internal.health.Finding;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.notify.channel.NtfyTopic;
+import sensornet.notify.channel.Sender;
+import sensornet.notify.delivery.ChannelOffer;
+import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.Person;
+
+/**
+ * Turns what the owner asks about people into edits of the logbook, which the caller appends. A refusal is an IllegalArgumentException with
+ * one line.
+ */
+@Internal
+public final class PeopleDesk {
+    /** Each has a stream for her buttons, and ntfy allows an address only 30. */
+    private static final int MAX_PEOPLE = 12;
+    /** A second topic that is told at once can use up the quota of ntfy.sh in one power cut. */
+    private static final Duration USUAL_DELAY = Duration.ofMinutes(30);
+
+    private final Logbook logbook;
+    private final NotifySettings settings;
+    private final PersonBases bases;
+    private final Supplier<String> salts;
+
+    /** @param topic what her phone has to subscribe to; empty if it need do nothing */
+    public record Decision(String name, String text, List<Edit> edits, Optional<NtfyTopic> topic) {
+    }
+
+    /** @param salts gives a text that it has never given before, on any host */
+    public PeopleDesk(Logbook logbook, NotifySettings settings, Supplier<String> salts) {
+        this.logbook = logbook;
+        this.settings = settings;
+        this.salts = salts;
+        bases = new PersonBases(logbook, settings);
+    }
+
+    /** One entry for each name, in the order of the names. */
+    public List<Person> people() {
+        Map<String, Person> newest = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Person.all(logbook).forEach(person -> newest.put(person.name(), person));
+        return List.copyOf(newest.values());
+    }
+
+    /** The ids of the channels that could be the owner's. */
+    public List<String> bases() {
+        return PersonBases.ids(bases.candidates());
+    }
+
+    /** Why {@link #add} would refuse everybody, or empty. */
+    public String obstacle() {
+        try {
+            checkReleases();
+            bases.choose(bases().stream().findFirst().orElse(""));
+            return "";
+        } catch (IllegalArgumentException e) {
+            return e.getMessage();
+        }
+    }
+
+    /** @param base the id of the owner's channel; may be empty unless there are several {@link #bases} */
+    public Decision add(String typed, Optional<Duration> after, String base) {
+        checkReleases();
+        String name = PersonText.name(typed);
+        if (takenNames().anyMatch(name::equalsIgnoreCase)) {
+            throw new IllegalArgumentException("the group already has a channel " + name + ": add the surname");
+        }
+        if (people().size() >= MAX_PEOPLE) {
+            throw new IllegalArgumentException("a group can have " + MAX_PEOPLE + " people: remove one before you add " + name);
+        }
+        Person person = new Person(name, after.orElse(USUAL_DELAY).toMillis(), salts.get(), bases.choose(base));
+        String summary = "Added " + name + ", who is told " + PersonText.when(person.afterMs());
+        return new Decision(name, explained(summary, person), List.of(person.edit(summary)), Optional.of(bases.topic(person)));
+    }
+
+    public Decision setDelay(String typed, Duration after) {
+        checkReleases();
+        List<Person> changed = entries(typed).stream()
+                .map(old -> new Person(old.name(), after.toMillis(), old.salt(), old.base())).toList();
+        Person person = newest(changed);
+        String summary = person.name() + " is now told " + PersonText.when(person.afterMs());
+        List<Edit> edits = changed.stream().map(each -> each.edit(summary)).toList();
+        return new Decision(person.name(), explained(summary, person), edits, Optional.empty());
+    }
+
+    /** Gives her a new topic. The new entry is written first, so that a crash between the edits does not remove her. */
+    public Decision newCode(String typed, Optional<Duration> after, String base) {
+        checkReleases();
+        List<Person> entries = entries(typed);
+        Person old = newest(entries);
+        Person person = new Person(old.name(), after.map(Duration::toMillis).orElse(old.afterMs()), salts.get(), bases.choose(base));
+        String summary = person.name() + " has a new code, and is told " + PersonText.when(person.afterMs());
+        List<Edit> edits = new ArrayList<>(List.of(person.edit(summary)));
+        entries.forEach(each -> edits.add(each.removal("The old code of " + each.name() + " no longer works")));
+        return new Decision(person.name(), explained(summary, person), edits, Optional.of(bases.topic(person)));
+    }
+
+    public Decision remove(String typed) {
+        checkReleases();
+        List<Person> entries = entries(typed);
+        entries.forEach(this::checkRules);
+        String name = newest(entries).name();
+        List<Edit> edits = entries.stream().map(each -> each.removal("Removed " + name)).toList();
+        String text = "Removed " + name + ", who gets no more alarms. A link to the page works until the group has a new key.";
+        return new Decision(name, text, edits, Optional.empty());
+    }
+
+    /** Changes nothing. */
+    public Decision show(String typed) {
+        Person person = newest(entries(typed));
+        String text = person.name() + " is told " + PersonText.when(person.afterMs()) + ".";
+        return new Decision(person.name(), text, List.of(), Optional.of(bases.topic(person)));
+    }
+
+    /** At least one, and several if both sides of a cut have added the name. */
+    private List<Person> entries(String typed) {
+        String name = PersonText.name(typed);
+        List<Person> found = Person.all(logbook).stream().filter(person -> person.name().equalsIgnoreCase(name)).toList();
+        if (!found.isEmpty()) {
+            return found;
+        }
+        if (takenNames().anyMatch(name::equalsIgnoreCase)) {
+            throw new IllegalArgumentException("channel " + name + " is an option of its hosts: change it there with peer setup");
+        }
+        String hint = NearestWord.of(name, people().stream().map(Person::name).toList()).map(near -> "did you mean " + near + "?")
+                .orElse("see peer person list");
+        throw new IllegalArgumentException("the group has no person " + name + ": " + hint);
+    }
+
+    private static Person newest(List<Person> entries) {
+        return entries.get(entries.size() - 1);
+    }
+
+    private Stream<String> takenNames() {
+        Stream<ChannelSpec> offered = logbook.all(ChannelOffer.KIND).stream().flatMap(ChannelOffer::entries).map(ChannelOffer.Entry::spec);
+        Stream<String> ofOptions = Stream.concat(settings.specs().stream(), offered).flatMap(spec -> Stream.of(spec.id(), spec.name()));
+        return Stream.concat(ofOptions, people().stream().map(Person::name));
+    }
+
+    private void checkRules(Person person) {
+        for (Rule rule : AlarmRecords.rules(logbook)) {
+            if (rule.channel() != null && UserText.list(rule.channel()).contains(person.name())) {
+                throw new IllegalArgumentException("the rule '" + rule.text() + "' names " + person.name() + ": edit that rule first");
+            }
+        }
+    }
+
+    /** An older release takes the turns of a channel that it does not know for litter, and removes them. */
+    private void checkReleases() {
+        List<String> older = logbook.roster().withoutPeople();
+        if (!older.isEmpty()) {
+            throw new IllegalArgumentException("people cannot be changed while a host runs a release before 0.8.0: upgrade "
+                    + String.join(", ", older));
+        }
+    }
+
+    /** About the members of an older release that have joined since people were added. */
+    public static List<Finding> findings(Logbook logbook) {
+        List<String> older = logbook.all(Person.KIND).isEmpty() ? List.of() : logbook.roster().withoutPeople();
+        return older.stream().map(host -> Finding.trouble("old_release", host, host + " runs a release before 0.8.0, which does not know"
+                + " the group's people, so they may miss alarms or get them twice", "upgrade " + host)).toList();
+    }
+
+    private String explained(String summary, Person person) {
+        String text = summary + ".\n" + PersonText.whatSheMisses(person.name(), person.afterMs());
+        List<Person> others = people().stream().filter(other -> !other.name().equals(person.name())).toList();
+        long before = immediateOnPublicServer(settings, others);
+        long after = immediateOnPublicServer(settings, Stream.concat(others.stream(), Stream.of(person)).toList());
+        return text + PersonText.quotaWarning(before, after).map(warning -> "\n" + warning).orElse("");
+    }
+
+    /** How many topics of these options and people are on ntfy.sh, and told at once. */
+    public static long immediateOnPublicServer(NotifySettings settings, List<Person> people) {
+        Stream<Sender> ofOptions = settings.destinations().stream().filter(option -> option.spec().delayMs() == 0)
+                .map(NotifySettings.Destination::sender);
+        Stream<Sender> ofPeople = people.stream().filter(each -> each.afterMs() == 0).flatMap(each -> settings.senderOf(each).stream());
+        return Stream.concat(ofOptions, ofPeople).filter(sender -> sender.server().equals(NtfyTopic.PUBLIC_SERVER)).count();
+    }
+}

@@ -1,0 +1,82 @@
+package sensornet.notify;
+
+import java.util.List;
+import java.util.function.Predicate;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.logbook.Roster;
+import sensornet.notify.NotifySettings.Destination;
+import sensornet.notify.channel.NtfyTopic;
+import sensornet.notify.delivery.ChannelOffer;
+import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.Person;
+
+/** Finds the base for a person's topic: the owner's ntfy channel. Only a host that has it as an option can work her topic out. */
+record PersonBases(Logbook logbook, NotifySettings settings) {
+    /**
+     * The options that could be the owner's. One that other people have is not asked for again. Otherwise the owner's is taken to be the
+     * one with {@code dark=}, or one that is told at once, as setup makes it.
+     */
+    List<Destination> candidates() {
+        List<String> inUse = Person.all(logbook).stream().map(Person::base).toList();
+        List<Destination> found = prefer(ntfyOptions(), option -> inUse.contains(target(option)));
+        found = prefer(found, option -> option.sender().traits().darkMs() > 0);
+        return prefer(found, option -> option.spec().delayMs() == 0);
+    }
+
+    private static List<Destination> prefer(List<Destination> options, Predicate<Destination> isBetter) {
+        List<Destination> better = options.stream().filter(isBetter).toList();
+        return better.isEmpty() ? options : better;
+    }
+
+    /**
+     * Returns its target.
+     *
+     * @param chosen the id of an option, or empty
+     * @throws IllegalArgumentException with one line
+     */
+    String choose(String chosen) {
+        List<Destination> options = ntfyOptions();
+        if (options.isEmpty()) {
+            throw notHere(entry -> entry.spec().kind() == ChannelSpec.Kind.NTFY, "a person's topic is made from your own ntfy channel,"
+                    + " and no running host has one: add it with peer setup, or with --notify ntfy://TOPIC");
+        }
+        List<Destination> found = chosen.isEmpty() ? candidates() : options.stream().filter(o -> o.spec().id().equals(chosen)).toList();
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException(PersonText.quoted(chosen) + " is no ntfy channel of this host: choose among "
+                    + String.join(", ", ids(options)));
+        }
+        if (found.size() > 1) {
+            throw new IllegalArgumentException("a person's topic is made from your own ntfy channel: say once with --base which of "
+                    + String.join(", ", ids(found)) + " that is");
+        }
+        return target(found.get(0));
+    }
+
+    /** @throws IllegalArgumentException with one line, if this host does not have her base */
+    NtfyTopic topic(Person person) {
+        String gone = "no running host has channel " + person.name() + ": " + ChannelHealth.newCode(person.name());
+        return settings.senderOf(person).map(NtfyTopic::of)
+                .orElseThrow(() -> notHere(entry -> entry.traits().target().equals(person.base()), gone));
+    }
+
+    private IllegalArgumentException notHere(Predicate<ChannelOffer.Entry> isBase, String ifNowhere) {
+        Roster roster = logbook.roster();
+        List<String> hosts = logbook.all(ChannelOffer.KIND).stream().filter(offer -> ChannelOffer.entries(offer).anyMatch(isBase))
+                .map(LogbookEvent::key).filter(roster.members()::contains).toList();
+        return new IllegalArgumentException(hosts.isEmpty() ? ifNowhere : roster.self() + " does not have the ntfy channel that the"
+                + " topic is made from: use the page or the command on " + String.join(" or ", hosts));
+    }
+
+    private List<Destination> ntfyOptions() {
+        return settings.destinations().stream().filter(option -> option.spec().kind() == ChannelSpec.Kind.NTFY).toList();
+    }
+
+    static List<String> ids(List<Destination> options) {
+        return options.stream().map(option -> option.spec().id()).toList();
+    }
+
+    private static String target(Destination option) {
+        return option.sender().traits().target();
+    }
+}

@@ -1,0 +1,70 @@
+package sensornet.notify;
+
+import java.time.Duration;
+import java.util.Optional;
+import sensornet.alarm.Notice;
+import sensornet.base.Internal;
+import sensornet.base.text.DurationText;
+import sensornet.base.text.UserText;
+import sensornet.notify.channel.ChannelOption;
+
+/** Reads what the owner types about a person, and words what follows from it. The page, the command and setup share it. */
+@Internal
+public final class PersonText {
+    private static final int MAX_QUOTED = 40;
+
+    private PersonText() {
+    }
+
+    /**
+     * A rule names a channel in one word, so "Mary O'Neil" becomes {@code Mary-ONeil}.
+     *
+     * @throws IllegalArgumentException with one line
+     */
+    public static String name(String typed) {
+        String name = UserText.composed(typed.strip().replaceAll("['’\\p{Cf}]", "").replaceAll("[\\h・·]+", "-"));
+        if (!ChannelOption.isName(name)) {
+            throw new IllegalArgumentException(quoted(typed) + " cannot be a name: type a name of up to 32 letters, such as Anna");
+        }
+        return name;
+    }
+
+    /**
+     * A bare 30 is refused, since it would be seconds in an option and minutes to its owner.
+     *
+     * @throws IllegalArgumentException with one line
+     */
+    public static Duration delay(String typed) {
+        String text = typed.strip().replaceFirst("^after ", "");
+        if (text.matches("(?i)0|none|now|at once")) {
+            return Duration.ZERO;
+        }
+        return DurationText.withUnit(text).filter(after -> after.compareTo(DurationText.YEAR) < 0).orElseThrow(() ->
+                new IllegalArgumentException(quoted(typed) + " cannot be a delay: type now, or a time with its unit, such as 30m or 2h"));
+    }
+
+    static String quoted(String typed) {
+        return "'" + Notice.line(typed, MAX_QUOTED) + "'";
+    }
+
+    /** Continues "Anna is told". */
+    public static String when(long afterMs) {
+        return afterMs == 0 ? "at once" : "if nobody acknowledges an alarm within " + DurationText.words(afterMs);
+    }
+
+    public static String whatSheMisses(String name, long afterMs) {
+        String always = name + " will not get \"The site is dark\", the message that all hosts are gone, nor alarms whose rule names only"
+                + " other channels.";
+        return afterMs == 0 ? always : always + "\nNor will " + name + " get summaries, or hear of an alarm that ends or is acknowledged"
+                + " within " + DurationText.words(afterMs) + ".";
+    }
+
+    /** Takes the numbers of topics on ntfy.sh that are told at once, before and after a change. */
+    public static Optional<String> quotaWarning(long before, long after) {
+        if (after <= Math.max(1, before)) {
+            return Optional.empty();
+        }
+        return Optional.of("Warning: " + after + " topics on ntfy.sh are told at once. They share its quota of 250 messages a day,"
+                + " and a message counts once for each.\nLet further people be told only later, or use a server of your own.");
+    }
+}

@@ -1,0 +1,58 @@
+package sensornet.notify.delivery;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookFullException;
+
+/** Keeps the {@link ChannelOffer} of this start in the logbook. */
+final class OwnOffer {
+    private final Logbook logbook;
+    private final Map<String, LocalChannel> options;
+    private final boolean checksConnections;
+    private final LostChannels lost;
+    private long clock;
+    private long nextOfferAt = Long.MIN_VALUE;
+
+    OwnOffer(Logbook logbook, Map<String, LocalChannel> options, boolean checksConnections, LostChannels lost) {
+        this.logbook = logbook;
+        this.options = options;
+        this.checksConnections = checksConnections;
+        this.lost = lost;
+    }
+
+    /** The logical clock of its event; 0 before it is made. */
+    long clock() {
+        return clock;
+    }
+
+    /** Tells the group of this host's options, unless it knows them. Returns whether it wrote. */
+    boolean write(DeliveryState state, StepTimer timer) {
+        String self = state.roster.self();
+        Optional<Seen<ChannelOffer>> known = state.offers.stream().filter(o -> o.key().equals(self)).findFirst();
+        boolean current = options.isEmpty() ? known.isEmpty() : known.isPresent() && known.get().clock() == clock;
+        if (current) {
+            return false;
+        }
+        if (!timer.isDue(nextOfferAt)) {
+            timer.lookAgainAt(nextOfferAt);
+            return false;
+        }
+        nextOfferAt = timer.now + Delivery.FULL_MS;
+        Map<String, ChannelOffer.Entry> entries = new LinkedHashMap<>();
+        options.forEach((id, local) -> entries.put(id,
+                new ChannelOffer.Entry(local.spec, state.channels.containsKey(id) ? state.channels.get(id).firstClock : 0, local.traits)));
+        try {
+            known.ifPresent(former -> lost.missingSince(former, options.keySet()).forEach(note -> logbook.append("", note)));
+            Edit edit = options.isEmpty() ? Edit.remove(ChannelOffer.KIND, self)
+                    : new ChannelOffer(entries, checksConnections, checksConnections).edit(self);
+            clock = logbook.append("", edit).clock();
+            return true;
+        } catch (LogbookFullException e) {
+            timer.lookAgainAt(nextOfferAt);
+            return false;
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package sensornet.notify.delivery;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import sensornet.internal.message.ChannelTraits;
+import sensornet.logbook.Roster;
+
+/**
+ * The channel of a {@link Person}. Each host works out for itself who has it, and no offer in the logbook names it. Otherwise the offer of
+ * a dead host would keep a removed person for seven days.
+ */
+record PersonChannel(Person person, ChannelOffer.Entry entry) {
+    /**
+     * A channel begins anew with each change of its entry. So a deputy whose delay is taken away does not get last week's summaries.
+     *
+     * @param offers their ids come first: if an option is called Anna too, the person's channel is {@code Anna#2}
+     */
+    static List<PersonChannel> of(List<Seen<Person>> people, List<Seen<ChannelOffer>> offers) {
+        Set<String> taken = new HashSet<>();
+        offers.forEach(offer -> taken.addAll(offer.value().channels().keySet()));
+        List<PersonChannel> channels = new ArrayList<>();
+        for (Seen<Person> seen : people.stream().sorted(Comparator.comparing(Seen::key)).toList()) {
+            Person person = seen.value();
+            String id = person.name();
+            for (int n = 2; taken.contains(id); n++) {
+                id = person.name() + "#" + n;
+            }
+            taken.add(id);
+            ChannelSpec spec = new ChannelSpec(id, person.name(), ChannelSpec.Kind.NTFY, person.afterMs());
+            channels.add(new PersonChannel(person, new ChannelOffer.Entry(spec, seen.clock(), person.traits())));
+        }
+        return channels;
+    }
+
+    /** A host that offers the base of a person has her channel too, if its release knows people. */
+    static List<Seen<ChannelOffer>> layOver(List<Seen<ChannelOffer>> offers, List<PersonChannel> people, Roster roster) {
+        return offers.stream().map(offer -> roster.withoutPeople().contains(offer.host()) ? offer : layOver(offer, people)).toList();
+    }
+
+    private static Seen<ChannelOffer> layOver(Seen<ChannelOffer> seen, List<PersonChannel> people) {
+        ChannelOffer offer = seen.value();
+        Map<String, ChannelOffer.Entry> channels = new LinkedHashMap<>(offer.channels());
+        for (PersonChannel channel : people) {
+            if (offer.channels().values().stream().anyMatch(option -> channel.hasBase(option.traits()))) {
+                channels.put(channel.id(), channel.entry);
+            }
+        }
+        ChannelOffer withPeople = new ChannelOffer(channels, offer.checksConnections(), offer.tellsFaults());
+        return new Seen<>(seen.key(), seen.host(), seen.clock(), withPeople, seen.at(), seen.since());
+    }
+
+    String id() {
+        return entry.spec().id();
+    }
+
+    boolean hasBase(ChannelTraits option) {
+        return option.service().equals(ChannelSpec.Kind.NTFY.word()) && option.target().equals(person.base());
+    }
+}

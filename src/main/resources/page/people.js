@@ -1,0 +1,107 @@
+// The dialogs that add, change and remove a colleague. Few visits need them, so the page loads this module on demand.
+
+import {mayChange} from './access.js';
+import {commit, field, form, inform, menu, select} from './dialog.js';
+import {button, make, say} from './dom.js';
+import {delayText} from './ruleform.js';
+import {ask, attempt, tell} from './server.js';
+import {qrCode} from './settings.js';
+
+/** @typedef {Record<string, string>} Values */
+/** @typedef {{name: string, text: string, topic: string, server: string, link: string, rows: string[]}} Code */
+
+const USUAL_DELAY = '30m';
+const QUOTA = 'On ntfy.sh all topics share 250 messages a day, and a message counts once for each. With two people who are told at once, '
+  + 'one power cut can use them up.';
+
+/** @param {string} value */
+function delayFields(value) {
+  const input = make('input', {name: 'after', value, required: true, autocomplete: 'off', autocapitalize: 'off'});
+  const hint = 'An alarm comes only if nobody has acknowledged it by then. Type “none” to have it come at once.';
+  return [field('Delay', input, hint), make('small', {}, QUOTA)];
+}
+
+/**
+ * Opens a form whose answer has a new topic. It asks for the owner's channel if several could be hers.
+ *
+ * @param {{title: string, about: string, action: string, fields: Element[]}} look
+ * @param {(values: Values) => Promise<Code>} change
+ */
+async function askForTopic(look, change) {
+  /** @type {{bases: string[], obstacle: string}} */
+  const {bases, obstacle} = await ask('people').catch(() => ({bases: /** @type {string[]} */ ([]), obstacle: 'this host did not answer'}));
+  if (obstacle) return inform(look.title, async () => [make('p', {}, `That is not possible now, since ${obstacle}.`)]);
+  const choice = select('base', [['', 'Choose …'], ...bases.map(base => [base, base])]);
+  choice.required = true;
+  const question = bases.length > 1 ? [field('Which channel is your own?', choice, 'The new topic is made from it.')] : [];
+  return form({...look, fields: [...look.fields, ...question], send: async (/** @type {Values} */ values) => {
+    const code = await change(values);
+    await inform(titleOf(code.name), async () => instructions(code, true));
+  }});
+}
+
+/** @type {(name: string) => string} */
+const titleOf = name => `The code for ${name}`;
+
+/**
+ * @param {Code} code
+ * @param {boolean} isNew a new topic is tested at once, so that the owner sees it if the server refuses
+ */
+function instructions({name, text, topic, server, link, rows}, isNew) {
+  const outcome = make('p', {class: 'lines outcome'});
+  const ringButton = button('Ring the phone', ring, {class: 'main'});
+  async function ring() {
+    ringButton.disabled = true;
+    say(outcome, 'Sending a test …');
+    const refusal = await attempt(async () => say(outcome, (await tell('people/test', {name})).text));
+    if (refusal) say(outcome, refusal);
+    outcome.classList.toggle('problem', refusal !== '' || outcome.textContent.includes('Warning:'));
+    ringButton.disabled = false;
+  }
+  if (isNew) ring();
+  const steps = make('p', {}, 'Install the app ntfy. On Android, scan this code. On an iPhone, subscribe in the app to ',
+    make('a', {href: link}, topic), ` on ${server}. Then ring the phone.`);
+  return [qrCode(rows), steps, ringButton, outcome, make('small', {class: 'lines'}, text)];
+}
+
+export function add() {
+  const input = make('input', {name: 'name', required: true, maxlength: 32, autocomplete: 'off'});
+  const about = 'A colleague gets alarms in the app ntfy, but not the message “The site is dark”.';
+  askForTopic({title: 'Add a person', about, action: 'Add', fields: [field('The colleague’s name', input), ...delayFields(USUAL_DELAY)]},
+    ({name, after, base}) => tell('people/add', {name, after, base}));
+}
+
+/** @param {string} name */
+export function newCode(name) {
+  const about = `The old code stops working, and ${name} gets no alarm until the phone has subscribed anew.`;
+  askForTopic({title: `A new code for ${name}`, about, action: 'New code', fields: []},
+    ({base}) => tell('people/set', {name, base, new_code: true}));
+}
+
+/** @param {string} name */
+function showCode(name) {
+  const show = () => inform(titleOf(name), async () => instructions(await tell('people/show', {name}), false));
+  if (mayChange()) show();
+  else form({title: titleOf(name), about: 'Whoever has it can acknowledge alarms.', action: 'Show', send: show});
+}
+
+/** @type {(name: string, seconds: number) => void} */
+function changeDelay(name, seconds) {
+  form({title: `When ${name} is told`, about: '', action: 'Save', fields: delayFields(seconds ? delayText(seconds) : 'none'),
+    send: (/** @type {Values} */ {after}) => commit('people/set', {name, after})});
+}
+
+/** @param {string} name */
+function remove(name) {
+  form({title: `Remove ${name}`, about: 'The phone gets nothing more, and the buttons of its messages do nothing.', action: 'Remove',
+    send: () => commit('people/remove', {name})});
+}
+
+/** @type {(name: string, seconds: number) => void} */
+export function edit(name, seconds) {
+  menu(name, 'A change holds for all hosts at once.', [
+    ['Change the delay', () => changeDelay(name, seconds)],
+    ['Show the code', () => showCode(name)],
+    ['New code', () => newCode(name)],
+    ['Remove', () => remove(name)]]);
+}

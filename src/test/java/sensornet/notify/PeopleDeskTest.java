@@ -1,0 +1,169 @@
+package sensornet.notify;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.text.Normalizer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import sensornet.alarm.RuleException;
+import sensornet.alarm.RuleParser;
+import sensornet.base.text.UserText;
+import sensornet.internal.health.Finding;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.MemoryLogbooks;
+import sensornet.notify.channel.NtfyTopic;
+import sensornet.notify.delivery.ChannelOffer;
+import sensornet.notify.delivery.Person;
+
+/** The desk only decides, so none of these URLs is contacted. */
+class PeopleDeskTest {
+    private static final String OWNER = "owner=ntfy://127.0.0.1:1/lab";
+    private static final String BEN = "ben=ntfy://127.0.0.1:2/other";
+    private static final Optional<Duration> AT_ONCE = Optional.of(Duration.ZERO);
+
+    private final MemoryLogbooks logbooks = new MemoryLogbooks(() -> 0);
+    private final Logbook logbook = logbooks.host("a");
+    private int salts;
+    private PeopleDesk desk = deskWith(OWNER);
+
+    private PeopleDesk deskWith(String... options) {
+        return new PeopleDesk(logbook, Notices.settings(options), () -> "salt" + ++salts);
+    }
+
+    private PeopleDesk.Decision apply(PeopleDesk.Decision decision) {
+        logbook.append("maria", decision.edits(), outcome -> { });
+        return decision;
+    }
+
+    private NtfyTopic add(String name) {
+        return apply(desk.add(name, Optional.empty(), "")).topic().orElseThrow();
+    }
+
+    private static void assertRefused(String words, Runnable request) {
+        String line = assertThrows(IllegalArgumentException.class, request::run).getMessage();
+        assertTrue(line.contains(words), line);
+    }
+
+    /** The expected name comes from another implementation of HMAC. Phones depend on it. */
+    @Test
+    void herTopicIsAnHmacAndStaysOutOfTheLogbook() {
+        NtfyTopic topic = add("Anna");
+        assertEquals("http://127.0.0.1:1/sensornet-6f6aed5c493ddc24e0c2be98", topic.address().toString());
+        assertFalse(logbook.all(Person.KIND).toString().matches(".*(sensornet-|lab|127\\.0).*"));
+        assertEquals(1_800_000, desk.people().get(0).afterMs());
+        apply(desk.setDelay("anna", Duration.ZERO));
+        assertEquals(Optional.of(topic), desk.show("Anna").topic());
+        apply(desk.remove("Anna"));
+        assertNotEquals(topic, add("Anna"));
+    }
+
+    @Test
+    void refusesATakenNameAndAThirteenthPerson() {
+        add("Zoë");
+        assertRefused("already has a channel", () -> add(Normalizer.normalize("ZOË", Normalizer.Form.NFD)));
+        assertRefused("already has a channel", () -> add("Owner"));
+        IntStream.rangeClosed(2, 12).forEach(n -> add("p" + n));
+        assertRefused("can have 12 people", () -> add("p13"));
+    }
+
+    @Test
+    void refusesToRemoveWhomARuleNamesOrWhoIsNoPerson() {
+        add("Anna");
+        add("Ann");
+        logbook.append("", Edit.put("rule", "f above 1 to owner,Anna", Map.of()));
+        assertRefused("names Anna", () -> desk.remove("anna"));
+        apply(desk.remove("Ann"));
+        assertRefused("did you mean Anna?", () -> desk.remove("Ann"));
+        assertRefused("is an option of its hosts", () -> desk.remove("owner"));
+    }
+
+    @Test
+    void asksOnceWhichChannelIsTheOwners() {
+        assertEquals(List.of("owner"), deskWith(OWNER + "?dark=45m", BEN).bases());
+        assertEquals(List.of("owner"), deskWith(OWNER, BEN + "?after=30m").bases());
+        desk = deskWith(OWNER, BEN);
+        assertEquals("", desk.obstacle());
+        assertRefused("--base which of ben, owner", () -> add("Anna"));
+        assertRefused("choose among ben, owner", () -> desk.add("Anna", AT_ONCE, "ownr"));
+        apply(desk.add("Anna", AT_ONCE, "owner"));
+        assertEquals("http://127.0.0.1:1", add("Cleo").server());
+    }
+
+    @Test
+    void withoutABaseItSaysHowOrWhereToGetOne() {
+        desk = deskWith("http://127.0.0.1:1/hook");
+        logbooks.host("b").append("", Edit.put(ChannelOffer.KIND, "b", Map.of("c0", "owner owner ntfy 0 0 ntfy 123456 true 0")));
+        logbooks.view("a", "b");
+        logbooks.settle();
+        assertRefused("use the page or the command on b", () -> add("Anna"));
+        logbooks.view("a");
+        assertTrue(desk.obstacle().contains("add it with peer setup"), desk.obstacle());
+    }
+
+    @Test
+    void aNewCodeKeepsHerDelayAndEndsAllOldCodes() {
+        PeopleDesk.Decision onTheOtherSide = desk.add("Anna", AT_ONCE, "");
+        add("Anna");
+        apply(onTheOtherSide);
+        desk = deskWith(BEN);
+        assertRefused("--new-code", () -> desk.show("Anna"));
+        assertEquals("http://127.0.0.1:2", apply(desk.newCode("Anna", Optional.empty(), "")).topic().orElseThrow().server());
+        assertEquals(List.of(0L), Person.all(logbook).stream().map(Person::afterMs).toList());
+    }
+
+    @Test
+    void anOlderReleaseStopsChangesAndIsAFindingOnceThereArePeople() {
+        PeopleDesk.Decision earlier = desk.add("Anna", AT_ONCE, "");
+        logbooks.noDeputies.add("b");
+        logbooks.view("a", "b");
+        assertEquals(List.of(), PeopleDesk.findings(logbook));
+        apply(earlier);
+        assertEquals(List.of("b"), PeopleDesk.findings(logbook).stream().map(Finding::subject).toList());
+        assertTrue(desk.obstacle().endsWith("upgrade b"));
+        assertRefused("upgrade b", () -> add("Ben"));
+        assertRefused("upgrade b", () -> desk.remove("Anna"));
+        assertRefused("upgrade b", () -> desk.setDelay("Anna", Duration.ZERO));
+        assertRefused("upgrade b", () -> desk.newCode("Anna", AT_ONCE, ""));
+    }
+
+    @Test
+    void warnsOfTheQuotaOnlyForASecondImmediateTopicOnThePublicServer() {
+        assertFalse(desk.add("Anna", AT_ONCE, "").text().contains("Warning"));
+        desk = deskWith("ntfy://lab");
+        assertFalse(apply(desk.add("Anna", Optional.empty(), "")).text().contains("Warning"));
+        assertTrue(apply(desk.setDelay("Anna", Duration.ZERO)).text().contains("Warning: 2 topics on ntfy.sh"));
+        assertTrue(desk.add("Ben", AT_ONCE, "").text().contains("Warning: 3 topics on ntfy.sh"));
+    }
+
+    @Test
+    void takesNamesInAnyScriptAndNoBareNumberAsADelay() {
+        List.of("प्रिया", "สมศักดิ์", "مُحَمَّد", "王芳", "Ольга")
+                .forEach(name -> assertEquals(UserText.composed(name), PersonText.name(name)));
+        assertEquals("Mary-ONeil", PersonText.name(" Mary O’Neil "));
+        List.of("", "a,b", "<b>", "=1", "a".repeat(33)).forEach(bad -> assertRefused("cannot be a name", () -> PersonText.name(bad)));
+        List.of("0", "0s", "None", "now").forEach(none -> assertEquals(Duration.ZERO, PersonText.delay(none)));
+        List.of("30", "-5m", "", "400d").forEach(bad -> assertRefused("cannot be a delay", () -> PersonText.delay(bad)));
+    }
+
+    @Test
+    void aRuleCanNameEverybody() throws RuleException {
+        Random random = new Random(1);
+        for (int i = 0; i < 500; i++) {
+            int[] letters = random.ints(0, 0x3100).filter(Character::isAlphabetic).limit(5).toArray();
+            String typed = "A " + new String(letters, 0, letters.length).replaceAll("\\p{S}", "");
+            String name = PersonText.name(typed);
+            assertEquals(name, PersonText.name(name));
+            assertEquals(name, RuleParser.parse("f above 1 to " + name).channel());
+        }
+    }
+}

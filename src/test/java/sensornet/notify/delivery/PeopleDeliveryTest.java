@@ -1,0 +1,166 @@
+package sensornet.notify.delivery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.notify.Notices.addressed;
+import static sensornet.notify.Notices.cleared;
+import static sensornet.notify.Notices.raised;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import sensornet.alarm.Notice;
+import sensornet.internal.health.Finding;
+import sensornet.internal.message.ChannelTraits;
+import sensornet.internal.message.Errand;
+import sensornet.internal.message.Memo;
+import sensornet.logbook.Edit;
+
+/** People come and go while three hosts deliver on virtual time. */
+class PeopleDeliveryTest {
+    private static final long MINUTE = 60_000;
+    private static final ChannelSpec OWNER = ChannelSpec.of("owner", ChannelSpec.Kind.NTFY, 0);
+    private static final Person ANNA = new Person("Anna", 0, "salt1", "owner");
+    private static final Person ANNA_LATER = new Person("Anna", 30 * MINUTE, "salt1", "owner");
+    private static final Person ANNA_ANEW = new Person("Anna", 0, "salt2", "owner");
+
+    private final SendingGroup group = SendingGroup.ofThree(OWNER);
+
+    private void write(Edit... edits) {
+        group.any().logbook.append("maria", List.of(edits), outcome -> { });
+        group.run(MINUTE);
+    }
+
+    private void tell(Notice... notices) {
+        group.hand(notices);
+        group.run(MINUTE);
+    }
+
+    @Test
+    void sheGetsOpenAlarmsButNoPastOnesAlsoWhenTheSenderDies() {
+        tell(raised("past"), cleared("past"), raised("f"));
+        write(ANNA.edit(""));
+        group.kill("a");
+        tell(cleared("f"));
+        assertEquals(List.of("f raised", "f cleared"), group.received("Anna"));
+        assertEquals(2, group.received("owner").size());
+    }
+
+    @Test
+    void noOfferNamesHerSoADeadHostDoesNotKeepHer() {
+        write(ANNA.edit(""));
+        group.start("c", OWNER);
+        group.kill("c");
+        write(ANNA.removal(""));
+        assertEquals(Set.of("owner"), group.any().state.channelNames());
+        tell(raised("f"));
+        group.start("c", OWNER);
+        tell(cleared("f"));
+        assertEquals(List.of(), group.received("Anna"));
+    }
+
+    @Test
+    void onlyARemovalEndsTheStreamOfHerButtons() {
+        write(ANNA.edit(""));
+        Delivery.Send stream = group.errands(Errand.Listen.class).get(0).send();
+        write(ANNA_LATER.edit(""));
+        assertFalse(group.any().delivery.isCalledOff(stream));
+        write(ANNA.removal(""));
+        assertTrue(group.any().delivery.isCalledOff(stream));
+        assertEquals(1, group.errands(Errand.Listen.class).size());
+    }
+
+    @Test
+    void aNewTopicGetsTheOpenAlarmAgain() {
+        write(ANNA.edit(""));
+        tell(raised("f"));
+        write(ANNA_ANEW.edit(""), ANNA.removal(""));
+        assertEquals(List.of("f raised", "f raised"), group.received("Anna"));
+    }
+
+    @Test
+    void aSlowSendToHerOldTopicDoesNotCountForTheNewOne() {
+        write(ANNA.edit(""));
+        group.requestMs = 10_000;
+        group.hand(raised("f"));
+        group.run(10_500);
+        write(ANNA_ANEW.edit(""), ANNA.removal(""));
+        assertEquals(List.of("f raised", "f raised"), group.received("Anna"));
+        assertEquals(List.of("f raised"), group.received("owner"));
+    }
+
+    @Test
+    void withoutHerDelayADeputyGetsWhatIsOpenButNothingOld() {
+        write(ANNA_LATER.edit(""), new Memo("1", "daily", "Summary", "All is well.", "", true, "").edit());
+        tell(raised("past"), cleared("past"), raised("f"));
+        assertEquals(List.of(), group.received("Anna"));
+        write(ANNA.edit(""));
+        assertEquals(List.of("f raised"), group.received("Anna"));
+        assertEquals(List.of(), group.errands(Errand.Tell.class));
+    }
+
+    @Test
+    void aChangeOfHerDelayLosesNoAllClear() {
+        write(ANNA.edit(""));
+        tell(raised("f"));
+        write(cleared("f").edit(), ANNA_LATER.edit(""));
+        assertEquals(List.of("f raised", "f cleared"), group.received("Anna"));
+    }
+
+    @Test
+    void bothPhonesGoOnRingingIfBothSidesOfACutHaveAddedHer() {
+        group.logbooks.view("a");
+        group.logbooks.view("b", "c");
+        group.nodes.get("b").logbook.append("maria", ANNA_ANEW.edit(""));
+        write(ANNA.edit(""));
+        tell(addressed(raised("f"), "Anna"));
+        group.newView();
+        group.run(MINUTE);
+        assertEquals(List.of("f raised"), group.received("Anna"));
+        assertEquals(List.of("f raised"), group.received("Anna#2"));
+    }
+
+    @Test
+    void anOptionThatTakesHerNameDoesNotSilenceHer() {
+        write(ANNA.edit(""));
+        group.start("c", OWNER, ChannelSpec.of("Anna", ChannelSpec.Kind.MAIL, 0));
+        tell(raised("f"));
+        assertEquals(List.of("f raised"), group.received("Anna"));
+        assertEquals(List.of("f raised"), group.received("Anna#2"));
+    }
+
+    @Test
+    void withoutHerBaseSheIsGoneAndTheOwnerStandsIn() {
+        write(ANNA.edit(""));
+        group.traits.put("owner", new ChannelTraits("ntfy", "other", false, 0));
+        List.of("a", "b").forEach(host -> group.start(host, OWNER));
+        assertEquals(List.of(), group.warnings());
+        group.start("c", OWNER);
+        tell(addressed(raised("f"), "Anna"));
+        assertEquals(List.of("channel_gone"), group.troubles("a").stream().map(Finding::kind).toList());
+        assertTrue(group.warnings().get(0).endsWith("peer person set Anna --new-code"), group.warnings()::toString);
+        assertEquals(List.of("f raised (The rule has lost its channel Anna: no running host has it.)"), group.received("owner"));
+    }
+
+    @Test
+    void aHostOfAnOlderReleaseIsNotGivenHerTurn() {
+        write(ANNA.edit(""));
+        group.logbooks.noDeputies.add("a");
+        group.newView();
+        assertEquals("b", group.nodes.get("b").state.channels.get("Anna").rotation.sender().host());
+    }
+
+    @Test
+    void herFaultsAndTurnsLeaveTheLogbookWithHer() {
+        group.service = (host, send) -> send.channel().id().equals("Anna") ? SendResult.failed("down") : SendResult.SENT;
+        write(ANNA.edit(""));
+        tell(raised("f"));
+        assertEquals(3, group.any().logbook.all(SendFault.KIND).size());
+        write(ANNA.removal(""));
+        group.tries.clear();
+        group.run(10 * MINUTE);
+        assertEquals(List.of(), group.tries);
+        List.of(SendFault.KIND, Turn.KIND, "notify.turn").forEach(kind -> assertEquals(List.of(), group.any().logbook.all(kind)));
+    }
+}
