@@ -30,11 +30,18 @@ public final class ChannelFindings {
         if (!cutOff.isEmpty()) {
             found.add(ofCutOff(cutOff, consequence));
         }
-        channels.stream().filter(channel -> !cutOff.contains(channel))
+        channels.stream().filter(channel -> !cutOff.contains(channel) && !isSpareModem(channel, channels))
                 .forEach(channel -> found.addAll(of(channel, isPing(channel) ? "" : consequence)));
         found.addAll(ofLack("the group", hasRules, !channels.stream().allMatch(ChannelFindings::isPing),
                 channels.stream().anyMatch(channel -> isPing(channel) || channel.darkMs() > 0)));
         return found;
+    }
+
+    /** A working SMS channel needs no second host, as long as another channel tells at once that its host has died. */
+    public static boolean isSpareModem(ChannelHealth channel, List<ChannelHealth> all) {
+        boolean works = !isDown(channel) && channel.problem().isEmpty();
+        boolean isBacked = all.stream().anyMatch(other -> !isPing(other) && other.afterMs() == 0 && other.hosts().size() > 1);
+        return channel.kind().equals("text") && channel.hosts().size() == 1 && works && isBacked;
     }
 
     /**

@@ -13,6 +13,7 @@ import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
 import sensornet.alarm.RuleTrial;
 import sensornet.alarm.Sentences;
+import sensornet.findings.ChannelFindings;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
 import sensornet.json.JsonWriter;
@@ -49,7 +50,7 @@ final class AlarmJson {
         channels.forEach(channel -> channel(json, channel));
         json.endArray().name("troubles").beginArray();
         board.troubles().forEach(text -> json.beginObject().member("text", text).member("serious", true).endObject());
-        channels.stream().filter(channel -> !channel.warning().isEmpty())
+        channels.stream().filter(channel -> !channel.warning().isEmpty() && !ChannelFindings.isSpareModem(channel, channels))
                 .forEach(channel -> json.beginObject().member("text", channel.warning()).member("serious", channel.broken()).endObject());
         return json.endArray().endObject().toString();
     }

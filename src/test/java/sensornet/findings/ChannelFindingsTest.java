@@ -33,6 +33,16 @@ class ChannelFindingsTest {
                 .map(Finding::text).toList().toString());
     }
 
+    @ParameterizedTest
+    @CsvSource({"ntfy,a b,0,'',[]", "ntfy,a,0,'',[channel_on_one_host]", "ping,a b,0,'',[channel_on_one_host]",
+        "ntfy,a b,1,'',[channel_on_one_host]", "ntfy,a b,0,no credit,[channel_failing]"})
+    void oneModemIsEnoughBesideAChannelThatOutlivesItsHost(String kind, String hosts, long afterMs, String problem, String expected) {
+        List<ChannelHealth> channels = List.of(new ChannelHealth("sms", "text", 0, List.of("a"), 0, problem, false),
+                new ChannelHealth("other", kind, afterMs, List.of(hosts.split(" ")), 0, "", false));
+        assertEquals(expected, ChannelFindings.of(channels, true).stream().filter(each -> each.subject().equals("sms"))
+                .map(Finding::kind).toList().toString());
+    }
+
     private static ChannelHealth channel(String kind, String... cutOffHosts) {
         String fault = "the server cannot be reached";
         return new ChannelHealth(kind + "-540bcb", kind, 0, List.of("a", "b"), 0, cutOffHosts.length == 0 ? "" : fault, false, 1,

@@ -96,6 +96,15 @@ final class PlugWalk {
         }
     }
 
+    void beDone() throws IOException {
+        Await.until("nothing is found", () -> Commands.output(site.peer(lan, 1, "", "doctor --config-dir \"$0\" | cat"))
+                .startsWith("Nothing found"));
+        assertFalse(run(1, "alarm list").contains("second host"));
+        try (TerminalSession setup = site.terminal(lan, 1, "setup")) {
+            setup.answer("want to do", "").await("sensornet-join:").await("Setup is done").awaitExit(0);
+        }
+    }
+
     void pullAHost() throws IOException {
         assertDeviceIsHeardBy(1);
         lan.pullCable(1); // first, so that nobody hears its sockets close

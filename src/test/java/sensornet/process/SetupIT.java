@@ -127,7 +127,7 @@ class SetupIT {
                 setup.await("13  Add a person").answer("want to do", "13").answer("Whose phone", "Anna").answer("When is Anna told", "30m");
                 start("a", setup);
                 setup.await("read-only").answer("Press Enter", "").await("Test of Anna from a: sent").await(JoinLine.PREFIX).awaitExit(0);
-                added = setup.screen();
+                added = setup.await("Next: paste the line above").screen();
             }
             assertFalse(added.contains("#change=") || added.contains(WalkSite.first(TOPIC, first)), added);
             assertEquals(1, tests(ntfy, WalkSite.first(TOPIC, added)));
@@ -208,8 +208,9 @@ class SetupIT {
             setup.answer("title", "").answer("Its name", "Freezer 1").answer("Alarm when", "above -15 for 1s")
                     .answer("ntfy.sh?", "no").answer("own ntfy", "");
             first = start("a", setup);
-            setup.await("Alarm when Freezer 1 is above -15").awaitExit(0);
-            line = setup.screen().substring(setup.screen().indexOf(JoinLine.PREFIX)).strip();
+            setup.await("Alarm when Freezer 1 is above -15").await("Alarms go to nobody.").await("'Add a channel'").awaitExit(0);
+            assertFalse(setup.screen().contains("ntfy://"), setup::screen);
+            line = WalkSite.first(JoinLine.PREFIX + "\\S+", setup.screen());
         }
         install("b");
         Path told = etc.resolve("told");
@@ -222,6 +223,21 @@ class SetupIT {
         first.kill9();
         Files.writeString(air, "{\"temperature\": -5}");
         Await.until("the thaw is told", () -> told.toFile().length() > 0 && Commands.output("cat", "" + told).contains("is at -5"));
+    }
+
+    @Test
+    void aRuleThatStaysComesWithTheCommandThatRemovesIt() throws IOException {
+        try (NtfyServer ntfy = new NtfyServer(peers.dir(), "")) {
+            setUpForMaria(ntfy);
+            try (TerminalSession setup = setup("")) {
+                setup.answer("want to do", "2").answer("Which get a name", "1").answer("Its name", "").answer("Alarm when", "-15 for 2h")
+                        .answer("Remove the older rule", "").await("still rings").await("The group watches Freezer 1.").awaitExit(0);
+                assertFalse(setup.screen().contains(JoinLine.PREFIX), setup::screen);
+                String rule = WalkSite.first("(?<=peer alarm remove ').*(?=')", setup.screen());
+                Jar.Ended removed = Jar.run("alarm", "remove", rule, "--data-dir", etc.resolve("data").toString());
+                assertTrue(rule.endsWith("90m") && removed.out().contains("Removed"), removed::toString);
+            }
+        }
     }
 
     @Test

@@ -59,9 +59,8 @@ class WalkIT extends WalkSite {
                 hosts.add(join(lan, 2, first("sensornet-join:\\S+", screen)));
                 hosts.add(join(lan, 3, first("sensornet-join:\\S+", screen)));
                 try (TerminalSession doctor = terminal(lan, 3, documented("doctor"))) {
-                    doctor.await("advice: dark= of channel").awaitExit(3); // the test's ntfy stands in the same network
-                    // The test's streams have paused since last month's row.
-                    assertEquals(1, doctor.screen().strip().lines().filter(line -> !line.contains("long pauses")).count(), doctor.screen());
+                    doctor.awaitExit(3); // only because the test's streams have paused since last month's row
+                    assertEquals(0, doctor.screen().strip().lines().filter(line -> !line.contains("long pauses")).count(), doctor.screen());
                 }
                 abortAChangeAndThenChangeLimits(lan);
                 takeOverDefrostAndRetire(lan);
@@ -96,11 +95,11 @@ class WalkIT extends WalkSite {
         try (TerminalSession setup = terminal(lan, 1, documented("setup"))) {
             setup.answer("A name for this host", "lab1").answer("title", "Virology").answer("[" + Lan.INTERFACE + "]", "")
                     .answer("Which to record", THERMOMETER)
-                    .answer("Its name", "Freezer 1").answer("Alarm when", "warm").answer("Alarm when", "above -15")
-                    .answer("defrost itself?", "").answer("rings [20m]", "")
+                    .answer("Its name", "Freezer 1").answer("Alarm when", "warm").answer("Alarm when", "-15")
+                    .answer("defrost itself?", "").answer("rings [20m]", "").answer("through ntfy.sh?", "").await("type yes or no")
                     .answer("through ntfy.sh?", "no").answer("own ntfy server", "http://" + NTFY).answer("Your name", "Maria")
                     .answer("Buttons", "").answer("45 minutes", "").answer("each morning", "").answer("what time", "")
-                    .answer("ping URL", "").await("Starting sensornet-peer@lab1");
+                    .answer("ping URL", "http://" + NTFY + "/v1/health").await("Starting sensornet-peer@lab1");
             hosts.add(startHost(lan, 1));
             setup.answer("Press Enter", "").awaitExit(0);
             assertTrue(Files.readString(etc(1).resolve("calls")).endsWith("enable sensornet-peer@lab1\nrestart sensornet-peer@lab1\n"));
@@ -111,7 +110,7 @@ class WalkIT extends WalkSite {
 
     /** The guide's lines come in their order. It has {@code ...} for what it leaves out, and for what differs in each run. */
     private static void assertIsTheDialogueOfTheGuide(String screen) throws IOException {
-        String section = first("(?s)(?<=\n\\$ sudo peer setup\n).*?\nsensornet-join:", Files.readString(Path.of("docs", "install.md")));
+        String section = first("(?s)(?<=\n\\$ sudo peer setup\n).*?\nNext:[^\n]*", Files.readString(Path.of("docs", "install.md")));
         String dialogue = section.replaceAll("(?s)```.*?```", ""); // the prose between its blocks
         int seen = 0;
         for (String part : dialogue.split("\n|\\.\\.\\.")) {
@@ -134,7 +133,8 @@ class WalkIT extends WalkSite {
             String sensors = "/sensors?token=" + GroupKey.read(etc(host).resolve("group.key")).get(0).viewToken();
             Await.until("it lists its sensor", () -> lan.get(host, Lan.address(host) + ":8080", sensors).contains("\"lab" + host + '"'));
             setup.answer("", "").answer("Which get a name", Integer.toString(host)).answer("Its name", "Freezer " + host)
-                    .answer("Alarm when", "above -15 for 20m").awaitExit(0);
+                    .answer("Alarm when", "above -15 for 20m").await("The group watches").await("Freezer " + host).awaitExit(0);
+            assertFalse(setup.screen().contains("paste this line"), setup::screen);
             return peer;
         }
     }
@@ -173,6 +173,7 @@ class WalkIT extends WalkSite {
             Process ntfy = startNtfy(lan);
             try {
                 walk.setUp();
+                walk.beDone();
                 walk.pullAHost();
                 walk.pullTheMains();
                 walk.pullTheUplink();

@@ -77,7 +77,7 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
         takeTokens(line);
         if (!own.isEmpty() && !values(line, TOKENS).containsAll(tokens.all())) {
             prompter.say("This host takes a token of devices that " + line.host() + " lacks. So that every host takes it, paste the join"
-                    + " line below on the others.");
+                    + " line " + (prompter.isOnTerminal() ? "that 'sudo peer setup' shows here" : "below") + " on the others.");
         }
     }
 

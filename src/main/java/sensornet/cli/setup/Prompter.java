@@ -72,7 +72,16 @@ final class Prompter {
     }
 
     boolean agrees(String question, boolean offered) throws IOException {
-        return ask(question + " (yes/no)", offered ? "yes" : "no", answer -> switch (answer.toLowerCase(Locale.ROOT)) {
+        return yesOrNo(question, offered ? "yes" : "no");
+    }
+
+    /** For what a hasty Enter must neither accept nor decline. A script's empty line declines. */
+    boolean decides(String question) throws IOException {
+        return yesOrNo(question, isOnTerminal() ? "" : "no");
+    }
+
+    private boolean yesOrNo(String question, String offered) throws IOException {
+        return ask(question + " (yes/no)", offered, answer -> switch (answer.toLowerCase(Locale.ROOT)) {
             case "y", "yes" -> true;
             case "n", "no" -> false;
             default -> throw new IllegalArgumentException("type yes or no");

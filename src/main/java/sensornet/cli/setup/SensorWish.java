@@ -10,6 +10,7 @@ import sensornet.alarm.Rule;
 import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
 import sensornet.alarm.Selector;
+import sensornet.alarm.Sentences;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.CatalogDesk;
 
@@ -43,7 +44,7 @@ record SensorWish(String id, String name, String limits, boolean isChecked, bool
             }
             return answer;
         });
-        return new SensorWish(id, name, askLimits(prompter), false, false).checked(prompter, celsius);
+        return new SensorWish(id, name, askLimits(prompter, celsius), false, false).checked(prompter, celsius);
     }
 
     /** Asks again while the limits can hardly ring, as when the minus of a freezer is missing. */
@@ -54,7 +55,7 @@ record SensorWish(String id, String name, String limits, boolean isChecked, bool
         String text = limits;
         while (!text.isEmpty() && canHardlyRing(parse(text), celsius.doubleValue())
                 && !prompter.agrees("'" + text + "' can hardly ring, since the sensor is at " + celsius + " °C. Keep it?", false)) {
-            text = askLimits(prompter);
+            text = askLimits(prompter, celsius);
         }
         return new SensorWish(id, name, text, true, replaces);
     }
@@ -64,14 +65,23 @@ record SensorWish(String id, String name, String limits, boolean isChecked, bool
                 && limits.canHardlyRing(celsius);
     }
 
-    private static String askLimits(Prompter prompter) throws IOException {
+    private static String askLimits(Prompter prompter, Number celsius) throws IOException {
         String limits = prompter.ask("Alarm when it is, such as 'above -15', 'outside 2..8' or 'above 46F' (Enter to skip)", "",
-                answer -> answer.isEmpty() ? "" : spelled(answer.replaceAll("^'|'$", "")));
+                answer -> answer.isEmpty() ? "" : understood(answer.replaceAll("^'|'$", ""), celsius, prompter));
         if (limits.isEmpty() || limits.contains(" for ")) {
             return limits;
         }
         String delay = prompter.isOnTerminal() && isOfFreezer(parse(limits)) ? askForDefrosts(prompter) : USUAL_DELAY;
         return prompter.ask("For how long, before it rings", delay, answer -> spelled(limits + " for " + answer));
+    }
+
+    /** Repeats a short answer in words, so that a misunderstanding shows at once. */
+    private static String understood(String answer, Number celsius, Prompter prompter) {
+        String limits = ShortLimits.expand(answer, celsius);
+        if (!limits.equals(answer)) {
+            prompter.say("  " + Sentences.describe(parse(limits), "it"));
+        }
+        return spelled(limits);
     }
 
     private static boolean isOfFreezer(Rule rule) {
@@ -89,7 +99,7 @@ record SensorWish(String id, String name, String limits, boolean isChecked, bool
         return parse(limits).text().substring(SOME_SENSOR.length());
     }
 
-    private static Rule parse(String limits) {
+    static Rule parse(String limits) {
         try {
             return RuleParser.parse(SOME_SENSOR + limits);
         } catch (RuleException e) {

@@ -5,9 +5,12 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,6 +76,8 @@ public final class SetupCommand implements Subcommand {
         HostOptions before = new HostOptions(directory);
         HostOptions options = new HostOptions(directory);
         Prompter prompter = new Prompter(in, out, !line.hasMatchedOption("--yes"));
+        prompter.say(String.format(Locale.ROOT, "Messages use this host's time: %1$tF %1$tR in the zone %2$s.", ZonedDateTime.now(),
+                ZoneId.systemDefault()) + "\nFor another zone: sudo timedatectl set-timezone REGION/CITY, and reboot.");
         SetupQuestions questions = new SetupQuestions(options, prompter, sysfs);
         boolean joins = line.hasMatchedOption("--join");
         boolean rings;
@@ -93,22 +98,14 @@ public final class SetupCommand implements Subcommand {
             throw new UsageException(e.getMessage());
         }
         confirm(SetupLosses.of(before, options, questions.replaced(), joins), prompter, line.hasMatchedOption("--force"));
+        boolean hasNewJoinLine = !joins && new SetupGroup(options, prompter).hasNewJoinLine(before);
         Set<Path> written = options.save();
-        prompter.say(written.isEmpty() ? "\nThe files stay as they are."
-                : "\nWrote " + written.stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
-        warn(options, prompter);
-        if (!joins) {
-            SetupPeople.warnOfQuota(before, options, prompter);
-            SetupPing.advise(before, options, prompter);
-        }
+        report(written, before, options, prompter, joins);
         if (!questions.answers().addsPerson()) { // she reads the screen, and is not to see the token of devices
             new GroupListeners(options, prompter).showUrls();
         }
         SetupStart start = new SetupStart(before, options, prompter, commands, out, err);
-        boolean runs = false;
-        if (!line.hasMatchedOption("--no-start")) {
-            runs = start.start(!written.isEmpty(), questions.answers(), joins);
-        }
+        boolean runs = !line.hasMatchedOption("--no-start") && start.start(!written.isEmpty(), questions.answers(), joins);
         try {
             start.unschedule();
             List<String> pastedChannels = joins ? SetupGroup.channels(pasted) : List.of();
@@ -118,10 +115,15 @@ public final class SetupCommand implements Subcommand {
             } else if (!start.finish(questions.answers(), joins, rings, rung)) {
                 throw new IOException("the peer runs, but a step above has failed: see sudo peer doctor");
             }
-            return OK;
         } finally {
-            new SetupGroup(options, prompter).showJoinLine();
+            if (hasNewJoinLine || questions.answers().wantsJoinLine() || !prompter.isOnTerminal()) {
+                new SetupGroup(options, prompter).showJoinLine();
+            }
         }
+        if (prompter.isOnTerminal()) { // a script takes the last line for the join line
+            prompter.say("\n" + start.ending(runs, hasNewJoinLine, questions.answers().hasNewKey()));
+        }
+        return OK;
     }
 
     /**
@@ -229,12 +231,21 @@ public final class SetupCommand implements Subcommand {
         }
     }
 
-    private static void warn(HostOptions options, Prompter prompter) throws IOException {
+    private static void report(Set<Path> written, HostOptions before, HostOptions options, Prompter prompter, boolean joins)
+            throws IOException {
+        prompter.say(written.isEmpty() ? "\nThe files stay as they are."
+                : "\nWrote " + written.stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
         Stream.concat(options.slips().stream(), options.check().warnings().stream())
                 .forEach(line -> prompter.say("Warning: " + line));
-        if (!options.has(Opt.NOTIFY)) {
+        if (!options.has(Opt.NOTIFY) && prompter.isOnTerminal()) {
+            prompter.say("This host has no channel, so it tells nobody of an alarm. 'Add a channel' in setup's menu changes that.");
+        } else if (!options.has(Opt.NOTIFY)) {
             prompter.say("This host has no channel, so it tells nobody of an alarm. To use the public server ntfy.sh:"
                     + "\n  sudo peer setup --notify 'ntfy://" + SetupQuestions.newTopic() + "?reply=yes&dark=45m'");
+        }
+        if (!joins) {
+            SetupPeople.warnOfQuota(before, options, prompter);
+            SetupPing.advise(before, options, prompter);
         }
     }
 }

@@ -154,6 +154,21 @@ final class SetupGroup {
             prompter.say("\nThis group has no key, so there is no line for further hosts: see security.md.");
             return;
         }
+        prompter.say("\nOn each other host, run 'sudo peer setup --join' and paste this line; again after a change of channels, key or"
+                + "\nlistener. Keep it secret: it holds the key, the token of devices and the channels' passwords.\n");
+        prompter.say(joinLine().text());
+    }
+
+    /** Ask before the files are written, since {@code before} reads its key from them. */
+    boolean hasNewJoinLine(HostOptions before) {
+        try {
+            return !joinLine().text().equals(new SetupGroup(before, prompter).joinLine().text());
+        } catch (IOException | IllegalArgumentException e) {
+            return true; // there were no files yet, or this run mends them
+        }
+    }
+
+    private JoinLine joinLine() throws IOException {
         Map<String, String> shared = new HashMap<>(new GroupListeners(options, prompter).forJoinLine());
         SHARED.stream().filter(options::has).forEach(opt -> shared.put(opt.variable(), options.get(opt, "")));
         shared.putAll(proxy(options.variables()));
@@ -162,8 +177,6 @@ final class SetupGroup {
         shared.put(SourceIds.HOSTS_WITH_SEVERAL, SourceIds.hostsWithSeveral(options));
         shared.put(Opt.SEED.variable(), String.join(",", options.all(Opt.SEED)));
         shared.put(Opt.NOTIFY.variable(), urls(options.all(Opt.NOTIFY)).stream().map(url -> url + "\n").collect(Collectors.joining()));
-        prompter.say("\nOn each other host, run 'sudo peer setup --join' and paste this line; again after a change of channels, key or"
-                + "\nlistener. Keep it secret: it holds the key, the token of devices and the channels' passwords.\n");
-        prompter.say(new JoinLine(options.peerId(), options.keys(), shared).text());
+        return new JoinLine(options.peerId(), options.keys(), shared);
     }
 }

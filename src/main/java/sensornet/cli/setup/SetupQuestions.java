@@ -44,6 +44,7 @@ final class SetupQuestions {
     private boolean reviewsSensors;
     private boolean hasNewKey;
     private boolean hadSeveral;
+    private boolean wantsJoinLine;
 
     /**
      * What is left for the running peer.
@@ -51,7 +52,8 @@ final class SetupQuestions {
      * @param commands the arguments of {@code peer} that set the group's title or add a summary
      * @param reviewsSensors whether to offer the group's sensors for names and limits
      */
-    record Answers(List<SensorWish> wishes, List<List<String>> commands, boolean reviewsSensors, boolean hasNewKey, boolean addsPerson) {
+    record Answers(List<SensorWish> wishes, List<List<String>> commands, boolean reviewsSensors, boolean hasNewKey, boolean addsPerson,
+            boolean wantsJoinLine) {
     }
 
     /** @param celsius null unless setup could read it */
@@ -83,7 +85,8 @@ final class SetupQuestions {
     }
 
     Answers answers() {
-        return new Answers(List.copyOf(wishes), List.copyOf(commands), reviewsSensors && prompter.asks(), hasNewKey, addsPerson);
+        return new Answers(List.copyOf(wishes), List.copyOf(commands), reviewsSensors && prompter.asks(), hasNewKey, addsPerson,
+                wantsJoinLine);
     }
 
     /** The ids of the sensors whose names go to a new one. */
@@ -154,6 +157,7 @@ final class SetupQuestions {
             case PING -> SetupPing.ask(options, prompter);
             case ADD_PERSON -> addPerson();
             case REMOVE_PERSON -> people.remove();
+            case NOTHING -> wantsJoinLine = true;
             default -> reviewsSensors = item == MenuItem.LIMITS;
         }
         return item == MenuItem.PHONE || item == MenuItem.LOCK_OUT;
@@ -323,7 +327,7 @@ final class SetupQuestions {
     private String askChannel(UnaryOperator<String> completed) throws IOException {
         prompter.say("\nAlarms reach a phone through the app ntfy, without an account. Its public server, ntfy.sh, is an outside"
                 + "\nservice: it would see the messages, with your sensors' names and values.");
-        if (prompter.agrees("Send alarms through ntfy.sh?", false)) {
+        if (prompter.decides("Send alarms through ntfy.sh?")) {
             return addChannel("ntfy://" + newTopic(), completed);
         }
         return prompter.ask("Your own ntfy server (http://HOST:PORT), a URL of notify.md, or none", "none",

@@ -222,8 +222,18 @@ public final class SetupStart {
         if (hasStarted) {
             prove(joins);
         }
-        prompter.say("\nWhen all hosts are set up, 'sudo peer doctor' says whether you would be told tonight.");
+        if (!prompter.isOnTerminal()) {
+            prompter.say("\nWhen all hosts are set up, 'sudo peer doctor' says whether you would be told tonight.");
+        }
         return !hasFailed;
+    }
+
+    String ending(boolean runs, boolean hasNewJoinLine, boolean hasNewKey) throws IOException {
+        if (!runs || config.httpPort() < 0) {
+            return runs ? "Next: run 'sudo peer doctor' on another host." : "Next: run the commands above, so that this takes effect.";
+        }
+        boolean hasOtherHosts = peer.client().status().view().ids().size() > 1 || hasNewKey; // a new key cuts them off
+        return SetupEnding.of(peer.client()).text(hasNewJoinLine && hasOtherHosts);
     }
 
     private void prove(boolean joins) throws IOException {
@@ -331,10 +341,19 @@ public final class SetupStart {
         boolean hasNewLimits = peer.client().alarms().limits().size() > oldLimits.size();
         SensorStatus named = peer.client().sensors().stream().filter(sensor -> sensor.ids().contains(id)).findFirst().orElse(own);
         for (AlarmStatus.LimitRule old : oldLimits) {
-            if (hasNewLimits && (named.ids().contains(old.sensor()) || List.of(named.name(), own.name()).contains(old.sensor()))
-                    && prompter.agrees("Remove the older rule '" + SensorWish.shown(old.text(), named.name()) + "'?", false)) {
-                hasFailed |= !run(List.of("alarm", "remove", old.text()));
+            if (hasNewLimits && (named.ids().contains(old.sensor()) || List.of(named.name(), own.name()).contains(old.sensor()))) {
+                offerToRemove(old.text(), named.name());
             }
+        }
+    }
+
+    private void offerToRemove(String rule, String sensor) throws IOException {
+        List<String> removal = List.of("alarm", "remove", rule);
+        if (prompter.agrees("Remove the older rule '" + SensorWish.shown(rule, sensor) + "'?", false)) {
+            hasFailed |= !run(removal);
+        } else {
+            prompter.say("The older rule stays and still rings, even if the new one waits longer. To remove it:");
+            show(removal);
         }
     }
 

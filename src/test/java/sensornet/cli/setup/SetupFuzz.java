@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import sensornet.tls.GroupKey;
 import sensornet.tls.KeyFuzz;
 
-/** Fuzz target: a file of options, a value in one, and a join line. */
+/** Fuzz target: a file of options, a value in one, limits, and a join line. */
 public final class SetupFuzz {
     private SetupFuzz() {
     }
@@ -21,6 +21,7 @@ public final class SetupFuzz {
         if (!EnvFile.EMPTY.with("A", "?").with("B", "b").with("A", text).values().equals(Map.of("A", text, "B", "b"))) {
             throw new AssertionError("written and read again, it is another value: " + text);
         }
+        checkLimits(text);
         try {
             JoinLine line = JoinLine.parse(text);
             if (!JoinLine.parse(line.text()).text().equals(line.text())) {
@@ -33,9 +34,23 @@ public final class SetupFuzz {
         }
     }
 
+    private static void checkLimits(String answer) {
+        try {
+            String limits = ShortLimits.expand(answer, null);
+            if (!ShortLimits.expand(limits, null).equals(limits)) {
+                throw new AssertionError("typed again, they are other limits: " + limits);
+            }
+        } catch (IllegalArgumentException refused) {
+            if (refused.getMessage().contains("\n")) {
+                throw new AssertionError("the refusal has several lines", refused);
+            }
+        }
+    }
+
     public static List<byte[]> seeds() {
         List<GroupKey> keys = GroupKey.parse(new String(KeyFuzz.seeds().get(0), StandardCharsets.UTF_8));
-        return Stream.of("# c\nA='x\ny'\nB = \"a\\\"b\" c\\\n d \r\nexport C=1", new JoinLine("a", keys, Map.of("PEER_GROUP", "g")).text())
+        return Stream.of("-15 °C for 1h", "2-8", "-15 to -25F",
+                "# c\nA='x\ny'\nB = \"a\\\"b\" c\\\n d \r\nexport C=1", new JoinLine("a", keys, Map.of("PEER_GROUP", "g")).text())
                 .map(seed -> seed.getBytes(StandardCharsets.UTF_8)).toList();
     }
 }

@@ -1,0 +1,42 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.util.List;
+import sensornet.client.AlarmStatus;
+import sensornet.client.PeerClient;
+import sensornet.client.SensorStatus;
+import sensornet.findings.MemberFindings;
+import sensornet.internal.health.Finding;
+import sensornet.internal.health.FindingList;
+
+/** The last lines of setup at a terminal: what the running group protects, and the one next step. */
+record SetupEnding(List<String> watched, List<String> told, List<Finding> findings) {
+    static SetupEnding of(PeerClient peer) throws IOException {
+        List<String> watched = peer.sensors().stream().filter(sensor -> List.of("ok", "past_limit", "alarm").contains(sensor.state()))
+                .map(SensorStatus::name).toList();
+        List<String> told = peer.alarms().channels().stream().filter(each -> !each.kind().equals("ping") && !each.hosts().isEmpty())
+                .map(AlarmStatus.Channel::name).toList();
+        return new SetupEnding(watched, told, peer.get(FindingList.PATH, PeerClient::findings).all());
+    }
+
+    String text(boolean needsPaste) {
+        return "The group watches " + (watched.isEmpty() ? "no sensor" : String.join(", ", watched))
+                + ". Alarms go to " + (told.isEmpty() ? "nobody" : String.join(", ", told)) + ".\n"
+                + (needsPaste ? "Next: paste the line above into 'sudo peer setup --join' on each other host." : nextStep());
+    }
+
+    private String nextStep() {
+        if (told.isEmpty()) {
+            return "Next: to get alarms on a phone, run 'sudo peer setup' and choose 'Add a channel'.";
+        }
+        if (findings.isEmpty()) {
+            return "Setup is done. At any time, 'sudo peer doctor' says whether you would be told tonight.";
+        }
+        Finding worst = findings.get(0);
+        if (watched.isEmpty() && worst.severity() == Finding.Severity.ADVICE) {
+            return "Next: run 'sudo peer setup', and choose 'Add a sensor' or 'Names and limits'.";
+        }
+        return worst.kind().equals(MemberFindings.ALONE) ? "Next: run 'sudo peer setup --join' on a second host, in case this one dies."
+                : "Next, see to this: " + worst.line() + ".";
+    }
+}

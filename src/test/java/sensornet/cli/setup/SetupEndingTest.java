@@ -1,0 +1,26 @@
+package sensornet.cli.setup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import sensornet.findings.MemberFindings;
+import sensornet.internal.health.Finding;
+
+class SetupEndingTest {
+    private static final Finding ALONE = Finding.advice(MemberFindings.ALONE, "a", "a is alone", "");
+
+    @Test
+    void limitsComeBeforeASecondHost() {
+        String text = new SetupEnding(List.of(), List.of("owner"), List.of(ALONE)).text(false);
+        assertTrue(text.endsWith("'Names and limits'."), text);
+    }
+
+    @Test
+    void aTroubleComesBeforeBoth() {
+        Finding dead = Finding.trouble("no_value", "a", "a has given no value", "check its cable");
+        assertEquals("The group watches no sensor. Alarms go to owner.\nNext, see to this: a has given no value: check its cable.",
+                new SetupEnding(List.of(), List.of("owner"), List.of(dead, ALONE)).text(false));
+    }
+}
