@@ -5,12 +5,11 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,8 +75,8 @@ public final class SetupCommand implements Subcommand {
         HostOptions before = new HostOptions(directory);
         HostOptions options = new HostOptions(directory);
         Prompter prompter = new Prompter(in, out, !line.hasMatchedOption("--yes"));
-        prompter.say(String.format(Locale.ROOT, "Messages use this host's time: %1$tF %1$tR in the zone %2$s.", ZonedDateTime.now(),
-                ZoneId.systemDefault()) + "\nFor another zone: sudo timedatectl set-timezone REGION/CITY, and reboot.");
+        String now = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'in the zone' VV").format(ZonedDateTime.now());
+        prompter.say("Messages use this host's time: " + now + ".\nFor another zone: sudo timedatectl set-timezone ZONE, and reboot.");
         SetupQuestions questions = new SetupQuestions(options, prompter, sysfs);
         boolean joins = line.hasMatchedOption("--join");
         boolean rings;
@@ -100,16 +99,12 @@ public final class SetupCommand implements Subcommand {
         confirm(SetupLosses.of(before, options, questions.replaced(), joins), prompter, line.hasMatchedOption("--force"));
         boolean hasNewJoinLine = !joins && new SetupGroup(options, prompter).hasNewJoinLine(before);
         Set<Path> written = options.save();
-        report(written, before, options, prompter, joins);
-        if (!questions.answers().addsPerson()) { // she reads the screen, and is not to see the token of devices
-            new GroupListeners(options, prompter).showUrls();
-        }
+        report(written, before, options, prompter, joins, questions.answers());
         SetupStart start = new SetupStart(before, options, prompter, commands, out, err);
         boolean runs = !line.hasMatchedOption("--no-start") && start.start(!written.isEmpty(), questions.answers(), joins);
         try {
             start.unschedule();
-            List<String> pastedChannels = joins ? SetupGroup.channels(pasted) : List.of();
-            List<String> rung = rings ? options.all(Opt.NOTIFY) : start.newToGroup(pastedChannels);
+            List<String> rung = rings ? options.all(Opt.NOTIFY) : start.newToGroup(SetupGroup.channels(pasted));
             if (!runs) {
                 start.explain(questions.answers(), rung, joins);
             } else if (!start.finish(questions.answers(), joins, rings, rung)) {
@@ -121,7 +116,7 @@ public final class SetupCommand implements Subcommand {
             }
         }
         if (prompter.isOnTerminal()) { // a script takes the last line for the join line
-            prompter.say("\n" + start.ending(runs, hasNewJoinLine, questions.answers().hasNewKey()));
+            prompter.say("\n" + start.ending(runs, hasNewJoinLine));
         }
         return OK;
     }
@@ -231,8 +226,8 @@ public final class SetupCommand implements Subcommand {
         }
     }
 
-    private static void report(Set<Path> written, HostOptions before, HostOptions options, Prompter prompter, boolean joins)
-            throws IOException {
+    private static void report(Set<Path> written, HostOptions before, HostOptions options, Prompter prompter, boolean joins,
+            SetupQuestions.Answers answers) throws IOException {
         prompter.say(written.isEmpty() ? "\nThe files stay as they are."
                 : "\nWrote " + written.stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
         Stream.concat(options.slips().stream(), options.check().warnings().stream())
@@ -246,6 +241,9 @@ public final class SetupCommand implements Subcommand {
         if (!joins) {
             SetupPeople.warnOfQuota(before, options, prompter);
             SetupPing.advise(before, options, prompter);
+        }
+        if (!answers.addsPerson()) { // she reads the screen, and is not to see the token of devices
+            new GroupListeners(options, prompter).showUrls();
         }
     }
 }

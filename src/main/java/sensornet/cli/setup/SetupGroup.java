@@ -131,7 +131,7 @@ final class SetupGroup {
     }
 
     static List<String> channels(JoinLine line) {
-        return urls(values(line, Opt.NOTIFY));
+        return line == null ? List.of() : urls(values(line, Opt.NOTIFY));
     }
 
     /** A command belongs to its host, and pasting a line must never run one. */

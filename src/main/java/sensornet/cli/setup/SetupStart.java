@@ -228,12 +228,17 @@ public final class SetupStart {
         return !hasFailed;
     }
 
-    String ending(boolean runs, boolean hasNewJoinLine, boolean hasNewKey) throws IOException {
-        if (!runs || config.httpPort() < 0) {
-            return runs ? "Next: run 'sudo peer doctor' on another host." : "Next: run the commands above, so that this takes effect.";
+    String ending(boolean runs, boolean hasNewJoinLine) {
+        if (!runs) {
+            return "Next: run the commands above, so that this takes effect.";
         }
-        boolean hasOtherHosts = peer.client().status().view().ids().size() > 1 || hasNewKey; // a new key cuts them off
-        return SetupEnding.of(peer.client()).text(hasNewJoinLine && hasOtherHosts);
+        try {
+            List<String> known = new SavedLogbook(options.peerDir()).hosts(); // also those that are off, or that a new key cuts off
+            boolean hasOtherHosts = known.size() > 1 || peer.client().status().view().ids().size() > 1;
+            return SetupEnding.of(peer.client()).text(hasNewJoinLine && hasOtherHosts);
+        } catch (IOException e) { // as with --http-port off
+            return "Next: run 'sudo peer doctor', since this peer does not say what it watches.";
+        }
     }
 
     private void prove(boolean joins) throws IOException {

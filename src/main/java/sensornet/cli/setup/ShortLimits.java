@@ -16,12 +16,7 @@ final class ShortLimits {
     private ShortLimits() {
     }
 
-    /**
-     * Returns any other answer as it is.
-     *
-     * @param celsius the sensor's present temperature, or null
-     * @throws IllegalArgumentException it can mean two things
-     */
+    /** Refuses what can mean two things, and returns any other text as it is. The sensor's present {@code celsius} may be null. */
     static String expand(String answer, Number celsius) {
         String plain = answer.replaceAll("[−–]", "-").replaceAll("\\h+", " ").replaceAll("(?i) (?=°|[CF]\\b)", "");
         Matcher range = RANGE.matcher(plain);
