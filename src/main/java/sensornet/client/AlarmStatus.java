@@ -9,7 +9,6 @@ import sensornet.internal.health.Finding;
  * What commands decide by in the answer of {@code /alarms}.
  *
  * @param limits the rules that set plain limits of a temperature, for all hours and channels
- * @param channels those that are options of hosts
  * @param findings its alarms and troubles, for a peer that has no list of findings
  * @param isUrgent whether an alarm waits for somebody, or something keeps one from being told for good
  */
@@ -23,7 +22,10 @@ public record AlarmStatus(List<LimitRule> limits, List<Channel> channels, List<F
     public record LimitRule(String text, String sensor) {
     }
 
-    public record Channel(String name, String kind, List<String> hosts) {
+    public record Channel(String name, String kind, List<String> hosts, boolean isPerson) {
+        public Channel(String name, String kind, List<String> hosts) {
+            this(name, kind, hosts, false);
+        }
     }
 
     public static AlarmStatus read(Answer board) {
@@ -34,8 +36,8 @@ public record AlarmStatus(List<LimitRule> limits, List<Channel> channels, List<F
                 Finding.Severity.ALARM, alarm.text("name") + alarm.text("host"), alarm.text("text"), "")));
         found.addAll(board.each("troubles", trouble -> new Finding("alarm_trouble",
                 trouble.is("serious") ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, "", trouble.text("text"), "")));
-        List<Channel> channels = board.each("channels", each -> each).stream().filter(each -> each.text("person").isEmpty())
-                .map(each -> new Channel(each.text("name"), each.text("kind"), each.texts("hosts"))).toList();
+        List<Channel> channels = board.each("channels",
+                each -> new Channel(each.text("name"), each.text("kind"), each.texts("hosts"), !each.text("person").isEmpty()));
         return new AlarmStatus(limits, channels, found,
                 board.each("alarms", alarm -> alarm.text("state")).contains("raised")
                         || board.each("troubles", trouble -> trouble.is("serious")).contains(true), board.texts("retired"));

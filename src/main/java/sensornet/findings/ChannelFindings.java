@@ -124,7 +124,8 @@ public final class ChannelFindings {
         List<Finding> found = new ArrayList<>(group.all());
         for (AlarmStatus.Channel channel : alarms.channels()) {
             List<String> without = members.stream().filter(id -> !channel.hosts().contains(id) && !alarms.retired().contains(id)).toList();
-            if (!without.isEmpty() && !channel.hosts().isEmpty() && !List.of("run", "text").contains(channel.kind())) {
+            boolean isInJoinLine = !channel.isPerson() && !List.of("run", "text").contains(channel.kind());
+            if (!without.isEmpty() && !channel.hosts().isEmpty() && isInJoinLine) {
                 // That advice would be to spread a channel which may just have been removed.
                 found.removeIf(each -> each.kind().equals(Finding.CHANNEL_ON_ONE_HOST) && each.subject().equals(channel.name()));
                 found.add(ofDifference(channel, without));

@@ -233,7 +233,7 @@ class PeopleIT {
     }
 
     private void openPage() {
-        browser.open("about:blank");
+        browser.open("http://" + host().httpAddress() + "/index.html"); // a link that differs only after the # loads nothing
         browser.open(ask("link", "--change").lines().filter(line -> line.startsWith("http")).findFirst().orElseThrow());
         browser.view("Alarms");
     }

@@ -116,31 +116,52 @@ class SetupIT {
     }
 
     @Test
-    void eachPhoneHasANameAndRingsOnce() throws IOException {
+    void eachPhoneHasANameAndOnlyItRings() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "")) {
             String first = setUpForMaria(ntfy);
             install("b");
             assertTrue(join("b", first, "").contains("This host reaches channel Maria."));
 
             String added;
-            try (TerminalSession setup = change("a", "")) {
-                setup.await("13  Add a person").answer("want to do", "13").answer("Whose phone", "Anna").answer("When is Anna told", "30m");
-                start("a", setup);
-                setup.await("read-only").answer("Press Enter", "").await("Test of Anna from a: sent").await(JoinLine.PREFIX).awaitExit(0);
-                added = setup.await("Next: paste the line above").screen();
+            try (TerminalSession setup = setup("")) {
+                setup.await("13  Add a person").answer("want to do", "13").answer("Whose phone", "Anna").answer("When is Anna told", "30m")
+                        .answer("Press Enter", "").await("read-only").await("Alarms go to Anna, Maria.").awaitExit(0);
+                added = setup.screen();
             }
-            assertFalse(added.contains("#change=") || added.contains(WalkSite.first(TOPIC, first)), added);
-            assertEquals(1, tests(ntfy, WalkSite.first(TOPIC, added)));
+            List.of("#change=", JoinLine.PREFIX, "Starting", WalkSite.first(TOPIC, first))
+                    .forEach(words -> assertFalse(added.contains(words), added));
+            assertEquals(2, tests(ntfy, WalkSite.first("sensornet-\\w+", added)), "one when she is added, and one that rings");
             assertEquals(1, tests(ntfy, WalkSite.first(TOPIC, first)));
-            assertTrue(doctor().contains("channel Anna is on a, but not on b"));
-            join("b", added, "");
-            assertFalse(doctor().contains("but not on"));
-
-            try (TerminalSession setup = change("a", "")) {
-                finish("a", setup.answer("want to do", "14").await("2  Anna").answer("Whom to remove", "2").await("read-only link works"));
+            try (TerminalSession setup = setup("")) {
+                setup.answer("want to do", "11").await("stay in the group: Anna").answer("Which to remove", "").answer("Replace the", "yes")
+                        .await("that this host gives up: Anna.").answer("all the same", "no").awaitExit(2);
             }
-            Await.until("doctor names the host that has her", () -> doctor().contains("channel Anna is on b, but not on a"));
+            try (TerminalSession setup = setup("--no-start")) {
+                setup.answer("want to do", "14").await("2  Anna").answer("Whom to remove", "2").await("Alarms go to Maria.").awaitExit(0);
+            }
+            withoutARunningPeerSheBecomesAnOption(ntfy);
         }
+    }
+
+    private void withoutARunningPeerSheBecomesAnOption(NtfyServer ntfy) throws IOException {
+        running.remove("a").kill9();
+        try (TerminalSession setup = change("a", "")) {
+            setup.answer("want to do", "13").answer("Whose phone", "Anna").answer("When is Anna told", "30m");
+            start("a", setup);
+            setup.await("read-only").answer("Press Enter", "").await("Test of Anna from a: sent").await("when you are alone").awaitExit(0);
+            assertFalse(setup.screen().contains(JoinLine.PREFIX), setup.screen());
+            assertEquals(1, tests(ntfy, WalkSite.first(TOPIC, setup.screen())));
+        }
+        assertTrue(doctor().contains("channel Anna is on a, but not on b"));
+        try (TerminalSession setup = setup("")) {
+            setup.answer("want to do", "").await(JoinLine.PREFIX).awaitExit(0);
+            join("b", setup.screen(), "");
+        }
+        assertFalse(doctor().contains("but not on"));
+        try (TerminalSession setup = change("a", "")) {
+            finish("a", setup.answer("want to do", "14").await("2  Anna").answer("Whom to remove", "2").await("read-only link works"));
+        }
+        Await.until("doctor names the host that has her", () -> doctor().contains("channel Anna is on b, but not on a"));
     }
 
     private String setUpForMaria(NtfyServer ntfy) throws IOException {

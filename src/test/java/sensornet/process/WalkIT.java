@@ -291,7 +291,7 @@ class WalkIT extends WalkSite {
             setup.await("11  " + recipe("Somebody leaves")).answer("want to do", "11").answer("Which to remove", "")
                     .answer("Replace the topic", "").await("miss each other").answer("all the same?", "yes");
             restart(lan, hosts, 1, setup);
-            setup.await("Next: paste the line above").awaitExit(0);
+            setup.await("Next: paste the join line").awaitExit(0);
             screen = setup.screen();
         }
         for (int host = 2; host <= hosts.size(); host++) {

@@ -24,6 +24,7 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.net.Interfaces;
 import sensornet.sensor.program.BluetoothRadio;
+import sensornet.store.DataDirectory;
 import sensornet.tls.GroupKey;
 
 /** {@code setup}: asks first, then writes the files, and only then starts the peer. So Ctrl-C at a question leaves the old files. */
@@ -101,7 +102,9 @@ public final class SetupCommand implements Subcommand {
         Set<Path> written = options.save();
         report(written, before, options, prompter, joins, questions.answers());
         SetupStart start = new SetupStart(before, options, prompter, commands, out, err);
-        boolean runs = !line.hasMatchedOption("--no-start") && start.start(!written.isEmpty(), questions.answers(), joins);
+        boolean needsNoStart = questions.answers().personOfGroup().isPresent() && written.isEmpty();
+        boolean runs = line.hasMatchedOption("--no-start") ? needsNoStart && DataDirectory.isInUse(options.peerDir())
+                : start.start(!written.isEmpty(), questions.answers(), joins);
         try {
             start.unschedule();
             List<String> rung = rings ? options.all(Opt.NOTIFY) : start.newToGroup(SetupGroup.channels(pasted));
@@ -111,14 +114,21 @@ public final class SetupCommand implements Subcommand {
                 throw new IOException("the peer runs, but a step above has failed: see sudo peer doctor");
             }
         } finally {
-            if (hasNewJoinLine || questions.answers().wantsJoinLine() || !prompter.isOnTerminal()) {
-                new SetupGroup(options, prompter).showJoinLine();
-            }
+            showJoinLine(hasNewJoinLine, questions.answers(), options, prompter);
         }
         if (prompter.isOnTerminal()) { // a script takes the last line for the join line
             prompter.say("\n" + start.ending(runs, hasNewJoinLine));
         }
         return OK;
+    }
+
+    private static void showJoinLine(boolean isNew, SetupQuestions.Answers answers, HostOptions options, Prompter prompter)
+            throws IOException {
+        if (isNew && answers.addsPerson() && prompter.isOnTerminal()) {
+            prompter.say("\nThe join line has changed. It holds the key, so when you are alone, run 'sudo peer setup' and press Enter.");
+        } else if (isNew || answers.wantsJoinLine() || !prompter.isOnTerminal()) {
+            new SetupGroup(options, prompter).showJoinLine();
+        }
     }
 
     /**

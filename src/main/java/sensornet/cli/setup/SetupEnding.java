@@ -22,7 +22,7 @@ record SetupEnding(List<String> watched, List<String> told, List<Finding> findin
     String text(boolean needsPaste) {
         return "The group watches " + (watched.isEmpty() ? "no sensor" : String.join(", ", watched))
                 + ". Alarms go to " + (told.isEmpty() ? "nobody" : String.join(", ", told)) + ".\n"
-                + (needsPaste ? "Next: paste the line above into 'sudo peer setup --join' on each other host." : nextStep());
+                + (needsPaste ? "Next: paste the join line into 'sudo peer setup --join' on each other host." : nextStep());
     }
 
     private String nextStep() {

@@ -24,6 +24,7 @@ import sensornet.csvfile.CsvName;
 import sensornet.internal.choice.BluetoothIds;
 import sensornet.net.Interfaces;
 import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.Person;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.RecordedIds;
 import sensornet.store.DataDirectory;
@@ -71,6 +72,7 @@ final class SetupLosses {
         found.record();
         found.sensors(replaced);
         found.channels();
+        found.people();
         if (!joins) {
             found.group();
         }
@@ -214,7 +216,8 @@ final class SetupLosses {
         if (HostChannels.tellAtOnce(before) && !HostChannels.tellAtOnce(after)) {
             losses.add("Each channel that is left has after=, so this host tells of an alarm only late.");
         }
-        List<String> kept = next.notifySettings().specs().stream().map(ChannelSpec::name).toList();
+        List<String> kept = Stream.concat(next.notifySettings().specs().stream().map(ChannelSpec::name),
+                logbook.people().stream().map(Person::name)).toList();
         for (Rule rule : logbook.rules()) {
             List<String> named = rule.channel() == null ? List.of() : List.of(rule.channel().split(",\\s*"));
             if (named.stream().noneMatch(kept::contains)
@@ -222,6 +225,16 @@ final class SetupLosses {
                 losses.add("The rule '" + rule.textFor(logbook.names().name(rule.subject().text()))
                         + "' loses its channel: afterwards change it with 'peer alarm edit'.");
             }
+        }
+    }
+
+    private void people() {
+        List<String> lost = before.all(Opt.NOTIFY).stream().flatMap(channel -> HostChannels.lost(channel, after).stream())
+                .map(HostChannels::target).toList();
+        List<String> names = logbook.people().stream().filter(person -> lost.contains(person.base())).map(Person::name).sorted().toList();
+        if (!names.isEmpty()) {
+            losses.add("These people's topics are made from one that this host gives up: " + String.join(", ", names) + ". Once no host"
+                    + " has it, they get no alarms until you press New code on the page, and each has scanned hers.");
         }
     }
 

@@ -3,49 +3,85 @@ package sensornet.cli.setup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
-import sensornet.base.text.DurationText;
+import sensornet.PeerConfig;
 import sensornet.cli.Opt;
+import sensornet.client.PeerClient;
+import sensornet.notify.NotifySettings;
+import sensornet.notify.PeopleDesk;
+import sensornet.notify.PersonText;
 import sensornet.notify.channel.ChannelOption;
 import sensornet.notify.channel.NtfyTopic;
 import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.Person;
 
-/** A person is a channel with her name, since an acknowledgement is recorded under the name of the channel whose button was tapped. */
+/**
+ * Adds and removes people with {@code peer person}. Where the group cannot take that, as while the peer is stopped, a person becomes a
+ * value of {@code --notify} with her name.
+ */
 record SetupPeople(HostOptions options, Prompter prompter) {
-    private static final String AT_ONCE = "now";
+    static final String COMMAND = "person";
 
     /** @param after how long she leaves an alarm to the others; zero if she is told at once */
-    record Person(String name, Duration after) {
+    record Newcomer(String name, Duration after) {
         /** Her value of {@code --notify}. */
         String channel(String url) {
             String withButtons = NtfyTopic.in(url).isEmpty() ? url : HostChannels.with(url, "reply", "yes");
-            String delay = after.toSecondsPart() == 0 ? after.toMinutes() + "m" : after.toSeconds() + "s";
-            return name + "=" + (after.isZero() ? withButtons : HostChannels.with(withButtons, "after", delay));
+            return name + "=" + (after.isZero() ? withButtons : HostChannels.with(withButtons, "after", delay()));
+        }
+
+        private String delay() {
+            return after.toSecondsPart() == 0 ? after.toMinutes() + "m" : after.toSeconds() + "s";
         }
     }
 
-    Person ask() throws IOException {
+    Newcomer ask() throws IOException {
         String name = askName("Whose phone is it", "");
         prompter.say(name + " can be told at once, or only if nobody has acknowledged an alarm after some time.");
-        return new Person(name, prompter.ask("When is " + name + " told: now, or after a time such as 30m", AT_ONCE, SetupPeople::delay));
+        return new Newcomer(name, prompter.ask("When is " + name + " told: now, or after a time such as 30m", "now", PersonText::delay));
     }
 
-    private static Duration delay(String answer) {
-        if (answer.matches("(?i)" + AT_ONCE + "|at once")) {
-            return Duration.ZERO;
+    /** The command that adds her; empty if the group cannot take it. A script is not asked for the base, since it expects no question. */
+    Optional<List<String>> command(Newcomer person) throws IOException {
+        List<String> bases = bases();
+        if (bases.isEmpty() || (bases.size() > 1 && !prompter.isOnTerminal())) {
+            return Optional.empty();
         }
-        return DurationText.withUnit(answer.replaceFirst("^after ", "")).filter(after -> after.compareTo(DurationText.YEAR) < 0)
-                .orElseThrow(() -> new IllegalArgumentException("type now, or a time with its unit, such as 30m or 2h"));
+        String base = bases.get(0);
+        if (bases.size() > 1) {
+            prompter.list("The new topic is made from your own channel:", bases, id -> id);
+            base = prompter.ask("Which one is yours", "", answer -> Prompter.pick(answer, bases));
+        }
+        return Optional.of(List.of(COMMAND, "add", person.name(), "--after", person.delay(), "--base", base));
+    }
+
+    private List<String> bases() {
+        try {
+            PeerConfig config = options.check();
+            Optional<PeerClient> peer = RunningPeer.in(options.peerDir(), config.isNamedByCertificate() ? config.tls() : null);
+            if (peer.isEmpty()) {
+                return List.of();
+            }
+            return peer.get().get("/people", answer -> answer.text("obstacle").isEmpty() ? answer.texts("bases") : List.of());
+        } catch (IOException e) {
+            return List.of(); // as with a peer of an older release
+        }
+    }
+
+    private List<String> namesInGroup() {
+        return new SavedLogbook(options.peerDir()).people().stream().map(Person::name).distinct().sorted().toList();
     }
 
     /** Hosts stand in for each other on channels with one name, so a name that is taken would send her alarms to another phone. */
     String askName(String question, String offered) throws IOException {
         List<String> taken = Stream.concat(options.check().notifySettings().specs().stream().map(ChannelSpec::name),
                 new SavedLogbook(options.peerDir()).channelNamesBeside(options.peerId()).stream()).toList();
+        List<String> people = namesInGroup();
         return prompter.ask(question, offered, answer -> {
-            String name = answer.replaceAll("['’]", "").replaceAll("\\s+", "-");
-            if (!ChannelOption.isName(name)) {
-                throw new IllegalArgumentException("type a name of up to 32 letters, such as Anna");
+            String name = PersonText.name(answer);
+            if (people.stream().anyMatch(name::equalsIgnoreCase)) {
+                throw new IllegalArgumentException("the group already has a person " + name + ": add the surname");
             }
             if (taken.stream().anyMatch(name::equalsIgnoreCase)) {
                 throw new IllegalArgumentException("a host of the group has a channel " + name + ": add the surname. If you have just"
@@ -55,36 +91,44 @@ record SetupPeople(HostOptions options, Prompter prompter) {
         });
     }
 
-    void sayWhatSheMisses(Person person) {
-        prompter.say("\n" + person.name() + " will not get the message that all hosts are gone, nor alarms whose rule names only other"
-                + " channels.");
-        if (!person.after().isZero()) {
-            prompter.say("Nor will " + person.name() + " get summaries, or hear of an alarm that ends or is acknowledged within "
-                    + DurationText.words(person.after().toMillis()) + ".");
-        }
+    void sayWhatSheMisses(Newcomer person) {
+        prompter.say("\n" + PersonText.whatSheMisses(person.name(), person.after().toMillis()));
         if (!HostChannels.tellAtOnce(options)) {
             prompter.say("Warning: nobody is told at once, so each alarm waits that long. Add another person for that.");
         }
     }
 
-    void remove() throws IOException {
+    /** A new key does not touch them. */
+    void sayWhoStays() {
+        List<String> people = namesInGroup();
+        if (!people.isEmpty()) {
+            prompter.say("These people stay in the group: " + String.join(", ", people) + ". If one of them leaves, also choose"
+                    + " 'Remove a person'.");
+        }
+    }
+
+    /** Removes the chosen options, and returns the commands that remove the chosen people of the group. */
+    List<List<String>> remove() throws IOException {
         List<String> channels = options.all(Opt.NOTIFY);
-        List<String> names = channels.stream().filter(HostChannels::isReadByPeople).map(SetupPeople::nameOf)
-                .filter(name -> !name.isEmpty()).distinct().toList();
+        List<String> ofOptions = channels.stream().filter(HostChannels::isReadByPeople).map(SetupPeople::nameOf)
+                .filter(name -> !name.isEmpty()).toList();
+        List<String> ofGroup = namesInGroup();
+        List<String> names = Stream.concat(ofOptions.stream(), ofGroup.stream()).distinct().toList();
         if (names.isEmpty()) {
             prompter.say("No channel of this host has a person's name. 'Remove a channel' lists them all.");
-            return;
+            return List.of();
         }
         prompter.list("People:", names, name -> name);
         List<String> gone = prompter.ask("Whom to remove, by number (Enter for nobody)", "", answer -> Prompter.pickAll(answer, names));
-        options.set(Opt.NOTIFY, channels.stream().filter(channel -> !gone.contains(nameOf(channel))).toList());
-        for (String name : gone) {
+        for (String name : gone.stream().filter(ofOptions::contains).toList()) {
+            options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().filter(channel -> !nameOf(channel).equals(name)).toList());
             prompter.say(name + " gets no more alarms once every host has the new join line. The read-only link works until there is a new"
                     + " key.\nChoose 'Somebody leaves' for that, and also if " + name + " has the link that changes things.");
         }
         if (channels.stream().anyMatch(channel -> gone.contains(nameOf(channel)) && HostChannels.has(channel, "dark"))) {
             prompter.say("Warning: that topic got the message that all hosts are gone. 'Add a channel' offers it for another.");
         }
+        return gone.stream().filter(ofGroup::contains).map(name -> List.of(COMMAND, "remove", name)).toList();
     }
 
     private static String nameOf(String channel) {
@@ -92,15 +136,9 @@ record SetupPeople(HostOptions options, Prompter prompter) {
     }
 
     static void warnOfQuota(HostOptions before, HostOptions options, Prompter prompter) {
-        long topics = immediateOnPublicServer(options);
-        if (topics > 1 && topics > immediateOnPublicServer(before)) {
-            prompter.say("Warning: " + topics + " topics on ntfy.sh are told at once. They share its quota of 250 messages a day,"
-                    + "\nand a message counts once for each. Let further people be told only later, or use a server of your own.");
-        }
-    }
-
-    private static long immediateOnPublicServer(HostOptions options) {
-        return HostChannels.all(options).stream()
-                .filter(each -> each.spec().delayMs() == 0 && each.sender().server().equals(NtfyTopic.PUBLIC_SERVER)).count();
+        List<Person> people = new SavedLogbook(options.peerDir()).people();
+        long earlier = PeopleDesk.immediateOnPublicServer(new NotifySettings(HostChannels.all(before)), people);
+        long now = PeopleDesk.immediateOnPublicServer(new NotifySettings(HostChannels.all(options)), people);
+        PersonText.quotaWarning(earlier, now).ifPresent(prompter::say);
     }
 }

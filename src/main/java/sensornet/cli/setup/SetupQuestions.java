@@ -25,7 +25,7 @@ import sensornet.sensor.source.SensorIds;
 import sensornet.summary.SummarySchedule;
 import sensornet.tls.GroupKey;
 
-/** The questions of setup. The answers change the options in memory: nothing is written or contacted here. */
+/** The questions of setup. The answers change the options in memory: nothing is written or sent here. */
 final class SetupQuestions {
     /** Sources whose readings bring ids of their own, which are known only when the peer runs. */
     static final Set<String> STREAMS = Set.of("serial", "follow", "bluetooth", "listen", "stdin");
@@ -49,11 +49,15 @@ final class SetupQuestions {
     /**
      * What is left for the running peer.
      *
-     * @param commands the arguments of {@code peer} that set the group's title or add a summary
+     * @param commands the arguments of {@code peer} that set the group's title, add a summary, or add or remove a person
      * @param reviewsSensors whether to offer the group's sensors for names and limits
      */
     record Answers(List<SensorWish> wishes, List<List<String>> commands, boolean reviewsSensors, boolean hasNewKey, boolean addsPerson,
             boolean wantsJoinLine) {
+        /** The name in its first command about a person. */
+        Optional<String> personOfGroup() {
+            return commands.stream().filter(words -> words.get(0).equals(SetupPeople.COMMAND)).map(words -> words.get(2)).findFirst();
+        }
     }
 
     /** @param celsius null unless setup could read it */
@@ -156,7 +160,7 @@ final class SetupQuestions {
             case LOCK_OUT -> lockOut();
             case PING -> SetupPing.ask(options, prompter);
             case ADD_PERSON -> addPerson();
-            case REMOVE_PERSON -> people.remove();
+            case REMOVE_PERSON -> commands.addAll(people.remove());
             case NOTHING -> wantsJoinLine = true;
             default -> reviewsSensors = item == MenuItem.LIMITS;
         }
@@ -271,6 +275,7 @@ final class SetupQuestions {
         if (!options.has(Opt.KEY_FILE)) {
             throw new IllegalArgumentException("this group has no key that setup could change: see security.md");
         }
+        people.sayWhoStays();
         if (options.has(Opt.NOTIFY)) {
             removeChannels();
         }
@@ -309,7 +314,13 @@ final class SetupQuestions {
     }
 
     private void addPerson() throws IOException {
-        SetupPeople.Person person = people.ask();
+        SetupPeople.Newcomer person = people.ask();
+        Optional<List<String>> command = people.command(person);
+        if (command.isPresent()) {
+            commands.add(command.get());
+            addsPerson = true;
+            return;
+        }
         Optional<String> known = options.all(Opt.NOTIFY).stream().filter(channel -> !NtfyTopic.in(channel).isEmpty()).findFirst();
         String channel = known.isEmpty() ? askChannel(person::channel)
                 : addChannel(NtfyTopic.beside(known.get(), newTopic()), person::channel);

@@ -1,9 +1,7 @@
 package sensornet.cli.setup;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +27,6 @@ import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.mdns.GroupName;
 import sensornet.notify.NotifySettings;
-import sensornet.notify.channel.NtfyTopic;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.store.DataDirectory;
 
@@ -54,8 +51,7 @@ public final class SetupStart {
     private final PrintStream out;
     private final PrintStream err;
     private final PeerConfig config;
-    /** From before the restart. */
-    private final String groupName;
+    private final SetupPhone phone;
     /** The serial numbers of the probes whose ids the group may correct, by the ids that the questions have used. */
     private final Map<String, String> unsettled = new HashMap<>();
     /** Until when all sensors together are waited for, in {@link System#nanoTime}. */
@@ -75,7 +71,7 @@ public final class SetupStart {
         peer = new ServicePeer(options, config, commands, err);
         isNewCard = !PeerDirectories.isOfPeer(before.peerDir());
         firstValues = new FirstValues(before, peer);
-        groupName = GroupName.kept(options.peerDir(), config.group());
+        phone = new SetupPhone(peer, prompter, out, GroupName.kept(options.peerDir(), config.group()));
         options.sensors().stream().filter(spec -> KnownProbes.isProbe(spec) && spec.isIdByPlace())
                 .forEach(spec -> unsettled.put(spec.id(), spec.argument()));
     }
@@ -83,7 +79,7 @@ public final class SetupStart {
     /** For a peer that setup does not start: says what is left to do, so that no answer is lost. */
     void explain(SetupQuestions.Answers answers, List<String> rung, boolean joins) {
         if (!joins) {
-            showTopics(rung);
+            phone.showTopics(rung);
         }
         String unit = new SystemService(options.peerId()).unit();
         prompter.say("\nStart or restart the peer yourself:\n  " + (options.path().startsWith(SystemService.CONFIG)
@@ -210,8 +206,8 @@ public final class SetupStart {
         if (answers.reviewsSensors()) {
             reviewSensors();
         }
-        if (!joins && (showsPage || !rung.isEmpty())) {
-            showPhoneTheWay(answers, rung);
+        if (!joins) {
+            showPhoneTheWay(answers, showsPage, rung);
         }
         if (answers.hasNewKey()) { // a test would fail for the old channels of the hosts that cannot be reached now
             prompter.say("\nWhen all hosts have the new join line and the phones have subscribed, make them ring: sudo peer alarm test");
@@ -263,31 +259,12 @@ public final class SetupStart {
         }
     }
 
-    private void showPhoneTheWay(SetupQuestions.Answers answers, List<String> rung) throws IOException {
-        if (answers.addsPerson()) {
-            prompter.say("\nThe page, for a phone on this network. This link is read-only.");
-            hasFailed |= !run(List.of("link"));
-        } else {
-            prompter.say("\nThe page, for a phone on this network. With this link it can also change things; 'peer link' only looks.");
-            hasFailed |= !(answers.hasNewKey() ? showLinkOfAll() : run(List.of("link", "--change")));
+    private void showPhoneTheWay(SetupQuestions.Answers answers, boolean showsPage, List<String> rung) throws IOException {
+        if (answers.addsPerson() && answers.personOfGroup().isPresent() && !hasFailed) {
+            hasFailed = !phone.welcome(answers);
+        } else if (showsPage || !rung.isEmpty()) {
+            hasFailed |= !phone.showTheWay(answers, rung);
         }
-        boolean showedTopics = showTopics(rung);
-        if (showedTopics && !answers.hasNewKey()) {
-            prompter.ask("Press Enter when the phone has subscribed, and it will ring", "", answer -> answer);
-        }
-    }
-
-    /** Hosts with the old key are strangers, and keep the group's name. The name that this one takes meanwhile ends when they join. */
-    private boolean showLinkOfAll() {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        if (!peer.run(List.of("link", "--change"), new PrintStream(said, true, StandardCharsets.UTF_8))) {
-            return false;
-        }
-        String link = said.toString(StandardCharsets.UTF_8).lines().findFirst().orElse("")
-                .replaceFirst("//[^/:]+\\.local:", "//" + groupName + ":");
-        prompter.say("It works once all hosts have the new join line.\n" + link);
-        QrPicture.print(link, out);
-        return true;
     }
 
     private void reviewSensors() throws IOException {
@@ -371,17 +348,6 @@ public final class SetupStart {
     /** A new name for only one id would part a sensor from the probe that has replaced that id. */
     private static List<String> forAllIds(List<String> command, SensorStatus sensor) {
         return command.get(0).equals("name") && sensor.ids().size() > 1 ? List.of("name", sensor.name(), command.get(2)) : command;
-    }
-
-    /** Returns whether there are any. */
-    private boolean showTopics(List<String> channels) {
-        List<NtfyTopic> topics = channels.stream().flatMap(channel -> NtfyTopic.in(channel).stream()).distinct().toList();
-        for (NtfyTopic topic : topics) {
-            prompter.say("\nInstall the app ntfy. On Android, scan this code; or subscribe in the app to the topic\n  " + topic.name()
-                    + "\non the server " + topic.server());
-            QrPicture.print(topic.appLink(), out);
-        }
-        return !topics.isEmpty();
     }
 
     /** Returns whether it succeeded; if not, it has said why. */

@@ -1,0 +1,67 @@
+package sensornet.cli.setup;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import sensornet.notify.channel.NtfyTopic;
+
+/**
+ * Shows a phone the way to the page and to its topics. The methods that run a command return whether it succeeded.
+ *
+ * @param groupName from before the restart
+ */
+record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String groupName) {
+    boolean showTheWay(SetupQuestions.Answers answers, List<String> channels) throws IOException {
+        boolean hasLink = showLink(answers);
+        boolean showedTopics = showTopics(channels);
+        if (showedTopics && !answers.hasNewKey()) {
+            awaitSubscription();
+        }
+        return hasLink;
+    }
+
+    /** For a person whose code {@code person add} has just shown. */
+    boolean welcome(SetupQuestions.Answers answers) throws IOException {
+        boolean hasRung = true;
+        if (prompter.isOnTerminal()) {
+            awaitSubscription();
+            hasRung = peer.run(List.of(SetupPeople.COMMAND, "test", answers.personOfGroup().orElseThrow()), out);
+        }
+        return showLink(answers) && hasRung;
+    }
+
+    private void awaitSubscription() throws IOException {
+        prompter.ask("Press Enter when the phone has subscribed, and it will ring", "", answer -> answer);
+    }
+
+    private boolean showLink(SetupQuestions.Answers answers) {
+        if (answers.addsPerson()) {
+            prompter.say("\nThe page, for a phone on this network. This link is read-only.");
+            return peer.run(List.of("link"), out);
+        }
+        prompter.say("\nThe page, for a phone on this network. With this link it can also change things; 'peer link' only looks.");
+        return answers.hasNewKey() ? showLinkOfAll() : peer.run(List.of("link", "--change"), out);
+    }
+
+    /** Hosts with the old key are strangers, and keep the group's name. The name that this one takes meanwhile ends when they join. */
+    private boolean showLinkOfAll() {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        if (!peer.run(List.of("link", "--change"), new PrintStream(said, true, StandardCharsets.UTF_8))) {
+            return false;
+        }
+        String link = said.toString(StandardCharsets.UTF_8).lines().findFirst().orElse("")
+                .replaceFirst("//[^/:]+\\.local:", "//" + groupName + ":");
+        prompter.say("It works once all hosts have the new join line.\n" + link);
+        QrPicture.print(link, out);
+        return true;
+    }
+
+    /** Returns whether there are any. */
+    boolean showTopics(List<String> channels) {
+        List<NtfyTopic> topics = channels.stream().flatMap(channel -> NtfyTopic.in(channel).stream()).distinct().toList();
+        topics.forEach(topic -> QrPicture.printTopic(topic, out));
+        return !topics.isEmpty();
+    }
+}
