@@ -32,12 +32,15 @@ function table({panels, data}) {
     }});
 }
 
-function report({data}) {
+/** The times and sensors of the charts are offered only while those are in view. */
+function report() {
+  const {panels, data} = drawn(), hasCharts = panels.length > 0 && !$('history').closest('[hidden]');
   const today = new Date(now());
   const months = Array.from({length: 13}, (_, back) => new Date(today.getFullYear(), today.getMonth() - back, 15)).map(day => [plain(day).slice(0, 7), month(day)]);
+  const periods = hasCharts ? [...months, ['', 'The times in the charts']] : months;
   form({title: 'Report', about: 'A page to print, with the lowest and highest value of each day, excursions and notes.', action: 'Open', isChange: false,
-    fields: [field('For', select('month', [...months, ['', 'The times in the charts']], months[1][0])), sensorField('all')],
-    send: values => make('a', {target: '_blank', href: address('report', {...values.sensors === 'all' ? {} : {sensor: charted()},
+    fields: [field('For', select('month', periods, months[1][0])), ...hasCharts ? [sensorField('all')] : []],
+    send: values => make('a', {target: '_blank', href: address('report', {...values.sensors === 'charted' ? {sensor: charted()} : {},
       ...values.month ? {month: values.month} : shownTimes(data), ...zoneParameter, unit: degrees()})}).click()});
 }
 
@@ -77,7 +80,8 @@ function savePicture(shown) {
 }
 
 export function listen() {
-  for (const [id, take] of [['save-table', table], ['save-png', savePicture], ['report', report]]) {
+  $('report').addEventListener('click', report);
+  for (const [id, take] of [['save-table', table], ['save-png', savePicture]]) {
     $(id).addEventListener('click', () => drawn().panels.length && take(drawn()));
   }
 }

@@ -138,11 +138,11 @@ final class AllowedRange {
         return last;
     }
 
-    /** How far the value is beyond the limits that apply at that time; 0 if it is within them. */
-    double excess(double value, long time) {
+    /** How far the value is beyond the upper or the lower limits that apply at that time; 0 if it is within them. */
+    double excess(double value, long time, boolean isUpper) {
         double excess = 0;
         for (Bound bound : at(time).bounds) {
-            if (bound.excess(value) > excess && (bound.during == null || bound.during.contains(time))) {
+            if (bound.isUpper == isUpper && bound.excess(value) > excess && (bound.during == null || bound.during.contains(time))) {
                 excess = bound.excess(value);
             }
         }

@@ -1,8 +1,10 @@
 package sensornet.report;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongFunction;
 import sensornet.alarm.Rule;
 import sensornet.alarm.RuleTrial;
@@ -12,9 +14,9 @@ import sensornet.internal.series.HeldState;
 import sensornet.internal.series.SeriesJudge;
 import sensornet.internal.series.SilenceLimit;
 
-/** Asks the judge of the alarms whether one quantity broke a rule in a period. A door that is open for a minute does not. */
+/** Asks the judge of the alarms when one quantity broke a rule in a period. A door that is open for a minute does not. */
 final class Breaches {
-    /** A rule, and the time in which it judges the quantity. The end is exclusive. */
+    /** A rule, and the time in which it judges the quantity, or a part of that in which it was broken. The end is exclusive. */
     record InForce(Rule rule, long from, long to) {
     }
 
@@ -25,7 +27,7 @@ final class Breaches {
     private final Map<String, List<SeriesJudge>> judges = new HashMap<>();
     private final Map<String, HeldState> states = new HashMap<>();
     private final ColumnMeaning meaning;
-    private boolean isBroken;
+    private final Set<InForce> found = new HashSet<>();
 
     Breaches(ColumnMeaning meaning, List<InForce> rules, LongFunction<SilenceLimit.Terms> terms, ReportPeriod period) {
         this.rules = rules.stream().filter(each -> each.from < period.to() && each.to > period.from()).toList();
@@ -36,8 +38,7 @@ final class Breaches {
 
     /** @param given NaN for a reading that lacks the quantity, and may confirm a state */
     void add(String id, long time, double given, boolean isExcluded) {
-        double value = isBroken || rules.isEmpty() ? Double.NaN
-                : states.computeIfAbsent(id, any -> new HeldState(meaning)).next(time, given);
+        double value = rules.isEmpty() ? Double.NaN : states.computeIfAbsent(id, any -> new HeldState(meaning)).next(time, given);
         if (Double.isNaN(value)) {
             return;
         }
@@ -52,18 +53,22 @@ final class Breaches {
     }
 
     private SeriesJudge judge(InForce each) {
-        return RuleTrial.judge(each.rule, terms, episode -> isBroken |= episode.kind() == Episode.Kind.BAD && episode.due() < each.to
-                && episode.since() < period.to() && episode.until() > Math.max(each.from, period.from()));
+        return RuleTrial.judge(each.rule, terms, episode -> {
+            InForce breach = new InForce(each.rule, Math.max(episode.since(), each.from), Math.min(episode.until(), each.to));
+            boolean isInPeriod = breach.from < period.to() && breach.to > Math.max(each.from, period.from());
+            if (episode.kind() == Episode.Kind.BAD && episode.due() < each.to && isInPeriod) {
+                // One breach for the rule's whole time bounds the memory, and covers all further ones.
+                found.add(found.size() < Excursions.MOST_JUDGED ? breach : new InForce(each.rule, each.from, each.to));
+            }
+        });
     }
 
-    /** @param time up to then the last values stand */
-    void finish(long time) {
+    /** Returns the time of each alarm that would have rung, if the last values stand up to that time. */
+    List<InForce> finish(long time) {
         judges.values().forEach(own -> own.forEach(judge -> judge.finish(time, Long.MAX_VALUE)));
         judges.clear();
-    }
-
-    /** Whether any rule would have rung. The answer is final after {@link #finish}. */
-    boolean isBroken() {
-        return isBroken;
+        List<InForce> all = List.copyOf(found);
+        found.clear();
+        return all;
     }
 }

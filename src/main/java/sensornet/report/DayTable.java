@@ -32,7 +32,11 @@ record DayTable(QuantityText text, ReportPeriod period) {
         HtmlTable table = new HtmlTable(out, columns);
         for (int i = 0; i < period.days().size(); i++) {
             ReportPeriod.Day day = period.days().get(i);
-            String name = period.name(day) + (day.length() == Intervals.DAY ? "" : " (" + DurationText.words(day.length()) + ")");
+            long length = day.to() - Math.max(day.from(), summary.total().recordedSince().orElse(day.from()));
+            if (length <= 0) {
+                continue; // the sensor was not installed yet
+            }
+            String name = period.name(day) + (length == Intervals.DAY ? "" : " (" + DurationText.words(length) + ")");
             table.row(cells(name, summary.days().get(i), AllowedRange.hasLimits(summary.range().terms(day.from(), day.to())),
                     time -> ReportText.time(time, period.zone(), ReportText.CLOCK)).subList(0, columns.size()));
         }
@@ -51,7 +55,7 @@ record DayTable(QuantityText text, ReportPeriod period) {
                     : List.of(ReportText.count(figures.openings()), minutes(figures.openMs()));
         });
         cells.addAll(List.of(hasLimits ? marked(minutes(figures.outOfRangeMs())) : ReportText.NONE,
-                marked(minutes(figures.withoutDataMs())), minutes(figures.excludedMs())));
+                marked(minutes(figures.gapsMs())), minutes(figures.excludedMs())));
         return cells;
     }
 }

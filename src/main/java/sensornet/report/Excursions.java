@@ -2,11 +2,14 @@ package sensornet.report;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import sensornet.internal.series.SilenceLimit;
 
-/** Joins the times out of range into excursions. All are counted; if there are too many to list, the longest are kept. */
+/** Joins the times beyond one limit into excursions. All are counted; if there are too many to list, the longest are kept. */
 final class Excursions {
     /** Why an excursion is over, as far as the report can tell. */
     enum Ending { IN_RANGE, NO_DATA, EXCLUDED, LIMIT_CHANGED, PERIOD_OVER }
@@ -28,6 +31,13 @@ final class Excursions {
         }
     }
 
+    /** Those that broke a rule. If there were too many to judge, the count is cut. */
+    record Broken(List<Excursion> worstFirst, int count, boolean isCut) {
+    }
+
+    static final int MOST_NAMED = 3;
+    static final int MOST_JUDGED = 10_000;
+
     private final int most;
     private final PriorityQueue<Excursion> kept = new PriorityQueue<>(Comparator.comparingLong(Excursion::length));
     private long count;
@@ -41,6 +51,8 @@ final class Excursions {
     /** The last one, joined with those from which only a short gap parts it; null once a reading was in range. */
     private Excursion joined;
     private Excursion worst;
+    /** The joined ones by their start, until they are judged. A thaw is one, also if a radio lost some readings of it. */
+    private final NavigableMap<Long, Excursion> unjudged = new TreeMap<>();
 
     /** @param leastMs a shorter one may have the higher peak, as an open door has, but is not what broke a rule */
     Excursions(int most, long leastMs) {
@@ -68,6 +80,9 @@ final class Excursions {
             Excursion ended = new Excursion(start, end, peak, peakTime, peakExcess, time > end ? Ending.NO_DATA : reason);
             joined = joined != null && start - joined.end <= SilenceLimit.LONG_MS ? joined.continuedBy(ended) : ended;
             worst = worst == null || badness.compare(joined, worst) > 0 ? joined : worst;
+            if (unjudged.size() < MOST_JUDGED) {
+                unjudged.put(joined.start, joined);
+            }
             kept.add(ended);
             if (kept.size() > most) {
                 kept.remove();
@@ -77,17 +92,31 @@ final class Excursions {
         joined = reason == Ending.NO_DATA ? joined : null;
     }
 
-    /** A thaw is one, also if a radio lost some readings of it. */
-    Optional<Excursion> worst() {
-        return Optional.ofNullable(worst);
+    /** To be asked once, after the last one has ended. */
+    Broken judge(List<Breaches.InForce> breaches) {
+        Optional.ofNullable(worst).ifPresent(each -> unjudged.put(each.start, each));
+        List<Excursion> all = breaches.stream().flatMap(this::causes).distinct()
+                .sorted(Comparator.comparingDouble(Excursion::weight).reversed().thenComparingLong(Excursion::start)).toList();
+        Broken broken = new Broken(all.stream().limit(MOST_NAMED).toList(), all.size(), unjudged.size() >= MOST_JUDGED);
+        unjudged.clear();
+        return broken;
+    }
+
+    /** Short excursions can break a rule together. Then the worst stands for them all. */
+    private Stream<Excursion> causes(Breaches.InForce breach) {
+        long first = Optional.ofNullable(unjudged.floorKey(breach.from())).orElse(breach.from());
+        List<Excursion> during = unjudged.subMap(first, Math.max(first, breach.to())).values().stream()
+                .filter(each -> each.end > breach.from())
+                .filter(each -> AllowedRange.Bound.of(breach.rule()).anyMatch(bound -> bound.excess(each.peak) > 0)).toList();
+        List<Excursion> longEnough = during.stream().filter(each -> each.length() >= breach.rule().forMs()).toList();
+        return longEnough.isEmpty() ? during.stream().max(badness).stream() : longEnough.stream();
     }
 
     long count() {
         return count;
     }
 
-    /** In the order of time. */
-    List<Excursion> listed() {
-        return kept.stream().sorted(Comparator.comparingLong(Excursion::start)).toList();
+    Stream<Excursion> kept() {
+        return kept.stream();
     }
 }

@@ -38,8 +38,8 @@ record Overview(Writer out, ReportPeriod period) {
             String name = summary.sensor().name();
             boolean hasLimits = summary.range().hasLimits();
             List<String> subject = List.of("<a href=\"#" + anchors.get(name) + "\">" + isolated(name) + "</a>", html(text.title()));
-            List<String> findings = List.of(hasLimits ? marked(ReportText.count(summary.excursions().count())) : "no limit",
-                    outOfRange(summary), marked(minutes(total.withoutDataMs())), minutes(total.excludedMs()));
+            List<String> findings = List.of(hasLimits ? marked(ReportText.count(summary.excursionCount())) : "no limit",
+                    outOfRange(summary), marked(minutes(total.gapsMs())), minutes(total.excludedMs()));
             if (summary.kind() == ValueKind.GAUGE) {
                 gauges.add(joined(subject,
                         List.of(text.number(total.min()), text.number(total.max()), text.timeMean(total), text.kinetic()), findings));
@@ -108,14 +108,17 @@ record Overview(Writer out, ReportPeriod period) {
                         isolated(change.by))).toList());
     }
 
-    /** Nothing for a site that records no checks. */
-    void checks(List<DailyCheck> checks) throws IOException {
+    /** Nothing for a site that records no checks. No check is missing before the first sensor was installed. */
+    void checks(List<DailyCheck> checks, List<QuantityText> all) throws IOException {
+        long since = all.stream().mapToLong(text -> text.summary().total().recordedSince().orElse(period.from())).min().orElse(0);
         List<List<String>> rows = new ArrayList<>();
         for (ReportPeriod.Day day : checks.isEmpty() ? List.<ReportPeriod.Day>of() : period.days()) {
             String done = checks.stream().filter(check -> check.at() >= day.from() && check.at() < day.to())
                     .map(check -> ReportText.time(check.at(), period.zone(), ReportText.CLOCK) + " by " + isolated(check.by()))
                     .collect(Collectors.joining(", "));
-            rows.add(List.of(period.name(day), done.isEmpty() ? marked("not checked") : done));
+            if (day.to() > since || !done.isEmpty()) {
+                rows.add(List.of(period.name(day), done.isEmpty() ? marked("not checked") : done));
+            }
         }
         HtmlTable.titled(out, "Daily checks", List.of(Column.time("Day"), Column.text("Checked")), rows);
     }

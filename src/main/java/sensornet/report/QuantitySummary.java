@@ -1,11 +1,13 @@
 package sensornet.report;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import sensornet.export.table.CellText;
 import sensornet.export.table.Exclusions;
 import sensornet.export.table.NamedSensor;
@@ -21,6 +23,7 @@ import sensornet.internal.series.HeldValues.Held;
 import sensornet.internal.series.KindEvidence;
 import sensornet.internal.series.SilenceLimit;
 import sensornet.internal.series.StandingValues;
+import sensornet.internal.timeline.SensorTimeline;
 import sensornet.query.Selection.Span;
 import sensornet.report.Excursions.Ending;
 
@@ -36,7 +39,9 @@ final class QuantitySummary {
     private final Figures total;
     private final List<Figures> days;
     private final ChartBand chartBand;
-    private final Excursions excursions;
+    /** Each limit has its own, so that a thaw cannot hide a frost. */
+    private final Excursions tooLow;
+    private final Excursions tooHigh;
     private final HeldValues held;
     private final StandingValues standing;
     private final ProbeBands probeBands;
@@ -51,11 +56,13 @@ final class QuantitySummary {
     /** Two of each, because the time that a reading holds is known only some readings later. */
     private final Exclusions excludedReadings;
     private final Exclusions excludedTime;
+    private List<Excursions.Broken> broken = List.of();
     private int readingDay;
     private int holdDay;
     private int decimals;
     private boolean wasOpen;
     private double last = Double.NaN;
+    private long firstTime = Long.MAX_VALUE;
     private long readingsAfter;
     private double excludedMin = Double.POSITIVE_INFINITY;
     private double excludedMax = Double.NEGATIVE_INFINITY;
@@ -76,18 +83,30 @@ final class QuantitySummary {
         service = sensor.life().service();
         silences = new Silences(period, service, sensor.life().rules().watchedUntil(quantity, period.to()),
                 sensor.life().columns(period.from()).contains(quantity));
-        total = figures(period.from(), period.to());
-        days = period.days().stream().map(day -> figures(day.from(), day.to())).toList();
+        total = new Figures(serviceMs(period.from(), period.to()));
+        days = period.days().stream().map(day -> new Figures(serviceMs(day.from(), day.to()))).toList();
         chartBand = new ChartBand(period);
-        excursions = new Excursions(mostExcursions, range.rules().stream().mapToLong(each -> each.rule().forMs()).min().orElse(0));
+        long leastMs = range.rules().stream().mapToLong(each -> each.rule().forMs()).min().orElse(0);
+        tooLow = new Excursions(mostExcursions, leastMs);
+        tooHigh = new Excursions(mostExcursions, leastMs);
         excludedReadings = new Exclusions(sensor);
         excludedTime = new Exclusions(sensor);
     }
 
     /** A probe that has become another sensor leaves no time without data behind. */
-    private Figures figures(long from, long to) {
-        return new Figures(service.stream().filter(span -> span.from() < to && span.to() > from)
-                .mapToLong(span -> Math.min(to, span.to()) - Math.max(from, span.from())).sum());
+    private long serviceMs(long from, long to) {
+        return service.stream().filter(span -> span.from() < to && span.to() > from)
+                .mapToLong(span -> Math.min(to, span.to()) - Math.max(from, span.from())).sum();
+    }
+
+    /** For a sensor that is new in the period. A device may send its quantities one after the other, which makes no gap either. */
+    void beginRecording() {
+        long since = firstTime < sensor.earliest() + SensorTimeline.AT_ONCE_MS ? firstTime : sensor.earliest();
+        total.beginRecording(since, serviceMs(period.from(), since));
+        for (int i = 0; i < days.size() && period.days().get(i).from() < since; i++) {
+            ReportPeriod.Day day = period.days().get(i);
+            days.get(i).beginRecording(since, serviceMs(day.from(), Math.min(day.to(), since)));
+        }
     }
 
     /**
@@ -120,6 +139,7 @@ final class QuantitySummary {
         while (time >= period.days().get(readingDay).to()) {
             readingDay++;
         }
+        firstTime = Math.min(firstTime, time);
         decimals = CellText.decimals(value, decimals);
         if (isExcluded) {
             days.get(readingDay).excludedReading();
@@ -158,11 +178,13 @@ final class QuantitySummary {
         probeBands.finish(now);
         silences.endPause(Math.max(now, period.to()));
         total.tolerateGaps(silences.briefMs());
-        breaches.finish(isComplete() ? period.to() : now);
-        if (breaches.isBroken() && total.outOfRangeMs() > 0) {
+        List<Breaches.InForce> found = breaches.finish(isComplete() ? period.to() : now);
+        if (!found.isEmpty() && total.outOfRangeMs() > 0) {
             total.breakRule();
         }
-        excursions.end(period.to(), Ending.PERIOD_OVER);
+        tooLow.end(period.to(), Ending.PERIOD_OVER);
+        tooHigh.end(period.to(), Ending.PERIOD_OVER);
+        broken = List.of(tooLow.judge(found), tooHigh.judge(found));
     }
 
     /** Splits the time of a reading where the day, an exclusion or a limit changes. */
@@ -184,7 +206,8 @@ final class QuantitySummary {
             if (isExcluded || excludedTime.contains(from)) {
                 days.get(holdDay).exclude(to - from);
                 total.exclude(to - from);
-                excursions.end(from, Ending.EXCLUDED);
+                tooLow.end(from, Ending.EXCLUDED);
+                tooHigh.end(from, Ending.EXCLUDED);
             } else {
                 count(reading, rate, from, to);
             }
@@ -192,17 +215,21 @@ final class QuantitySummary {
         }
     }
 
-    private void count(Held reading, double rate, long from, long to) {
-        double below = range.excess(reading.low(), from);
-        double above = reading.high() > reading.low() ? range.excess(reading.high(), from) : below;
-        double excess = Math.max(below, above);
+    private void follow(Excursions excursions, long from, long to, double value, double excess) {
         if (excess > 0) {
-            excursions.outOfRange(from, to, below > above ? reading.low() : reading.high(), excess);
+            excursions.outOfRange(from, to, value, excess);
         } else {
             excursions.end(from, range.at(from).from() == from ? Ending.LIMIT_CHANGED : Ending.IN_RANGE);
         }
+    }
+
+    private void count(Held reading, double rate, long from, long to) {
+        double below = range.excess(reading.low(), from, false);
+        double above = range.excess(reading.high(), from, true);
+        follow(tooLow, from, to, reading.low(), below);
+        follow(tooHigh, from, to, reading.high(), above);
         for (Figures figures : new Figures[] {days.get(holdDay), total}) {
-            figures.hold(to - from, reading.mean(), rate, excess > 0);
+            figures.hold(to - from, reading.mean(), rate, below > 0 || above > 0);
             figures.stayOpen(reading.last() == open ? to - from : 0);
         }
         chartBand.add(from, to, reading.low(), reading.mean(), reading.high());
@@ -269,8 +296,17 @@ final class QuantitySummary {
         return range.at(excursion.end() - 1).isBeforeFirstRule();
     }
 
-    Excursions excursions() {
-        return excursions;
+    /** The excursions that broke a rule, for each of the two limits. */
+    List<Excursions.Broken> broken() {
+        return broken;
+    }
+
+    long excursionCount() {
+        return tooLow.count() + tooHigh.count();
+    }
+
+    List<Excursions.Excursion> listedExcursions() {
+        return Stream.concat(tooLow.kept(), tooHigh.kept()).sorted(Comparator.comparingLong(Excursions.Excursion::start)).toList();
     }
 
     /** How many the readings have. */

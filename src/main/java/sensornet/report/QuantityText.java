@@ -78,6 +78,11 @@ record QuantityText(QuantitySummary summary, TemperatureScale scale) {
         if (!isState()) {
             return "amount: " + value(total.amount());
         }
+        if (summary.countedState().equals("on")) {
+            // A pump rests while it is off, and mains power while it is on, so neither state is the one to count.
+            long offMs = total.countedMs() - total.openMs();
+            return "on for " + ReportText.minutes(total.openMs()) + " min, off for " + ReportText.minutes(offMs) + " min";
+        }
         return summary.countedState() + " " + ReportText.count(total.openings(), "time") + ", for " + ReportText.minutes(total.openMs())
                 + " min";
     }

@@ -26,7 +26,7 @@ final class ReportPage {
             <ul class="method">
             <li>A reading stands for its value until the next one, and means are weighted by that time. If the next one takes more than
             three usual intervals and a minute, or than a rule <i>silent</i> allows, the reading stands for one interval, and the rest is
-            <b>without data</b>.</li>
+            <b>without data</b>. The time before a new sensor's first reading is not counted.</li>
             <li><b>Limits</b> are those of the alarm rules that held at each moment. Every reading beyond them is <b>out of range</b>, also
             if it was too short for an alarm.</li>
             <li>A sensor with <b>several probes</b> is out of range while any of them is, and has data while any has.</li>
@@ -86,7 +86,7 @@ final class ReportPage {
         List<PastImport> imports = PastImport.all(source.logbook());
         overview.undoneImports(imports, named);
         overview.laterChanges(imports, named);
-        overview.checks(DailyCheck.between(source.logbook(), period.from(), period.to()));
+        overview.checks(DailyCheck.between(source.logbook(), period.from(), period.to()), all);
         if (alarms.isCut()) {
             out.write("<p class=\"bad\">Only the last " + ReportText.count(PeriodAlarms.MAX_ALARMS) + " alarms are shown.</p>\n");
         }

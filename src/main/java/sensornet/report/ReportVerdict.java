@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import sensornet.internal.choice.BluetoothIds;
 
 /**
- * What stands on top of a report: a line for each sensor that broke a rule or fell silent, and the others in short. It never calls a sensor
+ * What stands on top of a report: lines for each sensor that broke a rule or fell silent, and the others in short. It never calls a sensor
  * good that was not measured or had no limits.
  */
 record ReportVerdict(VerdictLines lines) {
@@ -52,8 +52,8 @@ record ReportVerdict(VerdictLines lines) {
         return some.stream().flatMap(line -> line.sensors().stream()).collect(Collectors.toSet());
     }
 
-    private static String others(List<QuantitySummary> measured, Set<String> broken, Set<String> silent, List<QuantitySummary> devices) {
-        Predicate<QuantitySummary> isOut = each -> each.excursions().count() > 0;
+    private String others(List<QuantitySummary> measured, Set<String> broken, Set<String> silent, List<QuantitySummary> devices) {
+        Predicate<QuantitySummary> isOut = each -> each.excursionCount() > 0;
         List<String> out = names(measured, isOut);
         List<String> unfinished = without(broken, names(measured, each -> each.total().endsOutOfRange()));
         List<String> within = without(silent, names(measured, each -> each.range().hasLimits() && each.total().countedMs() > 0
@@ -68,13 +68,25 @@ record ReportVerdict(VerdictLines lines) {
         } else {
             add(parts, within, "stayed within limits");
         }
-        add(parts, without(silent, names(measured, each -> each.total().withoutDataMs() > 0)), "had time without data");
+        addNewSensors(parts, measured);
+        add(parts, without(silent, names(measured, each -> each.total().gapsMs() > 0)), "had time without data");
         add(parts, names(measured, each -> each.total().excludedMs() > 0), "had readings excluded");
         add(parts, names(measured, each -> !limited.contains(each.sensor().name())), "had no limits");
         add(parts, names(measured, each -> each.range().hasLimits()
                 && each.range().terms().stream().anyMatch(term -> term.bounds().isEmpty())), "had no limits for a time");
         add(parts, names(devices, isOut), "had a battery or signal beyond its limit");
         return parts.stream().map(part -> part + ".").collect(Collectors.joining(" "));
+    }
+
+    /** The sensors that were installed on one day share a sentence, with the time of the last. */
+    private void addNewSensors(List<String> parts, List<QuantitySummary> measured) {
+        for (ReportPeriod.Day day : lines.period().days()) {
+            Predicate<QuantitySummary> isNew = each -> each.total().recordedSince().isPresent()
+                    && each.sensor().earliest() >= day.from() && each.sensor().earliest() < day.to();
+            List<String> names = names(measured, isNew);
+            long last = measured.stream().filter(isNew).mapToLong(each -> each.sensor().earliest()).max().orElse(day.from());
+            add(parts, names, (names.size() == 1 ? "has" : "have") + " been recorded since " + lines.period().moment(last));
+        }
     }
 
     private static List<String> names(List<QuantitySummary> all, Predicate<QuantitySummary> which) {

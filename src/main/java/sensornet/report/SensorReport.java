@@ -11,12 +11,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import sensornet.export.table.Intervals;
 import sensornet.export.table.NamedSensor;
 import sensornet.export.table.RecordView;
 import sensornet.export.table.RequestRefused;
 import sensornet.export.table.SensorChoice;
 import sensornet.export.table.SensorRows;
 import sensornet.internal.series.Figures;
+import sensornet.internal.timeline.PastRules;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.query.PassingDigest;
 import sensornet.query.TimeOrderedRows;
@@ -27,6 +29,7 @@ public final class SensorReport {
     private static final int MAX_CHARTS = 600;
     private static final int MAX_DAY_ROWS = 50_000;
     private static final int MAX_EXCURSIONS = 60_000;
+    private static final long SETUP_MS = 3_600_000;
 
     private final ReportRequest request;
     private final ReportSource source;
@@ -34,6 +37,7 @@ public final class SensorReport {
     private final List<NamedSensor> sensors = new ArrayList<>();
     private final ReportPeriod period;
     private final int charts;
+    private final long expiredBefore;
 
     /** @throws RequestRefused a sensor is unknown, the period has not begun, or the report is too large */
     public SensorReport(ReportRequest request, ReportSource source) throws IOException {
@@ -44,8 +48,12 @@ public final class SensorReport {
         List<NamedSensor> chosen = record.sensors(choice, request.from(), request.to(),
                 SensorTimeline.of(source.logbook(), source.now(), record.catalog(), record.history(), record.heartbeat()));
         period = ReportPeriod.of(request.from(), end(chosen), request.zone());
+        expiredBefore = source.firstSequence() > 1 ? Math.min(period.to(), record.history().beginning()) : Long.MIN_VALUE;
+        boolean isDefault = choice.sensors().isEmpty() && !choice.withHidden();
         for (NamedSensor sensor : chosen) {
-            sensors.add(choice.quantities().isEmpty() ? withWatchedDerived(sensor) : sensor);
+            if (!isDefault || !isLeftOverFromSetup(sensor)) {
+                sensors.add(choice.quantities().isEmpty() ? withWatchedDerived(sensor) : sensor);
+            }
         }
         charts = sensors.stream().mapToInt(sensor -> sensor.quantities().size()).sum();
         if (!request.isCsv() && (charts > MAX_CHARTS || (long) charts * period.days().size() > MAX_DAY_ROWS)) {
@@ -55,6 +63,26 @@ public final class SensorReport {
         if (sensors.stream().anyMatch(sensor -> sensor.quantities().size() * period.days().size() > MAX_DAY_ROWS)) {
             throw new RequestRefused("a sensor has too many quantities for so many days: use --quantity, or a shorter time");
         }
+    }
+
+    /** A second probe reports under its id for some minutes before it gets its sensor's name. Those rows are the room's. */
+    private static boolean isLeftOverFromSetup(NamedSensor sensor) throws IOException {
+        PastRules rules = sensor.life().rules();
+        boolean isNameless = sensor.life().probes().stream().allMatch(probe -> probe.stint().id().equals(sensor.name()));
+        boolean hasJoinedAnother = sensor.life().idsAt(SensorTimeline.TODAY).isEmpty();
+        return isNameless && hasJoinedAnother && sensor.latest() - sensor.earliest() < SETUP_MS
+                && sensor.life().columns(Long.MAX_VALUE).stream()
+                        .allMatch(column -> rules.watchedUntil(column, Long.MAX_VALUE) == Long.MIN_VALUE);
+    }
+
+    /** Whether its very first reading lies in the period. */
+    private boolean isNew(NamedSensor sensor, List<QuantitySummary> summaries) {
+        if (sensor.earliest() <= period.from() || sensor.earliest() >= period.to() || expiredBefore > period.from()) {
+            return false;
+        }
+        // Once rows have expired, its oldest one may be the end of a long silence. A new sensor gets its first rule at that time.
+        return expiredBefore == Long.MIN_VALUE || summaries.stream().map(summary -> summary.range().at(period.from()))
+                .anyMatch(term -> term.isBeforeFirstRule() && Math.abs(term.set() - sensor.earliest()) < Intervals.DAY);
     }
 
     /** A derived quantity, or another name of a main column, that has limits can be out of range, so it belongs in the report. */
@@ -94,19 +122,18 @@ public final class SensorReport {
     /** Leaves the stream open. */
     public void writeTo(OutputStream stream) throws IOException {
         Writer out = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
-        long expiredBefore = source.firstSequence() > 1 ? Math.min(period.to(), record.history().beginning()) : Long.MIN_VALUE;
         if (request.isCsv()) {
             ReportCsv csv = new ReportCsv(out, period, expiredBefore);
             for (NamedSensor sensor : sensors) {
                 csv.write(summarize(sensor, 0, false, UnaryOperator.identity()));
             }
         } else {
-            writePage(out, expiredBefore);
+            writePage(out);
         }
         out.flush();
     }
 
-    private void writePage(Writer out, long expiredBefore) throws IOException {
+    private void writePage(Writer out) throws IOException {
         boolean hashesRows = !request.withFullHash() && Fingerprint.isLong(source);
         RowsHash hash = new RowsHash(record, period);
         List<List<QuantitySummary>> all = new ArrayList<>();
@@ -135,6 +162,9 @@ public final class SensorReport {
             }
         }
         summaries.forEach(summary -> summary.finish(source.now(), mayUpload));
+        if (isNew(sensor, summaries)) {
+            summaries.forEach(QuantitySummary::beginRecording);
+        }
         return summaries;
     }
 

@@ -96,6 +96,9 @@ final class SensorSection {
         QuantitySummary summary = text.summary();
         Figures total = summary.total();
         String facts = ids().equals(sensor.name()) ? "" : "Recorded as " + html(ids()) + ". ";
+        if (total.recordedSince().isPresent()) {
+            facts += "It has been recorded since " + period.moment(total.recordedSince().getAsLong()) + ". ";
+        }
         if (!summary.probeBands().isEmpty()) {
             facts += "Its probes ran side by side: each can make an excursion, and means are those of their average. ";
             facts += total.excludedMs() > 0 ? "An exclusion leaves out all of them, also if its note names only one. " : "";
@@ -118,11 +121,11 @@ final class SensorSection {
 
     private void excursions(QuantityText text) throws IOException {
         QuantitySummary summary = text.summary();
-        List<Excursion> listed = summary.excursions().listed();
+        List<Excursion> listed = summary.listedExcursions();
         if (listed.isEmpty()) {
             return;
         }
-        long count = summary.excursions().count();
+        long count = summary.excursionCount();
         heading("Excursions", count > listed.size() ? " (the " + listed.size() + " longest of " + ReportText.count(count) + ")" : "");
         HtmlTable table = new HtmlTable(out, List.of(Column.time("Start"), Column.time("Length"), Column.number("Peak"), Column.time("at"),
                 Column.text("Alarm")));

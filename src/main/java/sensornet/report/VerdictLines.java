@@ -5,14 +5,14 @@ import static sensornet.report.ReportText.isolated;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.stream.Collectors;
 import sensornet.alarm.AlarmBoard.Acknowledgement;
 import sensornet.alarm.AlarmRecords.PastAlarm;
 import sensornet.base.text.DurationText;
@@ -20,9 +20,10 @@ import sensornet.catalog.Catalog;
 import sensornet.export.table.NamedSensor;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.query.Selection.Span;
+import sensornet.report.Excursions.Broken;
 import sensornet.report.Excursions.Excursion;
 
-/** Words the lines of the verdict: each sensor's worst excursion and its longest silence, with who acknowledged the alarm. */
+/** Words the lines of the verdict: each sensor's worst excursions and its longest silence, with who acknowledged the alarm. */
 record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms) {
     /**
      * @param sensors their names
@@ -31,11 +32,15 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms) {
     record Line(List<String> sensors, String html, boolean isGrave) {
     }
 
-    /** The worst excursion of a quantity that broke a rule. */
-    private record Worst(QuantityText text, Excursion excursion) {
+    /** One of the worst excursions that broke a rule. */
+    private record Worst(QuantityText text, Broken limit, Excursion excursion) {
         /** Temperatures come first, since the excesses of two quantities cannot be compared. */
         static final Comparator<Worst> FIRST = Comparator.comparing((Worst worst) -> !worst.text.summary().meaning().isTemperature())
                 .thenComparing(Worst::isState).thenComparingDouble(worst -> -worst.excursion.weight());
+
+        boolean leadsItsLimit() {
+            return excursion.equals(limit.worstFirst().get(0));
+        }
 
         boolean isState() {
             return text.summary().kind() == ValueKind.STATE;
@@ -47,45 +52,62 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms) {
         static final Comparator<LongestGap> FIRST = Comparator.comparingLong(each -> -Silences.length(each.gap));
     }
 
-    /** The worst first. */
+    /** The lines of a sensor stand together, and the worst come first. */
     List<Line> ofExcursions(List<QuantityText> measured) throws IOException {
-        Stream<Worst> all = measured.stream().filter(text -> text.summary().total().hasBrokenRule())
-                .flatMap(text -> text.summary().excursions().worst().map(excursion -> new Worst(text, excursion)).stream());
+        Map<String, List<Worst>> bySensor = measured.stream()
+                .flatMap(text -> text.summary().broken().stream().flatMap(limit -> limit.worstFirst().stream()
+                        .map(excursion -> new Worst(text, limit, excursion))))
+                .sorted(Worst.FIRST)
+                .collect(Collectors.groupingBy(worst -> worst.text.summary().sensor().name(), LinkedHashMap::new, Collectors.toList()));
         List<Line> lines = new ArrayList<>();
-        for (Worst worst : firstOfEachSensor(all.sorted(Worst.FIRST), each -> each.text.summary())) {
-            lines.add(new Line(List.of(worst.text.summary().sensor().name()), sentences(worst), !worst.isState()));
+        for (Map.Entry<String, List<Worst>> sensor : bySensor.entrySet()) {
+            lines.addAll(ofSensor(sensor.getKey(), sensor.getValue()));
         }
         return lines;
     }
 
-    private static <T> Collection<T> firstOfEachSensor(Stream<T> all, Function<T, QuantitySummary> summary) {
-        Map<String, T> first = new LinkedHashMap<>();
-        all.forEachOrdered(each -> first.putIfAbsent(summary.apply(each).sensor().name(), each));
-        return first.values();
+    /** Each limit that was broken gets a line, however bad the other excursions were. Those fill what room is left. */
+    private List<Line> ofSensor(String name, List<Worst> all) throws IOException {
+        List<Broken> limits = all.stream().filter(Worst::leadsItsLimit).map(Worst::limit).toList();
+        List<Worst> named = all.stream().sorted(Comparator.comparing(worst -> !worst.leadsItsLimit()))
+                .limit(Math.max(Excursions.MOST_NAMED, limits.size())).sorted(Worst.FIRST).toList();
+        List<Line> lines = new ArrayList<>();
+        Set<QuantityText> told = new HashSet<>();
+        for (Worst worst : named) {
+            lines.add(new Line(List.of(name), sentences(worst, told.add(worst.text)), !worst.isState()));
+        }
+        int rest = limits.stream().mapToInt(Broken::count).sum() - named.size();
+        if (rest > 0) {
+            String more = (limits.stream().anyMatch(Broken::isCut) ? "at least " : "") + ReportText.count(rest, "more excursion");
+            lines.add(new Line(List.of(name), "<b>" + isolated(name) + "</b> had " + more + " that broke a rule.", false));
+        }
+        return lines;
     }
 
     /** Such as "Freezer 2 (Hall) was out of range on Tue 3 Mar from 02:10, for 5 h 2 min; the peak was 6.2 °C." */
-    private String sentences(Worst worst) throws IOException {
+    private String sentences(Worst worst, boolean isFirstOfQuantity) throws IOException {
         QuantitySummary summary = worst.text.summary();
         Excursion excursion = worst.excursion;
         String peak = worst.text.value(excursion.peak());
-        long count = summary.excursions().count();
+        long count = summary.excursionCount();
         List<PastAlarm> rung = PeriodAlarms.about(alarms.of(summary.sensor()), summary, excursion);
         return subject(summary) + " was " + (worst.isState() ? html(summary.meaning().afterIs(peak)) : "out of range")
                 + when(excursion.start(), DurationText.words(excursion.length()))
                 + (worst.isState() ? "" : "; the peak was " + html(peak))
-                + (count == 1 ? ". " : ". It had " + ReportText.count(count, "excursion") + ". ")
+                + (count == 1 || !isFirstOfQuantity ? ". " : ". It had " + ReportText.count(count, "excursion") + ". ")
                 + (rung.isEmpty() && summary.hadNoRuleDuring(excursion) ? "It came before the first rule, so there was no alarm."
                         : handling(rung));
     }
 
     /** The longest first. Sensors that one dead host or one power cut has silenced share a line, which keeps the first sheet short. */
     List<Line> ofSilences(List<QuantityText> measured) {
-        Stream<LongestGap> all = measured.stream().map(QuantityText::summary)
-                .flatMap(summary -> summary.silences().longest().map(gap -> new LongestGap(summary, gap)).stream());
+        Map<String, LongestGap> bySensor = new LinkedHashMap<>();
+        measured.stream().map(QuantityText::summary)
+                .flatMap(summary -> summary.silences().longest().map(gap -> new LongestGap(summary, gap)).stream())
+                .sorted(LongestGap.FIRST).forEachOrdered(each -> bySensor.putIfAbsent(each.summary.sensor().name(), each));
         List<List<LongestGap>> groups = new ArrayList<>();
         Map<PastAlarm, List<LongestGap>> byCause = new LinkedHashMap<>();
-        for (LongestGap longest : firstOfEachSensor(all.sorted(LongestGap.FIRST), LongestGap::summary)) {
+        for (LongestGap longest : bySensor.values()) {
             List<LongestGap> group = cause(longest).map(alarm -> byCause.computeIfAbsent(alarm, same -> new ArrayList<>()))
                     .orElseGet(ArrayList::new);
             if (group.isEmpty()) {

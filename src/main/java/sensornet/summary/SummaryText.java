@@ -54,9 +54,9 @@ public record SummaryText(String title, String text) {
         String first = heading + ": " + verdict(facts, lines.counts, !isPastLimit.get(true).isEmpty());
         lines.all.add(0, first + ".");
         String period = "Minimum to maximum, " + moment(facts.from(), zone) + " to " + moment(facts.to(), zone) + " " + zone.getId() + ":";
-        String text = withSensors(lines, period, facts, scale, Integer.MAX_VALUE);
+        String text = withSensors(lines, period, facts, zone, scale, Integer.MAX_VALUE);
         return new SummaryText(first, text.getBytes(StandardCharsets.UTF_8).length <= Memo.MAX_BYTES ? text
-                : withSensors(lines, period, facts, scale, SHORT_NAME));
+                : withSensors(lines, period, facts, zone, scale, SHORT_NAME));
     }
 
     /** @param troubles such as "2 alarms" and "1 sensor with gaps" */
@@ -93,7 +93,7 @@ public record SummaryText(String title, String text) {
     }
 
     /** Those with trouble come first. What a service cuts off is then healthy. */
-    private static String withSensors(Lines head, String period, SummaryFacts facts, TemperatureScale scale, int maxName) {
+    private static String withSensors(Lines head, String period, SummaryFacts facts, ZoneId zone, TemperatureScale scale, int maxName) {
         Lines lines = new Lines();
         lines.all.addAll(head.all);
         lines.names("Unwatched (no rule)", facts.unwatched());
@@ -102,7 +102,8 @@ public record SummaryText(String title, String text) {
         }
         facts.watched().stream().collect(Collectors.groupingBy(Watched::sensor, LinkedHashMap::new, Collectors.toList())).values().stream()
                 .sorted(Comparator.comparing(sensor -> sensor.stream().noneMatch(each -> each.hasGaps() || !each.hasOnlyToleratedPeaks())))
-                .forEach(sensor -> lines.all.add(shortened(sensor.get(0).sensor(), maxName) + ": " + figures(sensor, scale)));
+                .forEach(sensor -> lines.all.add(shortened(sensor.get(0).sensor(), maxName) + ": " + figures(sensor, scale)
+                        + recordedSince(sensor.get(0).figures(), zone)));
         return String.join("\n", lines.all);
     }
 
@@ -115,7 +116,11 @@ public record SummaryText(String title, String text) {
     private static String figures(List<Watched> sensor, TemperatureScale scale) {
         String ranges = sensor.stream().map(each -> range(each, scale)).collect(Collectors.joining("; "));
         return ranges + longest(sensor, sensor.stream().allMatch(Watched::hasOnlyToleratedPeaks) ? "tolerated peaks" : "out of range",
-                Figures::outOfRangeMs) + longest(sensor, "gaps", Figures::withoutDataMs) + longest(sensor, "left out", Figures::excludedMs);
+                Figures::outOfRangeMs) + longest(sensor, "gaps", Figures::gapsMs) + longest(sensor, "left out", Figures::excludedMs);
+    }
+
+    private static String recordedSince(Figures figures, ZoneId zone) {
+        return figures.recordedSince().isEmpty() ? "" : ", recorded since " + moment(figures.recordedSince().getAsLong(), zone);
     }
 
     private static String longest(List<Watched> sensor, String what, ToLongFunction<Figures> time) {

@@ -300,7 +300,7 @@ class PageIT {
         browser.fill("format", "csv");
         browser.press("dialog", "Download");
         browser.await("the peak is in the table", "/time.*freezer-1.*max.*greenhouse[^]*,-58.6,/i.test(window.file)");
-        browser.press("#history", "Report");
+        browser.press("#menu", "Report");
         browser.fill("month", "");
         browser.press("dialog", "Open");
         browser.await("the report of all sensors", "/<html[^]*incubator/.test(window.file)");

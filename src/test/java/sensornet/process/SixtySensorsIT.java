@@ -186,7 +186,13 @@ class SixtySensorsIT {
         browser.awaitText("dialog .lines", "Fridge-3");
         submit("Close");
         browser.view("Sensors");
-        browser.press("#tools", "Checked");
+        browser.evaluate("HTMLAnchorElement.prototype.click = function () { window.opened = this.href; }");
+        browser.press("#menu", "Report");
+        browser.await("only months are offered", "document.querySelectorAll('dialog[open] option').length === 13");
+        submit("Open");
+        browser.await("the report opens without a chart", "/report.month=/.test(window.opened)");
+        browser.evaluate("delete HTMLAnchorElement.prototype.click");
+        browser.press("#tools", "Daily check");
         submit("Checked");
         browser.awaitText("#checked", "by Zoë");
         browser.press("header", "Share");

@@ -113,6 +113,18 @@ class SummaryFiguresTest {
         }
     }
 
+    @Test
+    @Tag("long")
+    void theFirstSummarySaysSinceWhenAndHasNoGaps() throws IOException {
+        try (SeededRecord record = endingNow()) {
+            record.record(record.rows("new", null, STEPS - 20, STEPS, -20, 0));
+            record.run("alarm", "add", "* above -15 for 30m");
+            String summary = record.run("summary", "show");
+            assertTrue(lineOf("new", summary).contains(" °C, recorded since "), summary);
+            assertFalse(summary.contains("gaps"), summary);
+        }
+    }
+
     private static String heading(SeededRecord record) {
         return record.run("summary", "show").lines().findFirst().orElseThrow();
     }

@@ -1,6 +1,7 @@
 package sensornet.internal.series;
 
 import java.util.DoubleSummaryStatistics;
+import java.util.OptionalLong;
 
 /** What is known about one quantity in a span of time. Times are milliseconds. A figure that is not known is NaN. */
 public final class Figures {
@@ -21,6 +22,8 @@ public final class Figures {
     private boolean hasBrokenRule;
     private boolean endsOutOfRange;
     private long briefGapsMs;
+    private OptionalLong recordedSince = OptionalLong.empty();
+    private long beforeRecordingMs;
     private double weightedSum;
     private double kineticSum;
     private double amount;
@@ -116,14 +119,30 @@ public final class Figures {
         return length - countedMs - excludedMs;
     }
 
+    /** Takes the time of a new sensor's very first reading, and the part of the time without data that lies before it. */
+    public void beginRecording(long time, long msBefore) {
+        recordedSince = OptionalLong.of(time);
+        beforeRecordingMs = msBefore;
+    }
+
+    /** Empty unless the sensor is new in the period. */
+    public OptionalLong recordedSince() {
+        return recordedSince;
+    }
+
+    /** The time without data since the sensor was installed. */
+    public long gapsMs() {
+        return withoutDataMs() - beforeRecordingMs;
+    }
+
     /** Takes the part of the time without data that lies in gaps within the silence limit. */
     public void tolerateGaps(long ms) {
         briefGapsMs += ms;
     }
 
-    /** Whether it has time without data that is not in a gap within the silence limit. Known only for a whole period. */
+    /** Whether it has a gap that is not within the silence limit. Known only for a whole period. */
     public boolean hasLongGap() {
-        return withoutDataMs() > briefGapsMs;
+        return gapsMs() > briefGapsMs;
     }
 
     public long readings() {

@@ -125,6 +125,7 @@ class JudgedReportTest {
         String page = record.run(new ReportCommand(), "--from", "2025-06-03", "--to", "2025-06-04");
         assertEquals(List.of(
                 "&lt;Freezer&gt; 2 (Hall) was out of range on Tue 3 Jun from 10:00, for 5 h; the peak was 6.2 °C. It had 3 excursions.",
+                "&lt;Freezer&gt; 2 (Hall) was out of range on Tue 3 Jun from 00:00, for 7 h; the peak was -14.0 °C.",
                 "c was out of range on Tue 3 Jun from 02:00, for 30 min; the peak was -12.0 °C. It had 2 excursions.",
                 "a was out of range on Tue 3 Jun from 01:00, for 10 h; the peak was -14.96 °C.",
                 "&lt;Freezer&gt; 2 (Hall) had no data on Tue 3 Jun from 13:45, for 20 min.",

@@ -116,14 +116,14 @@ class SensorHistoryReportTest {
     @Test
     void aPredecessorMayBeNamedSecondUnlessTheSensorIsWatchedAlready() throws IOException, UsageException {
         record.add("old", JUNE, STEP, DAY, i -> "-20");
-        record.add("spare", "2025-05-30T00:00:00Z", "22");
+        record.add("spare", "2025-05-30T00:00:00Z", STEP, 24, i -> "22");
         record.add("new", "2025-06-02T00:00:00Z", STEP, DAY, i -> "-20");
         name(JULY, "new", "Freezer");
         name("2025-07-10T00:00:10Z", "old", "Freezer");
         record.change("2025-07-10T00:00:20Z", "anna", rule("Freezer above -15"));
         name("2025-07-10T00:00:30Z", "spare", "Freezer");
 
-        assertEquals(List.of("{spare=1}", "{Freezer=288, spare=0}"), List.of(sums("05", "readings"), sums("06", "readings")));
+        assertEquals(List.of("{spare=24}", "{Freezer=288, spare=0}"), List.of(sums("05", "readings"), sums("06", "readings")));
     }
 
     @Test

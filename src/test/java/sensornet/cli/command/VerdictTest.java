@@ -165,8 +165,8 @@ class VerdictTest {
         record.add("f-radio", "2025-05-24T00:00:00Z", Duration.ofMinutes(5), 7 * DAY, i -> i % DAY > 100 && i % DAY < 108 ? null : "-80");
         probe("f-new", "lab1", i -> i < 10 * DAY ? null : "-80");
         probe("neighbour", "lab1", THREE_DAYS_SILENT);
-        assertEquals(List.of("The readings of f-new and f-radio stayed within their limits. 3 sensors had time without data."
-                + " neighbour had no limits."), verdict());
+        assertEquals(List.of("The readings of f-new and f-radio stayed within their limits. f-new has been recorded since 10 Jun 00:00."
+                + " f-radio and neighbour had time without data. neighbour had no limits."), verdict());
     }
 
     @Test
@@ -229,6 +229,7 @@ class VerdictTest {
         record.change(BEFORE, "anna", Edit.put("rule", "mains on below 1", Map.of()));
         assertEquals(List.of("mains was off on Tue 3 Jun from 10:00, for 5 min. There was no alarm."), verdict());
         assertTrue(page().contains("<bdi>mains</bdi>: state</h2>"));
+        assertTrue(page().contains(">on for 43195 min, off for 5 min<"));
     }
 
     @Test

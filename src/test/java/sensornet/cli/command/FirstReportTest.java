@@ -1,0 +1,171 @@
+package sensornet.cli.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.cli.UsageException;
+import sensornet.logbook.Edit;
+import sensornet.report.DailyCheck;
+
+/** The June of a vaccine fridge that was installed on the 12th at noon, and reports every five minutes. */
+class FirstReportTest {
+    private static final int DAY = 288;
+    private static final Duration STEP = Duration.ofMinutes(5);
+    private static final String INSTALLED = "2025-06-12T12:00:00Z";
+    private static final String BEFORE = "2025-01-01T00:00:00Z";
+    private static final String SINCE = "Fridge has been recorded since 12 Jun 12:00.";
+
+    private ServedRecord record;
+
+    @BeforeEach
+    void serve(@TempDir Path dir) throws IOException {
+        record = new ServedRecord(dir);
+    }
+
+    @AfterEach
+    void stop() {
+        record.close();
+    }
+
+    private void fridge(IntFunction<String> values) throws IOException {
+        record.add("p1", INSTALLED, STEP, 20 * DAY, values);
+        name(INSTALLED, "p1");
+        rule(INSTALLED, "Fridge outside 2..8 for 30m");
+    }
+
+    private void name(String time, String id) {
+        record.change(time, "anna", Edit.put("name", id, Map.of("name", "Fridge")));
+    }
+
+    private void rule(String time, String text) {
+        record.change(time, "anna", Edit.put("rule", text, Map.of()));
+    }
+
+    private String report(String options) throws IOException, UsageException {
+        return record.run(new ReportCommand(), ("--month 2025-06 " + options).split(" "));
+    }
+
+    /** Without the words that all lines share. */
+    private List<String> verdict() throws IOException, UsageException {
+        return report("").replaceAll("(?s).*<div class=\"verdict[ a-z]*\">(.*?)</div>.*", "$1").replaceAll("<[^>]*>", "")
+                .replaceAll("Fridge was out of range on ... | the peak was| There was no alarm\\.", "").lines().toList();
+    }
+
+    @Test
+    void aMildFrostIsNamedBesideWorseThawsAndDoorsAreNotCounted() throws IOException, UsageException {
+        Map<Integer, String> byDay = Map.of(1, "12", 2, "14", 3, "13", 4, "11", 13, "1");
+        fridge(i -> i % DAY < 36 ? byDay.getOrDefault(i / DAY, "5") : i % DAY == 100 ? "20" : "5");
+        assertEquals(List.of("14 Jun from 12:00, for 3 h; 14 °C. It had 24 excursions.", "15 Jun from 12:00, for 3 h; 13 °C.",
+                "25 Jun from 12:00, for 3 h; 1 °C.", "Fridge had 2 more excursions that broke a rule.", SINCE), verdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, 13:00", "15, 13:15"})
+    void aFrostRightAfterAThawIsNoPartOfIt(int start, String time) throws IOException, UsageException {
+        fridge(i -> i < 12 ? "20" : i < start ? null : i < start + 12 ? "-3" : "5");
+        assertEquals("12 Jun from " + time + ", for 1 h; -3 °C.", verdict().get(1));
+    }
+
+    @Test
+    void aProbeThatFellOutDoesNotHideTheFrostOfTheOther() throws IOException, UsageException {
+        fridge(i -> i / 12 == 30 ? "-3" : "5");
+        record.add("p2", "2025-06-12T12:01:00Z", STEP, 20 * DAY, i -> i / DAY == 1 ? "22" : "5");
+        name(INSTALLED, "p2");
+        assertEquals("13 Jun from 18:00, for 1 h; -3 °C.", verdict().get(1));
+    }
+
+    @Test
+    void eachExcursionIsHeldAgainstTheRuleThatItPassed() throws IOException, UsageException {
+        fridge(i -> i == DAY ? "16" : i / 4 == DAY ? "14" : i / 12 == 200 ? "9" : "5");
+        rule(INSTALLED, "Fridge above 15");
+        assertEquals(List.of("20 Jun from 20:00, for 1 h; 9 °C. It had 3 excursions.", "13 Jun from 12:00, for 5 min; 16 °C.", SINCE),
+                verdict());
+    }
+
+    @Test
+    void shortExcursionsThatBreakARuleTogetherShareALine() throws IOException, UsageException {
+        fridge(i -> i / DAY == 1 && i % 6 < 5 ? "12" : "5");
+        assertEquals(List.of("13 Jun from 12:00, for 25 min; 12 °C. It had 48 excursions.", SINCE), verdict());
+    }
+
+    @Test
+    @Tag("long")
+    void theWorstIsNamedAlsoAfterTooManyToJudge() throws IOException, UsageException {
+        record.add("Fridge", INSTALLED, Duration.ofMinutes(1), 27_000, i -> i == 25_920 ? "30" : i % 2 == 0 ? "9" : "5");
+        rule(INSTALLED, "Fridge above 8");
+        List<String> verdict = verdict();
+        assertTrue(verdict.get(0).startsWith("30 Jun from 12:00, for 1 min; 30 °C."), verdict::toString);
+        assertEquals("Fridge had at least 9,998 more excursions that broke a rule.", verdict.get(3));
+    }
+
+    @Test
+    void nothingIsRedBeforeTheInstallationAndTheCsvKeepsItsMinutes() throws IOException, UsageException {
+        fridge(i -> i == 0 ? "5" : "5,40");
+        assertEquals(List.of("The readings of Fridge stayed within their limits. " + SINCE), verdict());
+        String page = report("");
+        assertFalse(page.contains("<b class=\"bad\">") || page.contains("Wed 11 Jun"));
+        assertTrue(page.contains("Thu 12 Jun (12 h)"));
+        assertTrue(report("--format csv").contains("2025-06-11,Fridge,temperature_c,,,,0,1440,0,1440,"));
+    }
+
+    @Test
+    void noDailyCheckIsMissingBeforeTheInstallation() throws IOException, UsageException {
+        fridge(i -> "5");
+        record.change(INSTALLED, "anna", new DailyCheck(Instant.parse(INSTALLED).toEpochMilli(), "Anna").edit());
+        assertEquals(18, report("").lines().filter(line -> line.contains("not checked")).count());
+    }
+
+    @Test
+    void aGapAfterTheInstallationCounts() throws IOException, UsageException {
+        fridge(i -> i / 12 == 3 ? null : "5");
+        assertEquals(List.of("Fridge had no data on Thu 12 Jun from 15:00, for 1 h.", SINCE), verdict());
+        assertTrue(report("").contains("<b class=\"bad\">60</b>"));
+    }
+
+    @Test
+    void oneReadingLongAgoMakesItAGap() throws IOException, UsageException {
+        record.add("p1", BEFORE, "5");
+        fridge(i -> "5");
+        assertFalse(report("").contains("recorded since"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2025-06-05, false, false", "2025-05-05, true, false", "2025-05-05, false, true"})
+    void expiredRowsMakeNoSensorNew(String keptFrom, boolean wasWatched, boolean isNew) throws IOException, UsageException {
+        record.add("hall", keptFrom + "T00:00:00Z", STEP, 2, i -> "20");
+        rule(BEFORE, wasWatched ? "p1 above 8" : "hall above 30");
+        fridge(i -> "5");
+        record.expired = 1;
+        assertEquals(isNew, report("").contains("recorded since"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, hall above 30, false", "12, * battery_pct below 10, false", "13, hall above 30, true", "2, p2 above 30, true"})
+    void aSecondProbeLeavesNoSensorBehind(int rows, String rule, boolean isShown) throws IOException, UsageException {
+        fridge(i -> "5");
+        rule(INSTALLED, rule);
+        record.add("p2", "2025-06-13T12:00:00Z", STEP, rows, i -> "22");
+        assertTrue(report("").contains("<bdi>p2</bdi>"), "it has joined no sensor yet");
+        name("2025-06-13T13:01:00Z", "p2");
+        assertEquals(isShown, report("").contains("<bdi>p2</bdi>"));
+        String csv = report("--format csv");
+        assertEquals(isShown, csv.contains(",p2,temperature_c,"));
+        assertTrue(csv.contains("2025-06-13,Fridge,temperature_c,5,5,"), csv);
+        assertTrue(report("--sensor p2").contains("<bdi>p2</bdi>") && report("--hidden").contains("<bdi>p2</bdi>"));
+    }
+}
