@@ -3,6 +3,7 @@ package sensornet.report;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import sensornet.base.text.DurationText;
 import sensornet.export.table.QuantityTitle;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
@@ -80,8 +81,7 @@ record QuantityText(QuantitySummary summary, TemperatureScale scale) {
         }
         if (summary.countedState().equals("on")) {
             // A pump rests while it is off, and mains power while it is on, so neither state is the one to count.
-            long offMs = total.countedMs() - total.openMs();
-            return "on for " + ReportText.minutes(total.openMs()) + " min, off for " + ReportText.minutes(offMs) + " min";
+            return "on for " + DurationText.words(total.openMs()) + ", off for " + DurationText.words(total.countedMs() - total.openMs());
         }
         return summary.countedState() + " " + ReportText.count(total.openings(), "time") + ", for " + ReportText.minutes(total.openMs())
                 + " min";

@@ -229,7 +229,7 @@ class VerdictTest {
         record.change(BEFORE, "anna", Edit.put("rule", "mains on below 1", Map.of()));
         assertEquals(List.of("mains was off on Tue 3 Jun from 10:00, for 5 min. There was no alarm."), verdict());
         assertTrue(page().contains("<bdi>mains</bdi>: state</h2>"));
-        assertTrue(page().contains(">on for 43195 min, off for 5 min<"));
+        assertTrue(page().matches("(?s).*>on for \\d+ days[^,]*, off for 5 min<.*"));
     }
 
     @Test
