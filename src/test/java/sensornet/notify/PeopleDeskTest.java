@@ -103,9 +103,10 @@ class PeopleDeskTest {
     void withoutABaseItSaysHowOrWhereToGetOne() {
         desk = deskWith("http://127.0.0.1:1/hook");
         logbooks.host("b").append("", Edit.put(ChannelOffer.KIND, "b", Map.of("c0", "owner owner ntfy 0 0 ntfy 123456 true 0")));
+        logbook.append("", Edit.put(ChannelOffer.KIND, "a", Map.of("c0", "hook hook webhook 0 0 webhook 654321 false 0")));
         logbooks.view("a", "b");
         logbooks.settle();
-        assertRefused("use the page or the command on b", () -> add("Anna"));
+        assertTrue(desk.obstacle().endsWith("use the page or the command on b"), desk.obstacle());
         logbooks.view("a");
         assertTrue(desk.obstacle().contains("add it with peer setup"), desk.obstacle());
     }
@@ -146,13 +147,28 @@ class PeopleDeskTest {
     }
 
     @Test
+    void theQuotaWarningCountsNobodyTwiceAndNoEscalation() {
+        desk = deskWith("ntfy://lab", "ben=ntfy://other?after=30m");
+        apply(desk.add("Anna", AT_ONCE, ""));
+        assertTrue(desk.newCode("Anna", AT_ONCE, "").text().contains("Warning: 2 topics on ntfy.sh"));
+    }
+
+    @Test
+    void saysWhenSheIsToldAndWhatSheMisses() {
+        String later = apply(desk.add("Anna", Optional.empty(), "")).text();
+        assertTrue(later.matches("Added Anna, who is told if nobody .* 30 min.\n.*The site is dark.*\n.*summaries.*"), later);
+        String atOnce = desk.setDelay("Anna", Duration.ZERO).text();
+        assertTrue(atOnce.matches("Anna is now told at once.\n.*The site is dark.*"), atOnce);
+    }
+
+    @Test
     void takesNamesInAnyScriptAndNoBareNumberAsADelay() {
         List.of("प्रिया", "สมศักดิ์", "مُحَمَّد", "王芳", "Ольга")
                 .forEach(name -> assertEquals(UserText.composed(name), PersonText.name(name)));
         assertEquals("Mary-ONeil", PersonText.name(" Mary O’Neil "));
         List.of("", "a,b", "<b>", "=1", "a".repeat(33)).forEach(bad -> assertRefused("cannot be a name", () -> PersonText.name(bad)));
         List.of("0", "0s", "None", "now").forEach(none -> assertEquals(Duration.ZERO, PersonText.delay(none)));
-        List.of("30", "-5m", "", "400d").forEach(bad -> assertRefused("cannot be a delay", () -> PersonText.delay(bad)));
+        List.of("30", "-5m", "", "400d").forEach(bad -> assertRefused(bad + "' cannot be a delay", () -> PersonText.delay(bad)));
     }
 
     @Test
