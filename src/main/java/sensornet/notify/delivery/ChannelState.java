@@ -29,6 +29,8 @@ final class ChannelState {
     final ChannelTraits traits;
     final HostRotation rotation = new HostRotation();
     long firstClock;
+    /** Until then a person leaves the server's requests to her base. */
+    long yieldsUntil = StepTimer.AT_ONCE;
     private final Map<String, Seen<SendRecord>> sent = new HashMap<>();
     private final Map<String, Seen<SendRecord>> refusals = new HashMap<>();
     /** By host: the faults of its present start. */

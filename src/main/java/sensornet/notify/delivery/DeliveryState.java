@@ -69,6 +69,7 @@ public final class DeliveryState {
             });
         }
         turns.stream().filter(turn -> channels.containsKey(turn.key())).forEach(turn -> channels.get(turn.key()).rotation.turn = turn);
+        ofPeople.forEach(channel -> channels.get(channel.id()).yieldsUntil = channel.yieldsUntil(turns));
         Map<String, ChannelState> receivers = new HashMap<>();
         channels.forEach((id, channel) -> receivers.put(nameInRecords(id), channel));
         records.stream().filter(r -> receivers.containsKey(r.value().channel())).forEach(r -> receivers.get(r.value().channel()).add(r));

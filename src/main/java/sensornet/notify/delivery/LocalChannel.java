@@ -59,7 +59,8 @@ final class LocalChannel {
 
     /** Until when the service has asked us to wait. A test waits only for this. */
     long holdEndsAt(ChannelState channel) {
-        return Math.max(heldUntil, channel.rotation.heldUntil(traits.target()));
+        long ownEnd = Math.max(heldUntil, channel.rotation.heldUntil(traits.target()));
+        return Math.max(ownEnd, channel.yieldsUntil);
     }
 
     /** When the whole pause after the last request ends: the one that the service has asked for, and our own. */

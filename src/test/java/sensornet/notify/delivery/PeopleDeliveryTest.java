@@ -9,7 +9,11 @@ import static sensornet.notify.Notices.raised;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
@@ -24,8 +28,10 @@ class PeopleDeliveryTest {
     private static final Person ANNA = new Person("Anna", 0, "salt1", "owner");
     private static final Person ANNA_LATER = new Person("Anna", 30 * MINUTE, "salt1", "owner");
     private static final Person ANNA_ANEW = new Person("Anna", 0, "salt2", "owner");
+    private static final SendResult TOO_MANY = SendResult.failed("HTTP 429", 10_000);
 
     private final SendingGroup group = SendingGroup.ofThree(OWNER);
+    private long nextRequestAt;
 
     private void write(Edit... edits) {
         group.any().logbook.append("maria", List.of(edits), outcome -> { });
@@ -141,6 +147,79 @@ class PeopleDeliveryTest {
         assertEquals(List.of("channel_gone"), group.troubles("a").stream().map(Finding::kind).toList());
         assertTrue(group.warnings().get(0).endsWith("peer person set Anna --new-code"), group.warnings()::toString);
         assertEquals(List.of("f raised (The rule has lost its channel Anna: no running host has it.)"), group.received("owner"));
+    }
+
+    @Test
+    void sheIsToldAfterHerDelayUnlessSomebodyAcknowledges() {
+        write(ANNA_LATER.edit(""));
+        tell(raised("f"), raised("taken"));
+        group.hushed.add(raised("taken").alarm());
+        group.kill("a");
+        group.run(28 * MINUTE);
+        assertEquals(List.of(), group.received("Anna"));
+        group.run(2 * MINUTE);
+        assertEquals(List.of("f raised"), group.received("Anna"));
+    }
+
+    @Test
+    @Tag("long")
+    void theOwnerComesFirstWhenTheServerRationsRequests() {
+        write(IntStream.range(0, 12).mapToObj(n -> new Person("p" + n, 0, "salt" + n, "owner").edit("")).toArray(Edit[]::new));
+        nextRequestAt = group.now;
+        group.service = (host, send) -> send.errand() instanceof Errand.AskQuota ? SendResult.SENT : oneInFiveSeconds(send);
+        for (int n = 0; n < 10; n++) {
+            group.hand(raised("f" + n));
+            group.run(17_000);
+            assertTrue(group.received("owner").contains("f" + n + " raised"), "f" + n);
+        }
+        group.run(5 * MINUTE);
+        IntStream.range(0, 12).forEach(n -> assertTrue(group.received("p" + n).toString().contains("f9 raised"), "p" + n));
+    }
+
+    /** As with ntfy, a connection check uses a request, but does not fail for the lack of one. */
+    private SendResult oneInFiveSeconds(Delivery.Send send) {
+        if (group.now < nextRequestAt) {
+            return send.errand() instanceof Errand.Prove ? SendResult.SENT : TOO_MANY;
+        }
+        nextRequestAt += 5_000;
+        return SendResult.SENT;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 10_000, 30 * MINUTE})
+    void sheIsToldThoughTheOwnerNeverGetsThrough(long pauseMs) {
+        write(new Person("Anna", 5_000, "salt1", "owner").edit(""));
+        group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.failed("busy", pauseMs) : SendResult.SENT;
+        tell(raised("f"));
+        assertEquals(List.of("f raised"), group.received("Anna"));
+    }
+
+    @Test
+    void aRemovalEndsHerChecksAndLeavesTheButtonsOfOthers() {
+        write(ANNA.edit(""), new Person("Ben", 0, "salt3", "owner").edit(""));
+        write(ANNA.removal(""));
+        group.tries.clear();
+        group.kill("a");
+        group.run(25 * 60 * MINUTE);
+        assertEquals(List.of("Ben"), group.errands(Errand.Listen.class).stream().map(each -> each.send().channel().id()).toList());
+        assertTrue(group.tries.stream().noneMatch(each -> each.send().channel().id().equals("Anna")));
+    }
+
+    @Test
+    void aHostWithoutHerBaseMakesNoRequestForHer() {
+        group.start("a", ChannelSpec.of("other", ChannelSpec.Kind.NTFY, 0));
+        write(ANNA.edit(""));
+        tell(raised("f"));
+        assertEquals(List.of("b", "c"), group.tries.stream().filter(each -> each.send().channel().id().equals("Anna"))
+                .map(SendingGroup.Try::host).distinct().sorted().toList());
+    }
+
+    @Test
+    void herButtonsWorkAgainWhenHerEntryComesBackFromACut() {
+        write(ANNA.edit(""));
+        write(ANNA.removal(""));
+        write(ANNA_LATER.edit(""));
+        assertEquals(2, group.errands(Errand.Listen.class).size());
     }
 
     @Test
