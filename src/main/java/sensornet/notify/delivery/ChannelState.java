@@ -109,7 +109,8 @@ final class ChannelState {
         for (AlarmMessages alarm : state.alarms) {
             Routing.Route route = state.route(alarm);
             boolean isOldTest = alarm.isTest() && now - alarm.last().at() >= TEST_MS;
-            if (!isOldTest && concerns(alarm, route)) {
+            boolean isTestOfRemoved = alarm.isTest() && route.named().isEmpty();
+            if (!isOldTest && !isTestOfRemoved && concerns(alarm, route)) {
                 addUnsent(alarm, route, hushed, now, unsent);
             }
         }

@@ -20,6 +20,7 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
 import sensornet.logbook.Edit;
+import sensornet.notify.Notices;
 
 /** People come and go while three hosts deliver on virtual time. */
 class PeopleDeliveryTest {
@@ -220,6 +221,15 @@ class PeopleDeliveryTest {
         write(ANNA.removal(""));
         write(ANNA_LATER.edit(""));
         assertEquals(2, group.errands(Errand.Listen.class).size());
+    }
+
+    @Test
+    void herFailedTestRingsNoOtherPhoneWhenSheIsRemoved() {
+        group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.SENT : SendResult.failed("down");
+        write(ANNA.edit(""));
+        tell(addressed(Notices.notice("t", Notice.State.TEST, 0), "Anna"));
+        write(ANNA.removal(""));
+        assertEquals(List.of(), group.received("owner"));
     }
 
     @Test
