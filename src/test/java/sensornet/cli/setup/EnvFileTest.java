@@ -58,7 +58,8 @@ class EnvFileTest {
 
     @Test
     void aJoinLineWithAnyOneSlipIsRefused() {
-        String line = new String(SetupFuzz.seeds().get(1), StandardCharsets.UTF_8);
+        String line = SetupFuzz.seeds().stream().map(seed -> new String(seed, StandardCharsets.UTF_8))
+                .filter(seed -> seed.startsWith(JoinLine.PREFIX)).findFirst().orElseThrow();
         assertEquals(Map.of("PEER_GROUP", "g"), JoinLine.parse("$ '" + line + "'\r\n").options());
         for (int i = 0; i < line.length(); i++) {
             for (String rest : List.of("", line.substring(i + 1), (line.charAt(i) == 'a' ? "b" : "a") + line.substring(i + 1))) {
