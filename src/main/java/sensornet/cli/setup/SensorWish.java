@@ -13,6 +13,7 @@ import sensornet.alarm.Selector;
 import sensornet.alarm.Sentences;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.CatalogDesk;
+import sensornet.internal.quantity.TemperatureScale;
 
 /**
  * What the owner wants for one sensor.
@@ -79,7 +80,8 @@ record SensorWish(String id, String name, String limits, boolean isChecked, bool
     private static String understood(String answer, Number celsius, Prompter prompter) {
         String limits = ShortLimits.expand(answer, celsius);
         if (!limits.equals(answer)) {
-            prompter.say("  " + Sentences.describe(parse(limits), "it"));
+            TemperatureScale typed = limits.matches("(?i).*[\\d°]F.*") ? TemperatureScale.F : TemperatureScale.C;
+            prompter.say("  " + Sentences.describe(parse(limits), "it", typed));
         }
         return spelled(limits);
     }

@@ -10,7 +10,7 @@ final class ShortLimits {
     private static final double WARMEST_OF_FREEZER = -10;
     private static final String AMOUNT = "[-+]?\\d+(?:[.,]\\d+)?(?:°?[CF]|°)?";
     private static final Pattern RANGE = Pattern.compile(
-            "(?i)(?:outside )?(?<from>" + AMOUNT + ") ?(?<between>-|to|\\.\\.) ?(?<to>" + AMOUNT + ")(?<delay> for .*|)");
+            "(?i)(?:outside )?(?<from>" + AMOUNT + ")(?<between> ?(?:-|to|\\.\\.) ?)(?<to>" + AMOUNT + ")(?<delay> for .*|)");
     private static final Pattern SINGLE = Pattern.compile("(?i)(?<side>[<>]?) ?(?<limit>" + AMOUNT + ")(?<delay> for .*|)");
 
     private ShortLimits() {
@@ -29,7 +29,8 @@ final class ShortLimits {
     }
 
     private static String outside(String from, String between, String to) {
-        if (from.startsWith("-") && between.equals("-") && Character.isDigit(to.charAt(0))) {
+        boolean mayBeMinus = between.equals(" -") || (from.startsWith("-") && between.contains("-"));
+        if (mayBeMinus && Character.isDigit(to.charAt(0))) {
             throw new IllegalArgumentException("the dash before " + to + " can be a minus: type '" + from + " to -" + to + "' or '"
                     + from + " to " + to + "'");
         }
