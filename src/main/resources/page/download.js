@@ -3,6 +3,7 @@
 import {drawn} from './charts.js';
 import {field, form, select} from './dialog.js';
 import {$, color, make, names} from './dom.js';
+import {recordBegin} from './overview.js';
 import {nameOf} from './sensors.js';
 import {address, now, preflight} from './server.js';
 import {charted} from './state.js';
@@ -38,8 +39,9 @@ function report() {
   const today = new Date(now());
   const months = Array.from({length: 13}, (_, back) => new Date(today.getFullYear(), today.getMonth() - back, 15)).map(day => [plain(day).slice(0, 7), month(day)]);
   const periods = hasCharts ? [...months, ['', 'The times in the charts']] : months;
+  const isFirstMonth = recordBegin() >= new Date(today.getFullYear(), today.getMonth(), 1).getTime();
   form({title: 'Report', about: 'A page to print, with the lowest and highest value of each day, excursions and notes.', action: 'Open', isChange: false,
-    fields: [field('For', select('month', periods, months[1][0])), ...hasCharts ? [sensorField('all')] : []],
+    fields: [field('For', select('month', periods, months[isFirstMonth ? 0 : 1][0])), ...hasCharts ? [sensorField('all')] : []],
     send: values => make('a', {target: '_blank', href: address('report', {...values.sensors === 'charted' ? {sensor: charted()} : {},
       ...values.month ? {month: values.month} : shownTimes(data), ...zoneParameter, unit: degrees()})}).click()});
 }

@@ -20,6 +20,7 @@ const PAGE = 120, FEW = 24, FIRST_CHARTED = 3, DAY_S = 86_400;
 const askLimits = polled('alarms/limits', 30_000, {limits: /** @type {Limit[]} */ ([])});
 /** When the record begins; 0 until something is charted. */
 let begin = 0;
+export const recordBegin = () => begin;
 /** @type {Glance[]} */
 let shown = [];
 /** Draws the sensor that is open from what the last round knew, so that a tap is answered at once. */
