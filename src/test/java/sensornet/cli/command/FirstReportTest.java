@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.cli.UsageException;
 import sensornet.logbook.Edit;
 import sensornet.report.DailyCheck;
@@ -98,6 +99,24 @@ class FirstReportTest {
     }
 
     @Test
+    void aFrostThatOutlastsTheMonthIsNamedInARedBox() throws IOException, UsageException {
+        fridge(i -> i < 18 * DAY ? "5" : "-3");
+        assertEquals(List.of("30 Jun from 12:00, for 12 h; -3 °C.", SINCE), verdict());
+        assertTrue(report("").contains("class=\"verdict out\""));
+    }
+
+    @Test
+    void aDipOfTheOtherProbeDuringAnAlarmForWarmthBreaksNoRule() throws IOException, UsageException {
+        record.add("p1", INSTALLED, STEP, 20 * DAY, i -> i < 24 ? "12" : "5");
+        record.add("p2", INSTALLED, STEP, 20 * DAY, i -> i == 12 ? "1" : "5");
+        name(BEFORE, "p1");
+        name(BEFORE, "p2");
+        rule(INSTALLED, "Fridge above 8 for 30m");
+        rule(INSTALLED, "Fridge below 2 for 30m");
+        assertEquals(List.of("12 Jun from 12:00, for 2 h; 12 °C. It had 2 excursions.", SINCE), verdict());
+    }
+
+    @Test
     void shortExcursionsThatBreakARuleTogetherShareALine() throws IOException, UsageException {
         fridge(i -> i / DAY == 1 && i % 6 < 5 ? "12" : "5");
         assertEquals(List.of("13 Jun from 12:00, for 25 min; 12 °C. It had 48 excursions.", SINCE), verdict());
@@ -142,6 +161,27 @@ class FirstReportTest {
         record.add("p1", BEFORE, "5");
         fridge(i -> "5");
         assertFalse(report("").contains("recorded since"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aProbeThatReplacesADeadOneMakesNoSensorNew(boolean hasExpired) throws IOException, UsageException {
+        record.add(hasExpired ? "hall" : "dead", BEFORE, "5");
+        name(BEFORE, "dead");
+        rule(BEFORE, "Fridge above 8");
+        fridge(i -> "5");
+        record.expired = hasExpired ? 1 : 0;
+        assertFalse(report("").contains("recorded since"));
+        assertTrue(report("").contains("<b class=\"bad\">16560</b>"));
+    }
+
+    @Test
+    void aProbeThatHadANameOfItsOwnKeepsItsSheet() throws IOException, UsageException {
+        fridge(i -> "5");
+        record.add("p2", "2025-06-13T12:00:00Z", STEP, 6, i -> "22");
+        record.change(INSTALLED, "anna", Edit.put("name", "p2", Map.of("name", "Cool box")));
+        name("2025-06-13T13:01:00Z", "p2");
+        assertTrue(report("").contains("<bdi>Cool box</bdi>"));
     }
 
     @ParameterizedTest
