@@ -105,12 +105,17 @@ final class PeopleRoutes {
     /** A server with accounts may take the owner's topic and refuse hers, or only her buttons. */
     private String test(ChangeRequest request) throws IOException {
         String name = desk.show(request.text("name")).name(); // refuses her if she is gone, or other phones would ring in her place
-        List<Receipt> receipts = alarms.test(request.author(), name);
+        // A ping gets every test too, and says nothing about her phone.
+        List<Receipt> receipts = alarms.test(request.author(), name).stream()
+                .filter(receipt -> receipt.channel().equals(name) || receipt.channel().startsWith(name + "#")).toList();
         boolean isSent = receipts.stream().anyMatch(receipt -> receipt.status() == Receipt.Status.SENT);
         List<String> lines = new ArrayList<>();
         lines.add(isSent ? "A test message was sent to " + name + "." : "Warning: the test message has not reached " + name + ".");
         receipts.stream().filter(receipt -> receipt.status() == Receipt.Status.FAILED).forEach(receipt -> lines.add("Warning: on "
-                + receipt.host() + ", " + receipt.problem() + ". Check that the server runs, and lets the hosts write to this topic."));
+                + receipt.host() + ", " + receipt.problem() + "."));
+        if (!isSent) {
+            lines.add("Try again in a minute. If it still fails, check that the server runs, and lets the hosts write to this topic.");
+        }
         findings.get().stream().filter(found -> found.kind().equals(Finding.BUTTONS_REFUSED) && found.subject().equals(name))
                 .forEach(found -> lines.add("Warning: " + found.line()));
         return new JsonWriter().beginObject().member("text", String.join("\n", lines)).member("sent", isSent).endObject().toString();

@@ -59,8 +59,9 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
                     person.isEmpty() ? "give its --" + option() + " to more hosts" : newCode(person)));
         }
         if (!problem.isEmpty()) {
-            return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem,
-                    "check the service and its --" + option() + ", and then try it with peer alarm test"));
+            String remedy = person.isEmpty() ? "check the service and its --" + option() + ", and then try it with peer alarm test"
+                    : "check the ntfy server, and then try it with peer person test " + person;
+            return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem, remedy));
         }
         boolean needsNoAdvice = hosts.size() > 1 || !person.isEmpty(); // her base gets it
         return needsNoAdvice ? Optional.empty() : Optional.of(Finding.advice(Finding.CHANNEL_ON_ONE_HOST, name,

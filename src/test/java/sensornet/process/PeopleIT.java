@@ -216,6 +216,7 @@ class PeopleIT {
         List<String> options = new ArrayList<>(Peers.QUICK);
         options.addAll(List.of("--broadcast-port", "" + peers.broadcastPort(), "--sensor", "stdin", "--keep-data", "--notify",
                 "maria=ntfy://" + login + ntfy.address() + "/" + base + "?reply=yes&dark=45m"));
+        options.addAll(List.of("--ping", "http://" + ntfy.address() + "/v1/health")); // it gets every test, and is not her phone
         hosts.put(id, peers.startAt(peers.dir().resolve("data"), id, release, options));
     }
 

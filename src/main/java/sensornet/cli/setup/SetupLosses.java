@@ -249,7 +249,11 @@ final class SetupLosses {
         boolean hasOtherKey = after.keys().stream().noneMatch(key -> own.contains(key.fingerprint())) && after.has(Opt.KEY_FILE);
         List<String> causes = Stream.concat(SetupGroup.BINDING.stream().filter(this::changes).map(opt -> opt.flag),
                 hasOtherKey ? Stream.of("key") : Stream.empty()).toList();
-        if (!causes.isEmpty()) {
+        List<String> refused = Stream.of(Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR).filter(this::changes).map(opt -> opt.flag).toList();
+        if (!refused.isEmpty() && refused.containsAll(causes)) {
+            losses.add("With another " + String.join(" and ", refused) + ", this host does not start beside " + String.join(", ", parted)
+                    + ". Stop the peer on every host first, and then make this change on each.");
+        } else if (!causes.isEmpty()) {
             losses.add("With another " + String.join(" and ", causes) + ", this host and " + String.join(", ", parted)
                     + " record apart and miss each other, until you paste the new join line there.");
         }

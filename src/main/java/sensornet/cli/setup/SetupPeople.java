@@ -39,7 +39,8 @@ record SetupPeople(HostOptions options, Prompter prompter) {
     Newcomer ask() throws IOException {
         String name = askName("Whose phone is it", "");
         prompter.say(name + " can be told at once, or only if nobody has acknowledged an alarm after some time.");
-        return new Newcomer(name, prompter.ask("When is " + name + " told: now, or after a time such as 30m", "now", PersonText::delay));
+        String offered = prompter.isOnTerminal() ? "30m" : "now"; // the empty line of a script keeps its meaning
+        return new Newcomer(name, prompter.ask("When is " + name + " told: now, or after a time such as 30m", offered, PersonText::delay));
     }
 
     /** The command that adds her; empty if the group cannot take it. A script is not asked for the base, since it expects no question. */

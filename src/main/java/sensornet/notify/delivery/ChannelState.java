@@ -109,7 +109,7 @@ final class ChannelState {
         for (AlarmMessages alarm : state.alarms) {
             Routing.Route route = state.route(alarm);
             boolean isOldTest = alarm.isTest() && now - alarm.last().at() >= TEST_MS;
-            boolean isTestOfRemoved = alarm.isTest() && route.named().isEmpty();
+            boolean isTestOfRemoved = alarm.isTest() && route.named().isEmpty() && !route.lost().isEmpty();
             if (!isOldTest && !isTestOfRemoved && concerns(alarm, route)) {
                 addUnsent(alarm, route, hushed, now, unsent);
             }

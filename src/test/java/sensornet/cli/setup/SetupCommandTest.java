@@ -273,6 +273,7 @@ class SetupCommandTest {
     void anotherGroupNameIsToldAlsoWhileThePeerIsStopped() throws Exception {
         runningLab(Edit.put("channels", "b", Map.of()));
         assertTrue(setup("a", "", "--force", "--group=other").contains("this host and b record apart"));
+        assertTrue(setup("a", "", "--force", "--keep-for=400d").contains("another --keep-for, this host does not start beside b."));
     }
 
     @Test

@@ -79,6 +79,13 @@ class PeopleDeliveryTest {
     }
 
     @Test
+    void aTestForAGroupWithOnlyAPingIsNotTakenForThatOfARemovedPerson() {
+        List.of("a", "b", "c").forEach(host -> group.start(host, ChannelSpec.of("ping", ChannelSpec.Kind.PING, MINUTE)));
+        tell(Notices.notice("t", Notice.State.TEST, 0));
+        assertTrue(group.received("ping").contains("t test"));
+    }
+
+    @Test
     void aNewTopicGetsTheOpenAlarmAgain() {
         write(ANNA.edit(""));
         tell(raised("f"));
