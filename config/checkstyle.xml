@@ -9,8 +9,9 @@
   </module>
   <module name="SuppressWarningsFilter"/>
   <module name="SuppressionSingleFilter">
-    <!-- The rules on conditions are for the program. -->
+    <!-- Of the rules on conditions, only the brackets are also for tests. -->
     <property name="checks" value="MatchXpath|Complexity"/>
+    <property name="message" value="^(?!This condition mixes)"/>
     <property name="files" value="src.(test|bench).java"/>
   </module>
   <module name="FileTabCharacter"/>
@@ -51,6 +52,11 @@
       <property name="id" value="ternaries"/>
       <property name="query" value="//QUESTION[.//QUESTION][not(ancestor::QUESTION)]"/>
       <message key="matchxpath.match" value="A ternary inside a ternary: use an early return, a switch or a table."/>
+    </module>
+    <module name="MatchXpath">
+      <property name="id" value="brackets"/>
+      <property name="query" value="//LOR/LAND[not(preceding-sibling::*[1][self::LPAREN])]"/>
+      <message key="matchxpath.match" value="This condition mixes &amp;&amp; and ||: put brackets around the &amp;&amp; part."/>
     </module>
     <module name="BooleanExpressionComplexity">
       <property name="id" value="operands"/>

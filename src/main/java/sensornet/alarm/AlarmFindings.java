@@ -126,8 +126,8 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
         boolean isCelsius = ColumnMeaning.of(series.rules().quantity()).isCelsius();
         boolean isFar = isCelsius && limits.areFarFrom(value);
         boolean letsFreezerThaw = isFar && value <= FREEZER_CELSIUS && high > 0 && !Double.isFinite(low);
-        boolean isSlip = letsFreezerThaw || isCelsius && limits.lackMinus(value) || limits.allowEveryPercent(series.rules().quantity());
-        if (limits.isBad(value) || !isSlip && !isFar) {
+        boolean isSlip = letsFreezerThaw || (isCelsius && limits.lackMinus(value)) || limits.allowEveryPercent(series.rules().quantity());
+        if (limits.isBad(value) || (!isSlip && !isFar)) {
             return Optional.empty();
         }
         return Optional.of(new Finding("limit_far", isSlip ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, name,

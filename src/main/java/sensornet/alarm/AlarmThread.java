@@ -89,7 +89,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
         boolean moves = told != toldBefore || told >= deliveredBefore || deliveredBefore == 0;
         toldBefore = told;
         deliveredBefore = feed.delivered();
-        return hasTakenReading.getAndSet(false) || moves && !isTakingReading;
+        return hasTakenReading.getAndSet(false) || (moves && !isTakingReading);
     }
 
     /** As of the last step, so that nobody who asks waits for a watcher that hangs. */

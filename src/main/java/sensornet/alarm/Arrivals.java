@@ -76,7 +76,7 @@ final class Arrivals {
             return;
         }
         // A logger may send its present reading at once, and the rest of that upload minutes later.
-        if (batch == null || now.steady() - lastArrival > UPLOAD_MS && arrival.isPresent()) {
+        if (batch == null || (now.steady() - lastArrival > UPLOAD_MS && arrival.isPresent())) {
             pauses.pause(batch == null ? 0 : now.steady() - lastArrival, now.steady());
             coveredEarlier = coveredBefore;
             coveredBefore = covered();

@@ -13,11 +13,11 @@ public sealed interface Condition {
         private static final double FAR = 20;
 
         public boolean isBad(double value) {
-            return value < low && !isAt(value, low) || value > high && !isAt(value, high);
+            return (value < low && !isAt(value, low)) || (value > high && !isAt(value, high));
         }
 
         public boolean isGood(double value) {
-            return value >= goodLow && value <= goodHigh || isAt(value, goodLow) || isAt(value, goodHigh);
+            return (value >= goodLow && value <= goodHigh) || isAt(value, goodLow) || isAt(value, goodHigh);
         }
 
         /** The limit itself is good. But 46 °F is a limit of 7.777... °C, and is recorded as 7.78. */

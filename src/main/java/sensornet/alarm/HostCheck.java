@@ -63,7 +63,7 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
         if (book.retired.has(host)) {
             return false;
         }
-        return !rulesAbout(host).isEmpty() || silence.hasSensorsOn(host) || hasChannel && book.permanent.has(host);
+        return !rulesAbout(host).isEmpty() || silence.hasSensorsOn(host) || (hasChannel && book.permanent.has(host));
     }
 
     private List<Rule> rulesAbout(String host) {

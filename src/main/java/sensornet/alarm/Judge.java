@@ -205,7 +205,7 @@ final class Judge {
                 share.add(previous, elapsed, bad.to);
             }
         }
-        boolean breaksRule = intermittent != null || bad != null && isLongEnough(bad.to);
+        boolean breaksRule = intermittent != null || (bad != null && isLongEnough(bad.to));
         if (breaksRule && (episode == null || episode.due() == Now.NEVER)) {
             Excursion present = present();
             long due = present.due(rule, epoch);
@@ -366,7 +366,7 @@ final class Judge {
     }
 
     private boolean covers(long from) {
-        return alarm.isOpen || present() != null && present().first().time() <= from;
+        return alarm.isOpen || (present() != null && present().first().time() <= from);
     }
 
     double worstOfAlarm() {

@@ -87,7 +87,7 @@ final class OutageCheck {
     Optional<Assessment.Late> run(Assessment result, AllClear allClear, Roster roster) {
         Now now = result.now;
         boolean isJudged = Math.abs(now.toWall(started) - judgedWall) < Spans.MINUTE
-                || judgedWall != Now.LONG_AGO && now.steady() - started > CLOCK_SET_MS;
+                || (judgedWall != Now.LONG_AGO && now.steady() - started > CLOCK_SET_MS);
         boolean hasMetAll = book.permanent.keys().stream().allMatch(host -> presence.hasSeen(host) || book.retired.has(host));
         if (!isJudged) {
             long informed = Math.max(presence.viewChanged() + CATCH_UP_MS, hasMetAll ? started : started + MEETING_MS);

@@ -117,7 +117,7 @@ final class Presence {
 
     /** Whether readings may still come that other hosts had recorded before this view. */
     boolean isCatchingUp(Now now) {
-        return members.isEmpty() || members.size() > 1 && now.steady() - viewChanged < MEETING_MS;
+        return members.isEmpty() || (members.size() > 1 && now.steady() - viewChanged < MEETING_MS);
     }
 
     boolean isRecording() {

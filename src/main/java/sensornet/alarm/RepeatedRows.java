@@ -23,9 +23,9 @@ final class RepeatedRows {
             return;
         }
         List<CommittedReading.Value> news = reading.values().stream().filter(value -> !values.contains(value)).toList();
-        isRepeat = news.isEmpty() || news.size() < reading.values().size() && news.stream().allMatch(value ->
+        isRepeat = news.isEmpty() || (news.size() < reading.values().size() && news.stream().allMatch(value ->
                 ColumnMeaning.of(value.quantity()).isHousekeeping()
-                    && values.stream().anyMatch(known -> known.quantity().equals(value.quantity())));
+                    && values.stream().anyMatch(known -> known.quantity().equals(value.quantity()))));
         if (!isRepeat) {
             List<CommittedReading.Value> all = new ArrayList<>(news);
             values.stream().filter(known -> news.stream().noneMatch(value -> value.quantity().equals(known.quantity()))).limit(MOST_VALUES)

@@ -147,8 +147,8 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         if (!(one.condition() instanceof Condition.Limits first) || !(other.condition() instanceof Condition.Limits second)) {
             return false;
         }
-        return Double.isFinite(first.high()) && Double.isFinite(second.high())
-                || Double.isFinite(first.low()) && Double.isFinite(second.low());
+        return (Double.isFinite(first.high()) && Double.isFinite(second.high()))
+                || (Double.isFinite(first.low()) && Double.isFinite(second.low()));
     }
 
     private String gaps(Set<String> sensors, List<DailyWindow> windows) {

@@ -83,7 +83,7 @@ public final class RuleParser {
 
     private Rule rule() throws RuleException {
         boolean aboutHost = words.peek(0).equals("host") && (words.peek(2).equals("missing")
-                || !CONDITIONS.contains(words.peek(1)) && !CONDITIONS.contains(words.peek(2)));
+                || (!CONDITIONS.contains(words.peek(1)) && !CONDITIONS.contains(words.peek(2))));
         Selector subject = aboutHost ? host() : sensor();
         Set<String> seen = new HashSet<>();
         while (words.hasNext()) {

@@ -150,7 +150,7 @@ final class SeriesReader {
                 judge.take(sample, standsMs);
                 return true;
             });
-            boolean mayBeLonger = times.getCount() == 1 || judge.present() != null && judge.present().first().time() == times.getMin();
+            boolean mayBeLonger = times.getCount() == 1 || (judge.present() != null && judge.present().first().time() == times.getMin());
             boolean looksFurtherBack = mayBeLonger && mayWiden && times.getCount() < ENOUGH && i != WIDENINGS;
             if (isWhole && !looksFurtherBack) {
                 return Optional.of(judge);

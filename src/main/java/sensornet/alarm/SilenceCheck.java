@@ -136,7 +136,7 @@ final class SilenceCheck {
         }
         long at = retired.at(now);
         LogbookEntry<?> start = result.book.starts.get(id.host());
-        boolean isBack = id.arrivals.hasNewOriginSince(at) || start != null && start.at(now) > at && id.heard() >= start.at(now);
+        boolean isBack = id.arrivals.hasNewOriginSince(at) || (start != null && start.at(now) > at && id.heard() >= start.at(now));
         boolean ranOn = retired.event().field("running").equals("true") && !isBack;
         return id.heard() <= at + (ranOn ? SWITCHING_OFF_MS : 0);
     }

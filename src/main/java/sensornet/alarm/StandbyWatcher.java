@@ -73,7 +73,7 @@ final class StandbyWatcher {
     /** Whether it is a message, or one waits for it. The rest only tidies up, at times on which members need not agree. */
     static boolean matters(Edit edit) {
         return edit.kind().equals(AlarmBook.RULE)
-                || edit.action() == Edit.Action.PUT && List.of(Notice.KIND, AlarmBook.RAISED, AlarmBook.GONE).contains(edit.kind());
+                || (edit.action() == Edit.Action.PUT && List.of(Notice.KIND, AlarmBook.RAISED, AlarmBook.GONE).contains(edit.kind()));
     }
 
     /** Notes that the watcher should make these edits. Returns the steady time from which this member makes them itself. */

@@ -254,7 +254,7 @@ final class WatchedId {
 
     /** Whether a column without any value is a broken probe, and not one that this kind of sensor does not have. */
     boolean owes(String column) {
-        return remembered().columns().contains(column) || !measures && !ColumnMeaning.of(column).isHousekeeping();
+        return remembered().columns().contains(column) || (!measures && !ColumnMeaning.of(column).isHousekeeping());
     }
 
     /** Beside a battery, a voltage is that battery's, as Zigbee devices send it. */

@@ -217,7 +217,7 @@ final class WatchedSeries {
      * live. So one of the same time is another only if this host has seen the clock stand still.
      */
     boolean hasOtherThan(Alarm.Mark last) {
-        return newest != null && (newest.time() != last.time() || newest.isLive() && repeatsTime);
+        return newest != null && (newest.time() != last.time() || (newest.isLive() && repeatsTime));
     }
 
     /** What it has learned, and what the {@code for} of its rules adds. */
@@ -256,8 +256,8 @@ final class WatchedSeries {
 
     /** A contact that reports only its changes has no pace, and neither has the battery that it reports with them. */
     private boolean hasNoPace() {
-        return state.isHeld() || (column.isEmpty() || ColumnMeaning.of(column).isHousekeeping())
-                && owner.series().stream().anyMatch(other -> other.state.isHeld());
+        return state.isHeld() || ((column.isEmpty() || ColumnMeaning.of(column).isHousekeeping())
+                && owner.series().stream().anyMatch(other -> other.state.isHeld()));
     }
 
     long quietMs(Now now) {
@@ -266,7 +266,7 @@ final class WatchedSeries {
 
     /** A contact that reports only its changes owes no value. */
     boolean lacksValue(Now now) {
-        return isQuiet(now) || newest == null && !state.isHeld();
+        return isQuiet(now) || (newest == null && !state.isHeld());
     }
 
     /** Whether it has a value, and keeps its usual pace. A rule that allows a long silence does not make a dead probe watch. */

@@ -223,7 +223,7 @@ public final class CatalogDesk {
         long start = from == null ? now : from;
         long defaultEnd = exclude ? now : start;
         long end = to == null ? defaultEnd : to;
-        if (end < start || exclude && end == start) {
+        if (end < start || (exclude && end == start)) {
             throw new IllegalArgumentException("the stretch begins at " + shown(start) + " and ends at " + shown(end)
                     + ": give a --to that is after --from");
         }

@@ -146,7 +146,7 @@ public final class ChangeOptions {
                 .filter(p -> p.access().group().equals(group) || !PeerOptions.isGiven(line, Opt.GROUP))
                 .filter(p -> p.access().broadcastPort() == port || !PeerOptions.isGiven(line, Opt.BROADCAST_PORT)).toList();
         boolean isOneGroup = possible.stream().map(p -> optionsOf(p.access())).distinct().count() == 1;
-        return possible.stream().filter(p -> isOneGroup || p.access().group().equals(group) && p.access().broadcastPort() == port)
+        return possible.stream().filter(p -> isOneGroup || (p.access().group().equals(group) && p.access().broadcastPort() == port))
                 .findFirst().orElseThrow(() -> new IOException("no peer of group " + group + " on UDP port " + port
                         + " has its data there: those that do have "
                         + running.stream().map(p -> optionsOf(p.access())).distinct().toList()));

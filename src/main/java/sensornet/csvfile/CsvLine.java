@@ -64,7 +64,7 @@ public final class CsvLine {
         int start = timeAt(buf, from, to);
         for (int i = start; i <= to; i++) {
             if (i == to || buf[i] == ',') {
-                if (field == 1 && i == start || field == CsvHeader.SENSOR && !Arrays.equals(buf, start, i, sensor, 0, sensor.length)) {
+                if ((field == 1 && i == start) || (field == CsvHeader.SENSOR && !Arrays.equals(buf, start, i, sensor, 0, sensor.length))) {
                     return -1;
                 }
                 field++;

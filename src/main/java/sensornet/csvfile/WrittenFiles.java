@@ -136,7 +136,7 @@ public final class WrittenFiles {
     private void onDamage(String name, PageSums sums) {
         long now = nanos.getAsLong();
         damages.compute(name, (same, last) -> {
-            if (files.get(name) != sums || last != null && last.file == sums) {
+            if (files.get(name) != sums || (last != null && last.file == sums)) {
                 return last; // it is replaced already, or known
             }
             boolean isAgain = last != null && now - last.foundAt < FORGOTTEN_AFTER;

@@ -66,7 +66,7 @@ public final class SensorFindings {
             return value == 1;
         }
         boolean isPercent = column.matches(".*_(pct|percent)")
-                || column.matches("batt(ery)?(_level)?") && value % 1 == 0 && value > 4;
+                || (column.matches("batt(ery)?(_level)?") && value % 1 == 0 && value > 4);
         return isPercent && value <= WEAK_PERCENT;
     }
 

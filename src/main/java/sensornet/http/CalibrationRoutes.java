@@ -57,7 +57,7 @@ final class CalibrationRoutes {
         String sensor = catalog.name(id).equals(id) ? id : catalog.name(id) + " (" + id + ")";
         Calibration before = logbook.get(Calibration.KIND, id).map(Calibration::of).orElse(Calibration.none(id));
         Calibration after = change.appliedTo(before, scale());
-        if (change.isEmpty() || before.isRemoved() && after.isRemoved()) {
+        if (change.isEmpty() || (before.isRemoved() && after.isRemoved())) {
             return sensor + ": " + before.text(scale());
         }
         boolean hasNewOffset = after.offset().isPresent() && change.offset() != null;

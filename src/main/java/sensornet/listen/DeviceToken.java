@@ -40,7 +40,7 @@ final class DeviceToken {
             }
         }
         int colon = given.indexOf(':');
-        return is(given) || colon >= 0 && (is(given.substring(colon + 1)) || is(given.substring(0, colon)));
+        return is(given) || (colon >= 0 && (is(given.substring(colon + 1)) || is(given.substring(0, colon))));
     }
 
     boolean isAmong(Map<String, String> fields) {

@@ -50,7 +50,7 @@ final class RecalibratedRepeats {
                     batch.add(new Earlier(i, payload));
                 }
             }
-            if (batch.size() >= BATCH || i == upload.size() - 1 && !batch.isEmpty()) {
+            if (batch.size() >= BATCH || (i == upload.size() - 1 && !batch.isEmpty())) {
                 mark(batch, repeats);
                 batch.clear();
             }

@@ -194,8 +194,8 @@ final class UploadParser {
         if (spells.total() > outOfRange) {
             made.remark(spells.latest() == null ? "a value is out of range: not recorded" : spells.latest());
         }
-        boolean lacksReading = need == Need.READING || need == Need.NO_LOSS && readings.omitted() > leftOut;
-        if (made.size() == 0 && (made.remark() != null || lacksReading && !dropsValues)) {
+        boolean lacksReading = need == Need.READING || (need == Need.NO_LOSS && readings.omitted() > leftOut);
+        if (made.size() == 0 && (made.remark() != null || (lacksReading && !dropsValues))) {
             throw new Rejection(400, made.remark() != null ? made.remark()
                     : "the request holds no reading: each value is missing, text, or a code for \"no probe\" such as 327.67; check the"
                             + " probe, or send numbers with names, such as /in/attic?temp=21.5 or {\"temp\":21.5}");

@@ -90,7 +90,8 @@ final class Exchange {
 
     /** Whether events have been waiting in either direction, and none got through. The fault may be on either end, or behind one. */
     boolean isStuck() {
-        return !complete && group.now() - progressAt >= PATIENCE_MS || acknowledged < log.end() && group.now() - answeredAt >= PATIENCE_MS;
+        return (!complete && group.now() - progressAt >= PATIENCE_MS)
+                || (acknowledged < log.end() && group.now() - answeredAt >= PATIENCE_MS);
     }
 
     /** The partner and those behind it have this peer's events before this position on disk. */
@@ -139,7 +140,7 @@ final class Exchange {
     }
 
     private void onEvents(Message.LogbookEvents m) {
-        boolean isNews = m.next() > next || m.complete() && !complete;
+        boolean isNews = m.next() > next || (m.complete() && !complete);
         if (comparing || m.from() != next || m.next() < next || !isNews) {
             return;
         }
@@ -218,7 +219,7 @@ final class Exchange {
         } else if (from < log.stored()) {
             reading = true;
             replication.read(this, from);
-        } else if (from < log.end() || settled && !pull.caughtUp()) {
+        } else if (from < log.end() || (settled && !pull.caughtUp())) {
             List<String> events = log.unwrittenFrom(from);
             answer(from + events.size(), events, settled);
         }

@@ -202,7 +202,7 @@ public final class CsvReadings implements PastReadings {
     @Override
     public void between(String sensor, long from, long to, Consumer<CommittedReading> sink) throws IOException {
         // A file that is away while it is rebuilt must be refused, and not pass for a sensor without rows.
-        if (!Ids.isId(sensor) || !LiveFiles.isFile(file(sensor)) && !sensors().contains(sensor)) {
+        if (!Ids.isId(sensor) || (!LiveFiles.isFile(file(sensor)) && !sensors().contains(sensor))) {
             return;
         }
         history.visit(sensor, System.nanoTime() + INDEX_NANOS, new Search.Visitor() {

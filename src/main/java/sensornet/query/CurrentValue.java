@@ -85,8 +85,8 @@ final class CurrentValue {
     void take(CommittedReading reading, Arrival arrival) {
         highest = Math.max(highest, reading.sequence());
         boolean isImported = arrival.kind() == Arrival.Kind.IMPORTED;
-        boolean hasNothingBetter = line == null || imported && arrival.heard() >= newest;
-        boolean isShown = arrival.isPresent() || isImported && hasNothingBetter;
+        boolean hasNothingBetter = line == null || (imported && arrival.heard() >= newest);
+        boolean isShown = arrival.isPresent() || (isImported && hasNothingBetter);
         if (!isShown) {
             return;
         }
@@ -123,7 +123,7 @@ final class CurrentValue {
             return false;
         }
         int ahead = Long.compare(reading.millis(), SensorFile.millis(timestamp));
-        return ahead > 0 || ahead == 0 && reading.sequence() > sequence;
+        return ahead > 0 || (ahead == 0 && reading.sequence() > sequence);
     }
 
     /** Only if it {@link #isKnown}. */

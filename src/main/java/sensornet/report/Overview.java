@@ -93,7 +93,7 @@ record Overview(Writer out, ReportPeriod period) {
                 AllowedRange.Term term = terms.get(i);
                 AllowedRange.Term earlier = terms.get(Math.max(0, i - 1));
                 // A first rule that came after the period has no term of its own.
-                boolean isChange = i > 0 || terms.size() == 1 && term.isBeforeFirstRule();
+                boolean isChange = i > 0 || (terms.size() == 1 && term.isBeforeFirstRule());
                 if (isChange && earlier.isBeforeFirstRule() == ofFirstRules) {
                     String before = ofFirstRules ? "none; judged by the first rule" : text.limits(earlier);
                     sensors.computeIfAbsent(new LimitChange(term.set(), text.summary().meaning().label(), before, text.limits(term),

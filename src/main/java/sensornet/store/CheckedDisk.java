@@ -128,7 +128,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
         }
         PageSums sums = started && file.size() > 0 ? written.find(name) : written.findOrBegin(name);
         // Another program has put it there, or changed its length. The store finds that out by itself.
-        return sums == null || started && sums.length() != file.size() ? file : new SummedFile(name, file, sums);
+        return sums == null || (started && sums.length() != file.size()) ? file : new SummedFile(name, file, sums);
     }
 
     @Override

@@ -70,7 +70,7 @@ public final class KnownReadings {
         boolean isSorted = true;
         for (int i = 1; i < batch.size() && isSorted; i++) {
             int bySensor = batch.sensor(i - 1).compareTo(batch.sensor(i));
-            isSorted = bySensor < 0 || bySensor == 0 && batch.millis(i - 1) <= batch.millis(i);
+            isSorted = bySensor < 0 || (bySensor == 0 && batch.millis(i - 1) <= batch.millis(i));
         }
         IntStream places = IntStream.range(0, batch.size());
         return isSorted ? places.toArray() : places.boxed().sorted(order).mapToInt(Integer::intValue).toArray();
@@ -110,7 +110,7 @@ public final class KnownReadings {
     }
 
     private static boolean sharesItsTime(long[] sorted, int i) {
-        return i > 0 && sorted[i - 1] == sorted[i] || i + 1 < sorted.length && sorted[i + 1] == sorted[i];
+        return (i > 0 && sorted[i - 1] == sorted[i]) || (i + 1 < sorted.length && sorted[i + 1] == sorted[i]);
     }
 
     private boolean isSame(CommittedReading one, CommittedReading other) {

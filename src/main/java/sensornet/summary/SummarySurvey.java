@@ -98,8 +98,8 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
                 return false;
             }
             long end = past.ending().since() + past.ending().lastedMs();
-            return end >= from || past.alarm().source().kind() == Alarm.Kind.LIMIT && past.acknowledgements().isEmpty()
-                    && end > Math.max(checked, to - UNSEEN_MS);
+            return end >= from || (past.alarm().source().kind() == Alarm.Kind.LIMIT && past.acknowledgements().isEmpty()
+                    && end > Math.max(checked, to - UNSEEN_MS));
         };
         return AlarmRecords.outlines(source.logbook(), alarm -> alarm.since() < to, MAX_ALARMS, isTold).stream().filter(isTold)
                 .sorted(Comparator.comparingLong(past -> -past.alarm().since())).toList();

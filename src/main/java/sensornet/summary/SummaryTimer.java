@@ -159,8 +159,8 @@ final class SummaryTimer {
         List<LocalDate> sent = book.sent(each.schedule());
         List<Long> daysAhead = Stream.concat(sent.stream(), Stream.of(each.after()))
                 .map(done -> ChronoUnit.DAYS.between(period.day(), done)).toList();
-        return !sent.contains(period.day()) && (period.isInTurn() || daysAhead.stream().anyMatch(days -> days < 0)
-                && daysAhead.stream().noneMatch(days -> days >= 0 && days <= OUTDATED_DAYS));
+        return !sent.contains(period.day()) && (period.isInTurn() || (daysAhead.stream().anyMatch(days -> days < 0)
+                && daysAhead.stream().noneMatch(days -> days >= 0 && days <= OUTDATED_DAYS)));
     }
 
     /** The memo comes before the mark: a crash between them repeats a key, and loses nothing. */

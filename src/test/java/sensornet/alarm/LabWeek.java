@@ -81,7 +81,7 @@ final class LabWeek {
                     look();
                 }
                 // A host that is away for long makes a backlog, so a logger's own troubles would seldom be seen alone.
-                disturb(random.nextInt(isHealthy || kind == Kind.LOGGERS && i == 0 ? 3 : 6));
+                disturb(random.nextInt(isHealthy || (kind == Kind.LOGGERS && i == 0) ? 3 : 6));
             }
             pass(end - now());
         }

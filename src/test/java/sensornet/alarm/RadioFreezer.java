@@ -84,8 +84,8 @@ final class RadioFreezer implements WeekFreezer {
             case BURSTY -> now % (10 * MINUTE) < 5 * TICK;
             case BATCHING -> now % (2 * MINUTE) == 0;
         };
-        if (!measures || present == Mishap.DIES || present == Mishap.RETURNS_WARM && into < length / 2
-                || present == Mishap.LAST_GASP && (into - length / 2 < 0 || into - length / 2 >= device.period())) {
+        if (!measures || present == Mishap.DIES || (present == Mishap.RETURNS_WARM && into < length / 2)
+                || (present == Mishap.LAST_GASP && (into - length / 2 < 0 || into - length / 2 >= device.period()))) {
             return;
         }
         if (habit != Habit.BATCHING && isLost(now)) {

@@ -109,7 +109,7 @@ final class WeekJudge {
             check(Label.FALSE_ALL_CLEAR, one, isWell);
         } else if (one.ends()) {
             // Late rows can be a reason to replace an alarm while the present value is good.
-            check(Label.NO_ALL_CLEAR, one, !isWell || one.isOfRule() && rings.stream().anyMatch(next -> next.time() == one.time()));
+            check(Label.NO_ALL_CLEAR, one, !isWell || (one.isOfRule() && rings.stream().anyMatch(next -> next.time() == one.time())));
         } else if (one.isOfRule()) {
             List<Measured> known = course.known(one.time());
             check(inVain(week, one), one, badTime(known, one.since() - error, one.time()) + error >= device.delay());

@@ -99,7 +99,7 @@ final class WeekTextJudge {
     }
 
     private static boolean isBetter(Measured row, Measured before) {
-        return before.isBad() && !row.isBad() || !before.isGood() && row.isGood();
+        return (before.isBad() && !row.isBad()) || (!before.isGood() && row.isGood());
     }
 
     /** It is no better than any reading of the time that is told, and was really measured. */

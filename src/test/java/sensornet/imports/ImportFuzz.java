@@ -47,8 +47,8 @@ public final class ImportFuzz {
                 }
             }
         } catch (UnreadableFile | OpenQuestions e) {
-            if (e.getMessage().lines().count() != 1 || e.getMessage().contains("Exception")
-                    && !Files.readString(file, StandardCharsets.ISO_8859_1).contains("Exception")) {
+            if (e.getMessage().lines().count() != 1 || (e.getMessage().contains("Exception")
+                    && !Files.readString(file, StandardCharsets.ISO_8859_1).contains("Exception"))) {
                 throw new AssertionError(e);
             }
         }

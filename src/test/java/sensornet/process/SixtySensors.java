@@ -26,7 +26,7 @@ final class SixtySensors {
             for (Room room : ROOMS) {
                 for (int n = 1; n <= 12; n++) {
                     String id = room.kind() + "-" + n;
-                    if (ago > DAY && !id.equals("Bench-1") || ago < 180 && id.equals("Bench-12")) {
+                    if ((ago > DAY && !id.equals("Bench-1")) || (ago < 180 && id.equals("Bench-12"))) {
                         continue;
                     }
                     double warming = id.equals("Fridge-3") ? Math.max(0, 0.06 * (120 - ago)) : 0;

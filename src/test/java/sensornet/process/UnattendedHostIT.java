@@ -43,8 +43,8 @@ class UnattendedHostIT {
     static List<Path> javaHomes() throws IOException {
         Path own = Path.of(System.getProperty("java.home"));
         try (Stream<Path> all = Files.list(own.getParent())) {
-            return all.filter(home -> home.equals(own) || !Files.isSymbolicLink(home) && Files.exists(home.resolve("lib/jspawnhelper"))
-                    && home.getFileName().toString().matches("\\D+[2-9]\\d.*")).toList();
+            return all.filter(home -> home.equals(own) || (!Files.isSymbolicLink(home) && Files.exists(home.resolve("lib/jspawnhelper"))
+                    && home.getFileName().toString().matches("\\D+[2-9]\\d.*"))).toList();
         }
     }
 

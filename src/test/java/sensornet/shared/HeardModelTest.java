@@ -110,7 +110,7 @@ class HeardModelTest {
             }
             group.runUntil(10_000);
             // Openings less than a step apart may be paired wrongly, which can only add a row.
-            assertTrue(group.record.size() == 2 || pause < HeldCopies.STEP_MS && group.record.size() == 3,
+            assertTrue(group.record.size() == 2 || (pause < HeldCopies.STEP_MS && group.record.size() == 3),
                     "seed " + seed + ": " + group.record);
         }
     }

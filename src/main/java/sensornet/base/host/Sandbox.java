@@ -28,6 +28,6 @@ public final class Sandbox {
     }
 
     private static boolean looksLikeSandbox(String failure) {
-        return SYMPTOM.matcher(failure).find() || FILE_OR_PROGRAM.matcher(failure).find() && SystemFailure.isTranslated();
+        return SYMPTOM.matcher(failure).find() || (FILE_OR_PROGRAM.matcher(failure).find() && SystemFailure.isTranslated());
     }
 }

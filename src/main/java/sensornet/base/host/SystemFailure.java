@@ -43,7 +43,7 @@ public enum SystemFailure {
     public boolean isCauseOf(Throwable failure) {
         String text = textOf(failure);
         // Where the locale's encoding lacks the letters of its language, "refused" and "timed out" can both be "????".
-        return text.contains(english) || (this != REFUSED || text.codePoints().anyMatch(Character::isLetter)) && texts().contains(text);
+        return text.contains(english) || ((this != REFUSED || text.codePoints().anyMatch(Character::isLetter)) && texts().contains(text));
     }
 
     static boolean isTranslated() {

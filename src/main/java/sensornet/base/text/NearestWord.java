@@ -35,7 +35,7 @@ public final class NearestWord {
 
     /** The word that is two edits away at most, or begins like the text. */
     public static Optional<String> completing(String typed, Collection<String> words) {
-        return words.stream().filter(w -> typed.length() > FEW_ERRORS && w.startsWith(typed) || edits(typed, w) <= FEW_ERRORS)
+        return words.stream().filter(w -> (typed.length() > FEW_ERRORS && w.startsWith(typed)) || edits(typed, w) <= FEW_ERRORS)
                 .min(Comparator.comparingInt(w -> edits(typed, w)));
     }
 

@@ -65,7 +65,7 @@ final class LatestValue {
         }
         Arrival arrival = clock.judge(at, now);
         boolean future = at > now + SKEW;
-        if (!arrival.isPresent() || at == time && offered.equals(value)) {
+        if (!arrival.isPresent() || (at == time && offered.equals(value))) {
             return false;
         }
         if (at < time) {

@@ -32,7 +32,7 @@ record ImportNames(Map<String, String> byId, List<String> recorded) {
     /** The id that {@code --sensor} means. A word that is no name is an id, perhaps a new one. */
     String id(String typed) throws UsageException {
         List<String> ids = byId.keySet().stream().filter(id -> byId.get(id).equals(UserText.composed(typed))).toList();
-        if (recorded.contains(typed) || ids.isEmpty() && (byId.isEmpty() || SensorIds.isValid(typed))) {
+        if (recorded.contains(typed) || (ids.isEmpty() && (byId.isEmpty() || SensorIds.isValid(typed)))) {
             return typed;
         }
         if (ids.size() != 1) {

@@ -80,6 +80,6 @@ final class LogbookText {
 
     /** Unicode's embeddings and overrides, and its isolates. */
     private static boolean setsDirection(char c) {
-        return c >= 0x202a && c <= 0x202e || c >= 0x2066 && c <= 0x2069;
+        return (c >= 0x202a && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
     }
 }

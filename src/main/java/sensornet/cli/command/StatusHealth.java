@@ -58,7 +58,7 @@ record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
         List<Finding> rest = findings.all().stream()
                 .filter(each -> !each.kind().equals(Finding.HOST_MISSING) || !missing.contains(each.subject()))
                 .filter(each -> board.isEmpty()
-                        || each.severity() != Finding.Severity.ALARM && !List.of(Finding.QUIET, Finding.SNOOZED).contains(each.kind()))
+                        || (each.severity() != Finding.Severity.ALARM && !List.of(Finding.QUIET, Finding.SNOOZED).contains(each.kind())))
                 .toList();
         rest.stream().limit(MOST_LINES).forEach(each -> {
             boolean isAdvice = each.severity() == Finding.Severity.ADVICE;

@@ -49,7 +49,7 @@ final class SetupGroup {
      * @param hasRecorded whether the host has run with these options
      */
     void keepOrFound(boolean hasRecorded) throws IOException {
-        if (options.has(Opt.TLS_KEYSTORE) || hasRecorded && !options.has(Opt.KEY_FILE)) {
+        if (options.has(Opt.TLS_KEYSTORE) || (hasRecorded && !options.has(Opt.KEY_FILE))) {
             return;
         }
         if (!Files.exists(options.keyFile()) && Files.exists(options.defaultKeyFile())) {

@@ -204,7 +204,7 @@ final class SetupLosses {
     /** The ids of a stream are not known here, nor those of a program that has never printed its own. */
     private boolean mayBeWatched(SensorSpec spec) {
         boolean hasOtherIds = SetupQuestions.STREAMS.contains(spec.source())
-                || spec.source().equals("exec") && !Files.exists(before.peerDir().resolve(CsvName.of(spec.id())));
+                || (spec.source().equals("exec") && !Files.exists(before.peerDir().resolve(CsvName.of(spec.id()))));
         return hasOtherIds ? !logbook.rules().isEmpty() : probes.idsOf(spec).anyMatch(logbook::isWatched);
     }
 

@@ -316,7 +316,7 @@ public final class SetupStart {
         List<String> taken = sensors.stream().filter(sensor -> !sensor.equals(own)).map(SensorStatus::name).toList();
         List<AlarmStatus.LimitRule> oldLimits = peer.client().alarms().limits();
         SensorWish wish = first.checked(prompter, own.temperature());
-        while (taken.contains(wish.name()) && !wish.replaces() && !confirmsSameSensor(wish)
+        while ((taken.contains(wish.name()) && !wish.replaces() && !confirmsSameSensor(wish))
                 || !wish.commands(own.name()).stream().map(command -> forAllIds(command, own)).allMatch(this::run)) {
             wish = SensorWish.ask(prompter, id, label(own), List.of(), own.temperature());
         }

@@ -44,7 +44,7 @@ public record ExportRequest(SensorChoice choice, OptionalLong from, OptionalLong
         String rule = "must be a length such as 30s, 15m, 1h or 1d: less than a day, or up to 366 whole days";
         try {
             long length = DurationText.millis(DurationText.parse(text));
-            if (length < 1 || length > Intervals.DAY && length % Intervals.DAY != 0) {
+            if (length < 1 || (length > Intervals.DAY && length % Intervals.DAY != 0)) {
                 throw options.refuse("every", rule);
             }
             return length;

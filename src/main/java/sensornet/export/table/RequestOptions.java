@@ -45,7 +45,7 @@ public record RequestOptions(Map<String, List<String>> values) {
 
     public boolean flag(String name) throws RequestRefused {
         String text = text(name, "false");
-        return text.isEmpty() || text.equals("1") || !text.equals("0") && choice(name, "false", "true").equals("true");
+        return text.isEmpty() || text.equals("1") || (!text.equals("0") && choice(name, "false", "true").equals("true"));
     }
 
     /** For an option that is given. */

@@ -88,7 +88,7 @@ final class SummedIntervals {
     /** Halfway between two roundings, the order of adding decides. The last digit must not differ from that of a report. */
     private static boolean roundsSurely(Totals of) {
         double error = of.count() * Math.ulp(Math.max(-of.min(), of.max()));
-        return of.count() == 0 || Double.isFinite(of.mean())
-                && CellText.mean(of.mean() - error, of.decimals()).equals(CellText.mean(of.mean() + error, of.decimals()));
+        return of.count() == 0 || (Double.isFinite(of.mean())
+                && CellText.mean(of.mean() - error, of.decimals()).equals(CellText.mean(of.mean() + error, of.decimals())));
     }
 }

@@ -107,7 +107,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
             return false;
         }
         char c = cell.charAt(at);
-        return isPointOrComma(c) || at > from && isDigit(cell, at + 1) && GROUPING.indexOf(c) >= 0;
+        return isPointOrComma(c) || (at > from && isDigit(cell, at + 1) && GROUPING.indexOf(c) >= 0);
     }
 
     private static boolean isPointOrComma(char c) {
@@ -124,7 +124,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
                 last = i;
             }
         }
-        if (marks == text.length() || !unit.isEmpty() && !isUnit(unit)) {
+        if (marks == text.length() || (!unit.isEmpty() && !isUnit(unit))) {
             return null;
         }
         if (marks == 0) {

@@ -50,7 +50,7 @@ public final class NumericTime {
         long clock = cell.length() == 8 ? Stamp.NO_CLOCK : clock(Long.parseLong((cell + "0000").substring(8, 14)));
         int date = Integer.parseInt(cell, 0, 8, 10);
         Stamp stamp = Stamp.of(date / 10_000, date / 100 % 100, date % 100, clock, "");
-        return stamp.date(DateOrder.YEAR_FIRST) == null || cell.length() > 8 && !stamp.hasClock() ? null : stamp;
+        return stamp.date(DateOrder.YEAR_FIRST) == null || (cell.length() > 8 && !stamp.hasClock()) ? null : stamp;
     }
 
     /** The nanosecond of the day for {@code hhmmss}; {@link Stamp#NO_CLOCK} if there is no such time. */

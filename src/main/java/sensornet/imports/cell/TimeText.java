@@ -78,7 +78,7 @@ public final class TimeText {
     /** Cuts the name of a zone off the end, as in {@code 2025-01-13T09:00[Europe/Berlin]}. */
     private static TimeText of(String cell) {
         char last = cell.charAt(cell.length() - 1);
-        boolean mayEndWithName = last == ']' || last == ')' || last >= 'a' && last <= 'z'; // spares most cells the slow pattern
+        boolean mayEndWithName = last == ']' || last == ')' || (last >= 'a' && last <= 'z'); // spares most cells the slow pattern
         if (mayEndWithName) {
             Matcher named = NAMED.matcher(cell);
             if (named.find()) {
@@ -213,7 +213,7 @@ public final class TimeText {
     /** Minute and second follow letters, as in 9h30m15, or both follow the same mark. So the offset in 09:30-05 is no second. */
     private boolean isClockPart(int index, int hour) {
         char mark = before(index);
-        return isJoined(index) && (Character.isLetter(mark) || ":.-_".indexOf(mark) >= 0 && mark == before(hour + 1));
+        return isJoined(index) && (Character.isLetter(mark) || (":.-_".indexOf(mark) >= 0 && mark == before(hour + 1)));
     }
 
     private long clockBetween(int hour, int end) {
@@ -287,7 +287,7 @@ public final class TimeText {
 
     /** The nanosecond of the day; {@link Stamp#NO_CLOCK} if there is no such time. 13:00 PM passes, and 13:00 AM does not. */
     private long clock(long hour, long minute, long second) {
-        if (minute >= 60 || second >= 60 || morning && hour > 12) {
+        if (minute >= 60 || second >= 60 || (morning && hour > 12)) {
             return Stamp.NO_CLOCK;
         }
         long hours = hour;
@@ -367,7 +367,7 @@ public final class TimeText {
         if (Character.isLetter(first)) {
             return true;
         }
-        boolean isList = first == ',' || first == ' ' && !hasClock;
+        boolean isList = first == ',' || (first == ' ' && !hasClock);
         return first == second && !isList;
     }
 

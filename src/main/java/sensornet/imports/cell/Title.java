@@ -54,7 +54,7 @@ public record Title(String text, List<String> words) {
         if (!has(TIME)) {
             return words.equals(List.of("data")); // the date in Italian and Portuguese, but only if it stands alone
         }
-        return !has(ABOUT_TIME) || words.size() > 2 && !is(ZONE_OF_PLACE);
+        return !has(ABOUT_TIME) || (words.size() > 2 && !is(ZONE_OF_PLACE));
     }
 
     @Internal

@@ -58,7 +58,7 @@ final class FalseHeaders {
     static boolean isSetting(List<TextRecord> lines, int index, TextRecord row, boolean namesTime) {
         TextRecord line = lines.get(index);
         boolean isMostlyAssignments = line.cells().stream().filter(cell -> cell.contains("=")).count() * 2 > line.width();
-        if (isMostlyAssignments || Title.of(line.cell(0)).is(TIME_SETTING) && CellKinds.isValue(row.cell(0))) {
+        if (isMostlyAssignments || (Title.of(line.cell(0)).is(TIME_SETTING) && CellKinds.isValue(row.cell(0)))) {
             return true;
         }
         boolean hasValues = CellKinds.valuesAmongTitles(line) > 0;
@@ -89,7 +89,7 @@ final class FalseHeaders {
     private static boolean hasSettingAboveTime(TextRecord line, TextRecord row) {
         boolean isAsWide = line.width() >= row.width();
         return IntStream.range(0, row.width()).filter(i -> CellKinds.isTime(row.cell(i))).mapToObj(line::cell)
-                .anyMatch(cell -> Title.of(cell).is(SETTING) || isAsWide && isNoTitleOfTime(cell));
+                .anyMatch(cell -> Title.of(cell).is(SETTING) || (isAsWide && isNoTitleOfTime(cell)));
     }
 
     private static String key(TextRecord line) {

@@ -56,10 +56,10 @@ final class TextFile {
         int oddZeros = zerosInEverySecondByte(head, 1);
         int many = head.length / 4;
         int few = head.length / 32;
-        if (text.startsWith("\u00ff\u00fe") || oddZeros > many && evenZeros <= few) {
+        if (text.startsWith("\u00ff\u00fe") || (oddZeros > many && evenZeros <= few)) {
             return StandardCharsets.UTF_16LE;
         }
-        if (text.startsWith("\u00fe\u00ff") || evenZeros > many && oddZeros <= few) {
+        if (text.startsWith("\u00fe\u00ff") || (evenZeros > many && oddZeros <= few)) {
             return StandardCharsets.UTF_16BE;
         }
         long controls = text.chars().filter(c -> c > 0 && c < '\t').count();

@@ -47,7 +47,7 @@ public record TextRecord(long line, List<String> cells) {
 
     /** Also without what keeps a spreadsheet from converting a cell: {@code ="007"} and {@code '007}. */
     private static String clean(String cell) {
-        if (cell.isEmpty() || isDigit(cell.charAt(0)) && isDigit(cell.charAt(cell.length() - 1))) {
+        if (cell.isEmpty() || (isDigit(cell.charAt(0)) && isDigit(cell.charAt(cell.length() - 1)))) {
             return cell;
         }
         String text = (cell.indexOf('\u00a0') < 0 ? cell : cell.replace('\u00a0', ' ')).strip();

@@ -52,7 +52,7 @@ final class XlsxFile {
         static Style of(int id, String format) {
             String code = format.replaceAll("\"[^\"]*\"|\\\\.|\\[[^]]*]|(?i)general", "").toLowerCase(Locale.ROOT);
             String literal = format.replaceAll(";.*|[#0.,\"\\\\ ]|\\[[^]]*]|(?i)general", "");
-            boolean isAsianDate = id >= 27 && id <= 36 || id >= 50 && id <= 58;
+            boolean isAsianDate = (id >= 27 && id <= 36) || (id >= 50 && id <= 58);
             boolean date = DATE_FORMATS.contains(id) || isAsianDate || code.matches(".*[yd].*");
             boolean clock = CLOCK_FORMATS.contains(id) || code.matches(".*[hs].*");
             boolean percent = PERCENT_FORMATS.contains(id) || code.contains("%");

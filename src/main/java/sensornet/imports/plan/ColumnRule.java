@@ -48,7 +48,7 @@ public record ColumnRule(String title, String sensor, String name) {
     }
 
     boolean names(String other, int column, List<String> allTitles) {
-        return title.equals(other) || !allTitles.contains(title) && (title.equals(String.valueOf(column + 1)) || resembles(other));
+        return title.equals(other) || (!allTitles.contains(title) && (title.equals(String.valueOf(column + 1)) || resembles(other)));
     }
 
     private boolean resembles(String other) {
@@ -59,7 +59,7 @@ public record ColumnRule(String title, String sensor, String name) {
     /** The main quantity that the name stands for, as in {@code temperature} and {@code temperature_f}. */
     Optional<Quantity> quantity() {
         for (Quantity each : Quantity.values()) {
-            if (name.equals(each.word) || name.startsWith(each.word + '_') && hasUnitOf(each)) {
+            if (name.equals(each.word) || (name.startsWith(each.word + '_') && hasUnitOf(each))) {
                 return Optional.of(each);
             }
         }
@@ -67,7 +67,7 @@ public record ColumnRule(String title, String sensor, String name) {
     }
 
     private boolean hasUnitOf(Quantity quantity) {
-        return UnitConversion.of(quantity, unit()).isPresent() || quantity == Quantity.HUMIDITY && unit().equals(FRACTION);
+        return UnitConversion.of(quantity, unit()).isPresent() || (quantity == Quantity.HUMIDITY && unit().equals(FRACTION));
     }
 
     /** The unit in the name of a main quantity; empty if the name has none. */

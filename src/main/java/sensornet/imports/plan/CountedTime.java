@@ -43,7 +43,7 @@ final class CountedTime implements RowTime {
         if (column != null) {
             roles.give(column, every.isPresent() ? "another time, not used" : "time");
         }
-        if (options.start().isEmpty() || column == null && every.isEmpty()) {
+        if (options.start().isEmpty() || (column == null && every.isEmpty())) {
             findings.ask(questionAboutStart());
         }
         start = options.start().map(stamp -> start(stamp, options, findings)).orElse(Instant.EPOCH.atZone(ZoneOffset.UTC));

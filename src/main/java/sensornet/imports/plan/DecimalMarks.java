@@ -39,12 +39,12 @@ final class DecimalMarks {
 
     /** Whether the column shows a decimal mark: in a number that has no other reading, or in one that is too large as thousands. */
     private static boolean shows(ValueColumn column, Mark sure, Mark open) {
-        return column.values().has(sure) || column.values().has(open) && cannotBeThousands(column);
+        return column.values().has(sure) || (column.values().has(open) && cannotBeThousands(column));
     }
 
     /** No humidity is in the thousands, and hardly a temperature. */
     private static boolean cannotBeThousands(ValueColumn column) {
         Quantity quantity = column.measure().quantity();
-        return quantity == Quantity.HUMIDITY || quantity == Quantity.TEMPERATURE && column.values().most() < 500;
+        return quantity == Quantity.HUMIDITY || (quantity == Quantity.TEMPERATURE && column.values().most() < 500);
     }
 }

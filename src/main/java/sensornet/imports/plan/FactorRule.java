@@ -26,6 +26,6 @@ record FactorRule(String title, BigDecimal factor) {
     boolean names(ValueColumn column, TableSurvey table) {
         ColumnRule same = new ColumnRule(title, "", "");
         return title.equals(ColumnRule.OTHERS) || same.names(column.column().title().text(), column.column().index(), table.head().titles())
-                || !column.values().label().isEmpty() && same.names(column.values().label(), -1, table.head().titles());
+                || (!column.values().label().isEmpty() && same.names(column.values().label(), -1, table.head().titles()));
     }
 }

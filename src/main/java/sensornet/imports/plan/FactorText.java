@@ -63,8 +63,8 @@ record FactorText(BigDecimal factor, boolean isCertain, boolean mayBeValue) {
             boolean isValue = BEFORE_VALUE.matcher(before).matches();
             boolean isIntroduced = unit.group(2) != null; // by a bracket, or by a word such as "in"
             boolean followsWord = isIntroduced && unit.group("bracket") == null;
-            boolean isUnit = isOfColumn || followsWord || !isValue && BEFORE_UNIT.matcher(before).matches();
-            if (isUnit || !isValue && WITH_UNIT.matcher(text).find()) {
+            boolean isUnit = isOfColumn || followsWord || (!isValue && BEFORE_UNIT.matcher(before).matches());
+            if (isUnit || (!isValue && WITH_UNIT.matcher(text).find())) {
                 String fraction = unit.group(isIntroduced ? 2 : 3);
                 return of(fraction.substring(fraction.indexOf('/') + 1).strip(), isIntroduced || fraction.contains("/"), !isUnit);
             }

@@ -36,7 +36,7 @@ final class Factors {
         for (String line : table.head().remarks()) {
             // Weather services explain all their codes, also those that a file does not have.
             boolean isLegend = Legend.of(line).filter(legend -> table.head().titles().stream().anyMatch(legend.title()::equalsIgnoreCase)
-                    || legend.title().matches("[A-Z\\d]{1,3}") && legends.size() > 1).isPresent();
+                    || (legend.title().matches("[A-Z\\d]{1,3}") && legends.size() > 1)).isPresent();
             FactorText.in(line, false).filter(factor -> !isLegend && rules.isEmpty())
                     .ifPresent(factor -> doubt(line, factor, columns, findings));
         }

@@ -156,7 +156,7 @@ public final class FilePlanner {
 
                 @Override
                 public void other(TextRecord line) {
-                    if (hasBegun || header > 0 && line.line() > header) {
+                    if (hasBegun || (header > 0 && line.line() > header)) {
                         others.add(line);
                     }
                 }

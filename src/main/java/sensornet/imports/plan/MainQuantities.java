@@ -194,7 +194,7 @@ final class MainQuantities {
             return false;
         }
         boolean hasOnlyLetterK = !measure.isNamed() && measure.unit().equals("k");
-        return !hasOnlyLetterK || column.mean() > 200 && column.mean() < 400;
+        return !hasOnlyLetterK || (column.mean() > 200 && column.mean() < 400);
     }
 
     /** Whether only a part of the title speaks of a temperature. A bare K is kelvin behind a known place, and may be potassium. */
@@ -240,6 +240,6 @@ final class MainQuantities {
     }
 
     private boolean isAside(Measure measure) {
-        return measure.says(Vocabulary.OF_LOGGER) || isWeather && (measure.says(Vocabulary.ASIDE) || !measure.isNamed());
+        return measure.says(Vocabulary.OF_LOGGER) || (isWeather && (measure.says(Vocabulary.ASIDE) || !measure.isNamed()));
     }
 }

@@ -119,7 +119,7 @@ final class MainUnits {
         boolean hasTwin = columns.stream().map(ValueColumn::measure).filter(other -> other.quantity() == Quantity.TEMPERATURE)
                 .anyMatch(other -> other.qualifiers().equals(own.qualifiers()) && !other.unit().equals(own.unit()));
         boolean isStated = column.title().matches("(?is).*" + BEFORE_A_SCALE + own.unit() + "(?![\\p{L}\\d]).*");
-        return !ruled.isEmpty() || options.temperatureUnit().isPresent() && !isStated && !hasTwin;
+        return !ruled.isEmpty() || (options.temperatureUnit().isPresent() && !isStated && !hasTwin);
     }
 
     /** The scales of the temperatures of other places in the table. */
@@ -148,12 +148,12 @@ final class MainUnits {
     }
 
     private static boolean looksLikeFahrenheit(ValueColumn column) {
-        return column.mean() >= SURELY_CELSIUS || column.most() > HOTTEST_DAY_CELSIUS && column.most() < HOTTEST_DAY_FAHRENHEIT;
+        return column.mean() >= SURELY_CELSIUS || (column.most() > HOTTEST_DAY_CELSIUS && column.most() < HOTTEST_DAY_FAHRENHEIT);
     }
 
     private boolean hasImperialUnits() {
         return columns.stream().anyMatch(other -> IMPERIAL.matcher(other.title()).matches()
-                || other.measure().quantity() == Quantity.PRESSURE && pressureUnit(other).equals("inhg"));
+                || (other.measure().quantity() == Quantity.PRESSURE && pressureUnit(other).equals("inhg")));
     }
 
     private void humidity(ValueColumn column, String ruled) {

@@ -112,7 +112,7 @@ final class SensorNaming {
                 .sorted(Comparator.comparing(IdTitle::of).thenComparing(ColumnSurvey::distinct, Comparator.reverseOrder())).toList();
         List<ColumnSurvey> chosen = new ArrayList<>();
         for (ColumnSurvey column : named) {
-            if (chosen.isEmpty() || splits(column, chosen) && (!IdTitle.of(chosen.get(0)).isSure() || breaksTime(column))) {
+            if (chosen.isEmpty() || (splits(column, chosen) && (!IdTitle.of(chosen.get(0)).isSure() || breaksTime(column)))) {
                 chosen.add(column);
             }
         }
@@ -190,7 +190,7 @@ final class SensorNaming {
 
     private boolean alternatesLikeSensors(ColumnSurvey column, List<ColumnSurvey> free) {
         boolean changesOften = 3 * column.changes() > table.rows() && column.changes() > column.distinct();
-        return takesTurns(column) || changesOften && separatesValues(column, free);
+        return takesTurns(column) || (changesOften && separatesValues(column, free));
     }
 
     /** Whether its words come back in long runs while one series goes on, as "sunny" and "cloudy" do. */

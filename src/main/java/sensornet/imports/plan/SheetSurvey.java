@@ -59,7 +59,8 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
                 .comparing((TableSurvey table) -> table.timeTitle().namesTime() && hasValues(table))
                 .thenComparing(table -> !timed || !mayListLimits(table)).thenComparing(TableSurvey::allRows))
                 .orElse(null);
-        List<TableSurvey> tables = all.values().stream().filter(table -> table == main || main != null && continues(table, main)).toList();
+        List<TableSurvey> tables = all.values().stream()
+                .filter(table -> table == main || (main != null && continues(table, main))).toList();
         return new SheetSurvey(sheet, timed, tables);
     }
 

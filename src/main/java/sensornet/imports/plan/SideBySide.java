@@ -69,7 +69,7 @@ final class SideBySide {
      * "Boot time" do not, and neither does one time in two zones.
      */
     private boolean isTitledAlike(ColumnSurvey one, ColumnSurvey other) {
-        boolean isNamedAlike = letters(one).equals(letters(other)) || namesItsValues(one) && namesItsValues(other);
+        boolean isNamedAlike = letters(one).equals(letters(other)) || (namesItsValues(one) && namesItsValues(other));
         boolean hasSameZone = ZoneText.find(one.title().text()).equals(ZoneText.find(other.title().text()));
         return isNamedAlike && hasSameZone && one.isDates() == other.isDates();
     }

@@ -141,7 +141,7 @@ final class StampedTime implements RowTime {
         if (own == null) {
             throw new OpenQuestions(List.of(OpenQuestion.zone("the time in line " + row.line() + " has no zone that is certain")));
         }
-        usesGiven = usesGiven || stamp.zone().isEmpty() && zoneText.endsWith(ImportOptions.ZONE);
+        usesGiven = usesGiven || (stamp.zone().isEmpty() && zoneText.endsWith(ImportOptions.ZONE));
         ZoneOffset offset = own instanceof ZoneOffset fixed ? fixed : offset(own, onClock, stamp.hasClock(), row, series, content);
         return onClock - offset.getTotalSeconds() * Stamp.SECOND;
     }

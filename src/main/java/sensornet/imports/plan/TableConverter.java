@@ -107,8 +107,8 @@ final class TableConverter {
                 || ColumnMeaning.of(column.name()).unit() != UnitOfMeasure.NONE).count();
         boolean mayBeSetting = choices > 0 && table.timeTitle().words().size() > 1;
         boolean hasSureTitle = table.columns().stream().map(ColumnSurvey::title)
-                .anyMatch(title -> title.namesTime() && !mayBeSetting || title.is(Vocabulary.ANY_VALUE));
-        return !hasSureTitle && (known <= choices || known == 1 && readsAsSetting());
+                .anyMatch(title -> (title.namesTime() && !mayBeSetting) || title.is(Vocabulary.ANY_VALUE));
+        return !hasSureTitle && (known <= choices || (known == 1 && readsAsSetting()));
     }
 
     /**
@@ -123,7 +123,7 @@ final class TableConverter {
         long beforeKnown = titles.stream().takeWhile(title -> !Measure.isKnown(title)).count();
         boolean namesQuantityLate = beforeKnown > 2 && beforeKnown < titles.size();
         boolean hasSmallWord = titles.stream().anyMatch(title -> title.matches("\\p{Ll}+") && !Measure.isKnown(title));
-        return namesQuantityLate || hasSmallWord && Character.isUpperCase(titles.get(0).charAt(0));
+        return namesQuantityLate || (hasSmallWord && Character.isUpperCase(titles.get(0).charAt(0)));
     }
 
     /** Call it before the first row. */

@@ -91,7 +91,7 @@ final class TableSurvey {
                     "give " + ImportOptions.DECIMAL + " point if it does not, or export with semicolons",
                     List.of(new OpenQuestion.Choice("the numbers are whole", ImportOptions.DECIMAL, "point"))));
         }
-        if (tooWide > 1 && 4 * tooWide > rows || rows == 0 && tooWide > 0) {
+        if ((tooWide > 1 && 4 * tooWide > rows) || (rows == 0 && tooWide > 0)) {
             throw new UnreadableFile("line " + firstTooWide.line() + " has " + firstTooWide.width() + " cells under " + head.titles().size()
                     + " titles: give each column a title, or export with semicolons if the numbers have decimal commas");
         }

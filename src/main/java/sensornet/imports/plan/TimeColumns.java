@@ -125,12 +125,12 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
     /** For a column whose title names no time: whether it stands first and moves like a clock, or has a usual abbreviation. */
     private static boolean mayBeUnixTime(ColumnSurvey column) {
         boolean movesLikeClock = 2 * column.changes() >= column.filled() - 1 && !column.counts();
-        return column.index() == 0 && movesLikeClock || isTitled(column, "dt") || isTitled(column, "t");
+        return (column.index() == 0 && movesLikeClock) || isTitled(column, "dt") || isTitled(column, "t");
     }
 
     private static boolean mayCountDays(ColumnSurvey column) {
         Title title = column.title();
-        return title.text().matches("(?i).*dat[eu].*") || !column.isWholeNumbers() && title.words().size() == 1;
+        return title.text().matches("(?i).*dat[eu].*") || (!column.isWholeNumbers() && title.words().size() == 1);
     }
 
     private static boolean isTitled(ColumnSurvey column, String word) {
@@ -220,7 +220,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
     private int rank(List<ColumnSurvey> mapped, TableSurvey table) {
         boolean isMapped = columns.stream().anyMatch(mapped::contains);
         Stamp first = table.sample().stream().map(reader).filter(Objects::nonNull).findFirst().orElse(null);
-        if (first == null || first.date(DateOrder.DAY_FIRST) == null && first.date(DateOrder.MONTH_FIRST) == null) {
+        if (first == null || (first.date(DateOrder.DAY_FIRST) == null && first.date(DateOrder.MONTH_FIRST) == null)) {
             return Merit.MAPPED.weightIf(isMapped);
         }
         Title title = columns.get(0).title();

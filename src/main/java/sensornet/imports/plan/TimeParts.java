@@ -114,7 +114,7 @@ final class TimeParts {
             return false;
         }
         boolean followsDate = column.index() == date.index() + 1;
-        return mapped.contains(column) || followsDate && (column.namesTime() || isZone(column.title()));
+        return mapped.contains(column) || (followsDate && (column.namesTime() || isZone(column.title())));
     }
 
     /** In the files of NREL, the column of hours has the zone as its title, such as MST. */
@@ -150,7 +150,7 @@ final class TimeParts {
     /** The first column behind that index that has such a title, apart from what stands in brackets; null if there is none. */
     private static ColumnSurvey find(List<ColumnSurvey> columns, Pattern name, int after) {
         return columns.stream().filter(column -> column.index() > after)
-                .filter(column -> column.isNumbers() || name == MONTH && TimeText.month(column.first()) > 0)
+                .filter(column -> column.isNumbers() || (name == MONTH && TimeText.month(column.first()) > 0))
                 .filter(column -> Title.of(column.title().text().replaceFirst("(?<=.)[(\\[].*", "")).is(name)).findFirst().orElse(null);
     }
 

@@ -71,7 +71,7 @@ final class ValueChecks {
         }
         boolean isHot = least > 0;
         boolean hasMildName = Title.of(column.title()).has(MILD) && column.measure().saysOnly(MILD);
-        if (isOfAir || isHot && hasMildName || !column.isPossible(isHot ? least : most)) {
+        if (isOfAir || (isHot && hasMildName) || !column.isPossible(isHot ? least : most)) {
             ask(column, 60, findings);
         } else {
             findings.note(values(column) + "; if they are tenths, give " + ImportOptions.FACTOR + ' ' + column.handle() + ":0.1");

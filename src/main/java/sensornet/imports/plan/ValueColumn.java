@@ -135,7 +135,7 @@ final class ValueColumn {
 
     /** For a value in the unit of the record. */
     boolean isPossible(double value) {
-        return main == null || value >= LEAST[main.ordinal()] && value <= MOST[main.ordinal()];
+        return main == null || (value >= LEAST[main.ordinal()] && value <= MOST[main.ordinal()]);
     }
 
     void groupsThousands() {
@@ -187,7 +187,7 @@ final class ValueColumn {
     /** The digits to record; null if the cell is left out. */
     String take(NumberText cell, String text) {
         NumberText result = toRecord(cell);
-        if (result == null || isChecked && !isPossible(result.value())) {
+        if (result == null || (isChecked && !isPossible(result.value()))) {
             skip(text);
             return null;
         }

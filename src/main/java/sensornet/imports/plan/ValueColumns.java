@@ -95,7 +95,7 @@ final class ValueColumns {
         // The first title of an EasyLog is the name of the logger, which may well be "Temp 3".
         boolean leads = column.index() == 0 && table.head().anchor() > 0 && column.counts() && !Measure.hasUnit(title);
         boolean isUnitOrEmpty = title.matches("[^#]*[%\u00b0].*|");
-        return leads || column.title().is(Vocabulary.ROW_NUMBER) && !isUnitOrEmpty && !Measure.isKnown(title);
+        return leads || (column.title().is(Vocabulary.ROW_NUMBER) && !isUnitOrEmpty && !Measure.isKnown(title));
     }
 
     private static boolean isId(ColumnSurvey column) {
@@ -108,7 +108,7 @@ final class ValueColumns {
 
     private static boolean isTime(ColumnSurvey column) {
         List<String> words = column.title().words();
-        return words.contains("elapsed") || column.namesTime() && words.size() == 1;
+        return words.contains("elapsed") || (column.namesTime() && words.size() == 1);
     }
 
     /** In a file that a peer wrote, the title is the name of the quantity. */

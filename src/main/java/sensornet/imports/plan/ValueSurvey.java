@@ -37,7 +37,7 @@ final class ValueSurvey {
         double value = number.value();
         marks.add(number.mark());
         if (suspects.size() < MOST_SUSPECTS
-                && (MissingValues.isSuspect(value) || value <= -127 && NoValueCodes.is(number.digits(), ""))) {
+                && (MissingValues.isSuspect(value) || (value <= -127 && NoValueCodes.is(number.digits(), "")))) {
             suspects.putIfAbsent(value, number.digits());
             return;
         }

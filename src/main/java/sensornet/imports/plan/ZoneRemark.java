@@ -133,6 +133,6 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
     boolean agrees(ZoneId zone, LocalDateTime time) {
         Instant near = time.toInstant(ZoneOffset.UTC);
         return meanings.stream().map(own -> own.getRules().getOffset(time)).anyMatch(own -> own.equals(zone.getRules().getOffset(time))
-                || weight == Weight.STANDARD && own.equals(zone.getRules().getStandardOffset(near)));
+                || (weight == Weight.STANDARD && own.equals(zone.getRules().getStandardOffset(near))));
     }
 }

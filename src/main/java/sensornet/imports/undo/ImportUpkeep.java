@@ -34,7 +34,7 @@ final class ImportUpkeep implements Logbook.Listener {
 
     @Override
     public void onEvent(LogbookEvent event) {
-        if (event.kind().equals(PastImport.UNDO) || event.kind().startsWith(PastImport.KIND) && event.action() == Edit.Action.REMOVE) {
+        if (event.kind().equals(PastImport.UNDO) || (event.kind().startsWith(PastImport.KIND) && event.action() == Edit.Action.REMOVE)) {
             plan();
         }
     }

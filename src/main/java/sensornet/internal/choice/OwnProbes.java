@@ -54,7 +54,7 @@ public final class OwnProbes {
             return id;
         }
         Optional<ProbeClaim> held = known.ofProbe(probe.address());
-        if (isThere || held.isEmpty() && !known.isTaken(probe.id())) {
+        if (isThere || (held.isEmpty() && !known.isTaken(probe.id()))) {
             known.claims().stream().filter(claim -> claim.serial().equals(probe.address()) && !claim.id().equals(id)
                     && claim.mistakenUntil() == 0 && known.isMistake(claim))
                     .forEach(claim -> write(claim.renewed(roster.self(), claim.isSure(), wallClock.getAsLong()), known));

@@ -63,7 +63,7 @@ public final class ProbeIds {
     /** Whether the id was another probe's when the claim was made, and its host did not know. */
     boolean isMistake(ProbeClaim claim) {
         return ofId(claim.id()).filter(owner -> !owner.serial().equals(claim.serial())
-                && (owner.generation() <= claim.generation() || !claim.isSure() && owner.since() < claim.since())).isPresent();
+                && (owner.generation() <= claim.generation() || (!claim.isSure() && owner.since() < claim.since()))).isPresent();
     }
 
     long nextGeneration(String id, String serial) {

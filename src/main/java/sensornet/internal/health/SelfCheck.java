@@ -51,7 +51,7 @@ public final class SelfCheck {
         this.probes.putAll(probes);
         this.probes.put(Part.CATCH_UP, () -> {
             Roster roster = logbook.roster();
-            return roster.keepers().isEmpty() || roster.caughtUp() && !lagging.get().contains(roster.self());
+            return roster.keepers().isEmpty() || (roster.caughtUp() && !lagging.get().contains(roster.self()));
         });
     }
 
@@ -98,7 +98,7 @@ public final class SelfCheck {
         List<EventId> old = lasting(lapseLooks, lapses.stream().map(LogbookEvent::id).toList(), KEPT_LOOKS);
         for (LogbookEvent lapse : lapses) {
             // The fault may have been with the one that stood in: it did not hear that the work was done.
-            if (old.contains(lapse.id()) || isMended && List.of(lapse.key(), lapse.host()).contains(roster.self())) {
+            if (old.contains(lapse.id()) || (isMended && List.of(lapse.key(), lapse.host()).contains(roster.self()))) {
                 logbook.append("", Edit.remove(lapse.kind(), lapse.key()));
             }
         }

@@ -68,7 +68,7 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
     private static boolean isProbe(String stem, UnitOfMeasure unit) {
         TitleMeaning title = TitleMeaning.of(stem, unit.symbol());
         // A name without a unit at its end counts as °C. That would be wrong for tempf, so such a name is no temperature here.
-        boolean isScaleKnown = unit != UnitOfMeasure.NONE || title.unit().matches("c?") && !stem.matches(".*_(?:tf|id)");
+        boolean isScaleKnown = unit != UnitOfMeasure.NONE || (title.unit().matches("c?") && !stem.matches(".*_(?:tf|id)"));
         return title.quantity() == Dimension.TEMPERATURE && title.isMeasured() && isScaleKnown && !DIFFERENCE.matcher(stem).find();
     }
 
@@ -77,7 +77,7 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
         if (unit == UnitOfMeasure.MINUTE || unit == UnitOfMeasure.INCH) {
             return unit.dimension().isNamedIn(stem);
         }
-        return unit.ending().length() > 1 || !LETTERED.matcher(stem).matches() && !unit.dimension().isContradictedBy(stem);
+        return unit.ending().length() > 1 || (!LETTERED.matcher(stem).matches() && !unit.dimension().isContradictedBy(stem));
     }
 
     private static ValueKind kindOf(String column, UnitOfMeasure unit) {

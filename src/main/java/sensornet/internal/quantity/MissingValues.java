@@ -46,7 +46,7 @@ public final class MissingValues {
         /** Whether the value is several times as large as any of them, or is negative while none of them is. */
         boolean areDwarfedBy(double value, double factor) {
             double size = exist() ? Math.max(Math.abs(least), Math.abs(most)) * factor : 0;
-            return Math.abs(value) > NEAR * size || value < 0 && least >= 0;
+            return Math.abs(value) > NEAR * size || (value < 0 && least >= 0);
         }
     }
 
@@ -59,7 +59,7 @@ public final class MissingValues {
         if (!number.startsWith("-") || number.lastIndexOf('.', 3) >= 0) {
             return false;
         }
-        return ALWAYS.matcher(number).matches() || MOSTLY.matcher(number).matches() && !takesAnyNumber(column);
+        return ALWAYS.matcher(number).matches() || (MOSTLY.matcher(number).matches() && !takesAnyNumber(column));
     }
 
     /** Whether such numbers as -127 or 327.67 are ordinary values of the column, as they are of a power or a signal strength. */
@@ -83,7 +83,7 @@ public final class MissingValues {
         if (!isSuspect(value) && !isConverted) {
             return false;
         }
-        if (value > 0 && value < 200 || value == -99) {
+        if ((value > 0 && value < 200) || value == -99) {
             return false; // a sudden 85 °C may be true, and has to ring
         }
         ColumnMeaning meaning = ColumnMeaning.of(column);
@@ -102,7 +102,7 @@ public final class MissingValues {
         if (meaning.kind() == ValueKind.COUNTER) {
             return true;
         }
-        if (value > 0 && LIGHT.matcher(column).matches() || measured == Dimension.PRESSURE && mayBeOfAir(value)) {
+        if ((value > 0 && LIGHT.matcher(column).matches()) || (measured == Dimension.PRESSURE && mayBeOfAir(value))) {
             return true;
         }
         if (Math.abs(value) > OVERRANGE_CODE) {
@@ -116,7 +116,7 @@ public final class MissingValues {
 
     /** In hPa or in Pa. */
     private static boolean mayBeOfAir(double pressure) {
-        return pressure > 0 && pressure < 2000 || pressure > 10_000 && pressure < 110_000;
+        return (pressure > 0 && pressure < 2000) || (pressure > 10_000 && pressure < 110_000);
     }
 
     private static boolean isWhole(double value) {

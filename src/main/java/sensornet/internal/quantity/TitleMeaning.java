@@ -56,7 +56,7 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         if (isHumidity(title, both, hasOtherUnit)) {
             return of(Dimension.PERCENTAGE, "", title, TitleWords.HUMIDITY, both);
         }
-        if (!pressure.isEmpty() || names(title, TitleWords.PRESSURE) && !isPercent) {
+        if (!pressure.isEmpty() || (names(title, TitleWords.PRESSURE) && !isPercent)) {
             return of(Dimension.PRESSURE, pressure, title, TitleWords.PRESSURE, both);
         }
         return new TitleMeaning(null, "", List.of(), false, false, false);
@@ -151,14 +151,14 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
     /** As "max" does of a temperature, and "soil" of a humidity. */
     private static boolean makesItAnotherValue(String word, Dimension quantity) {
         return TitleWords.NOT_MEASURED.matcher(word).matches()
-                || quantity == Dimension.PERCENTAGE && TitleWords.OTHER_HUMIDITY.matcher(word).matches();
+                || (quantity == Dimension.PERCENTAGE && TitleWords.OTHER_HUMIDITY.matcher(word).matches());
     }
 
     /** The last noun says what a thing is: {@code wort_temp} is a temperature whatever wort may be, and {@code temp_wait} is none. */
     private boolean isWhole(String title, Pattern stem, String withUnit) {
         boolean isPercent = withUnit.contains("%");
         boolean isOneLetter = title.strip().length() < 2 && !isPercent;
-        if (isOneLetter || says(SCALED) || quantity == Dimension.PRESSURE && says(TitleWords.MEDIUM)) {
+        if (isOneLetter || says(SCALED) || (quantity == Dimension.PRESSURE && says(TitleWords.MEDIUM))) {
             return false;
         }
         if (unitLeavesNoDoubt(withUnit)) {
@@ -181,7 +181,7 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         }
         if (isNamed) {
             // Whether the F of "Temperature TL0451F" is a unit or ends a serial number, the value is a temperature.
-            return !unit.isEmpty() || quantity == Dimension.TEMPERATURE && TitleWords.hasSerialThatEndsLikeAUnit(withUnit);
+            return !unit.isEmpty() || (quantity == Dimension.TEMPERATURE && TitleWords.hasSerialThatEndsLikeAUnit(withUnit));
         }
         return !unit.equals("k") && !withUnit.matches(".*[(\\[][CFcf][)\\]].*");
     }

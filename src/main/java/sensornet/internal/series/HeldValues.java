@@ -173,7 +173,7 @@ public final class HeldValues {
         int before = (int) Math.min(Gaps.NEIGHBOURS, passed);
         int after = (int) Math.max(0, Math.min(Gaps.NEIGHBOURS, taken - passed - 2));
         IntToLongFunction pauses = k -> k == 0 ? length : pause(k);
-        boolean missedThree = taken == 1 || Gaps.isGap(pauses, before, after) && !held.hasLivingProbeUpTo(next);
+        boolean missedThree = taken == 1 || (Gaps.isGap(pauses, before, after) && !held.hasLivingProbeUpTo(next));
         if (missedThree && isIntervalOfSlowerPace(pauses, before, after)) {
             interval = pause(-1);
         }
@@ -215,7 +215,7 @@ public final class HeldValues {
             return false;
         }
         boolean isOlderThanNeighbours = sinceInterval >= at(passed).time - at(passed - before).time;
-        return isOlderThanNeighbours && interval >= pauses.applyAsLong(0) || Gaps.isBesideSlowerPace(pauses, before, after);
+        return (isOlderThanNeighbours && interval >= pauses.applyAsLong(0)) || Gaps.isBesideSlowerPace(pauses, before, after);
     }
 
     private void learnInterval(long length) {

@@ -48,7 +48,7 @@ public final class KindEvidence {
         if (meaning.kind() == ValueKind.COUNTER) {
             return falls > FEW_RESETS && falls >= FALLS_PER_RISE * rises ? ValueKind.GAUGE : ValueKind.COUNTER;
         }
-        boolean isState = meaning.kind() == ValueKind.STATE || canBeState(meaning) && hasZero && hasOne;
+        boolean isState = meaning.kind() == ValueKind.STATE || (canBeState(meaning) && hasZero && hasOne);
         return isState && !hasOthers ? ValueKind.STATE : ValueKind.GAUGE;
     }
 }

@@ -110,9 +110,9 @@ public final class PastRules {
         List<Tenure> watched = parts.stream().filter(part -> !columns(part.whole.rule().quantity(), to).isEmpty())
                 .map(Part::tenure).toList();
         boolean wasWatched = watched.stream().anyMatch(part -> part.within(from, to).isPresent())
-                || !watched.isEmpty() && watched.stream().allMatch(part -> part.from() >= to);
-        return !wasWatched || sensor.isHidden(from) && changes.subSet(from, to).stream().allMatch(sensor::isHidden)
-                && readings.values().stream().allMatch(rows -> rows.latest() < from);
+                || (!watched.isEmpty() && watched.stream().allMatch(part -> part.from() >= to));
+        return !wasWatched || (sensor.isHidden(from) && changes.subSet(from, to).stream().allMatch(sensor::isHidden)
+                && readings.values().stream().allMatch(rows -> rows.latest() < from));
     }
 
     /** Whether no rule has ever chosen the sensor. */

@@ -162,8 +162,8 @@ public final class SensorTimeline {
      */
     private static boolean isSlip(Naming naming, Naming next, NavigableSet<Long> builtOn, List<Naming> all) {
         return next.time() - naming.time() < AT_ONCE_MS && builtOn.subSet(naming.time(), next.time()).isEmpty()
-                && all.stream().filter(other -> !other.id().equals(naming.id())).noneMatch(other -> other.time() == next.time()
-                        && other.name().equals(next.name()) || other.time() == naming.time() && other.name().equals(naming.id()));
+                && all.stream().filter(other -> !other.id().equals(naming.id())).noneMatch(other -> (other.time() == next.time()
+                        && other.name().equals(next.name())) || (other.time() == naming.time() && other.name().equals(naming.id())));
     }
 
     /** All sensors that the ids in the record have ever been part of. */

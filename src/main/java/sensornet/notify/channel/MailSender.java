@@ -79,8 +79,8 @@ final class MailSender extends ReadableSender {
         }
         ReadableMessage message = new ReadableMessage(tell.memo(), Map::of);
         SendResult result = context.attachment(tell.memo()).map(file -> mail(message, context.link(), "", file))
-                .filter(whole -> whole.isSent() || whole.verdict() == SendResult.Verdict.FAILED
-                        && failures.incrementAndGet() < (SmtpCall.isDeferred(whole) ? TRIES_IF_DEFERRED : TRIES))
+                .filter(whole -> whole.isSent() || (whole.verdict() == SendResult.Verdict.FAILED
+                        && failures.incrementAndGet() < (SmtpCall.isDeferred(whole) ? TRIES_IF_DEFERRED : TRIES)))
                 .orElseGet(() -> mail(message, context.link(), "\nThe report could not be attached: get it with peer report.\n", null));
         if (result.isSent()) {
             failures.set(0);

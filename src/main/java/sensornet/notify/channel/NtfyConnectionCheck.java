@@ -56,7 +56,7 @@ final class NtfyConnectionCheck {
 
     private SendResult judge(WebCall.Reply reply) {
         Object code = reply.json().get("code");
-        return DELAY_WITHOUT_CACHE.equals(code) || reply.declinesQuestion() && !TOO_MANY_LOGINS.equals(code) ? SendResult.SENT
+        return DELAY_WITHOUT_CACHE.equals(code) || (reply.declinesQuestion() && !TOO_MANY_LOGINS.equals(code)) ? SendResult.SENT
                 : topic.judge(reply);
     }
 

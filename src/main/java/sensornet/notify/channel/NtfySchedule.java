@@ -48,7 +48,7 @@ final class NtfySchedule {
         } catch (IllegalArgumentException e) {
             ms = -1; // its message quotes the text, which may be a misplaced secret
         }
-        require(text.isEmpty() || ms >= LEAST_MS && ms <= MOST_MS, "dark= must be a duration from 30s to 3d, such as 45m");
+        require(text.isEmpty() || (ms >= LEAST_MS && ms <= MOST_MS), "dark= must be a duration from 30s to 3d, such as 45m");
         return ms;
     }
 

@@ -193,7 +193,7 @@ final class NtfySender extends ReadableSender {
      */
     private String buttons(ReadableMessage message, ReadableMessage.Excerpt shown, boolean isAnyRinging) {
         List<String> alarms = shown.alarms();
-        if (!traits.hasButtons() || alarms.isEmpty() && isAnyRinging) {
+        if (!traits.hasButtons() || (alarms.isEmpty() && isAnyRinging)) {
             return "";
         }
         JsonWriter json = new JsonWriter().beginArray();

@@ -81,8 +81,8 @@ final class ProxyRoutes {
                     && (bits(network.group(1)) ^ bits(server.host())) >> Integer.SIZE - Integer.parseInt(network.group(2)) == 0;
         }
         String suffix = "." + rule.toLowerCase(Locale.ROOT).replaceFirst("^\\*?\\.", "");
-        return rule.equals("*") || !rule.isEmpty() && Stream.of(server.host(), server.bareHost(), server.toString())
-                .anyMatch(name -> ("." + name).endsWith(suffix));
+        return rule.equals("*") || (!rule.isEmpty() && Stream.of(server.host(), server.bareHost(), server.toString())
+                .anyMatch(name -> ("." + name).endsWith(suffix)));
     }
 
     private static long bits(String address) {

@@ -207,7 +207,7 @@ final class PushoverSender extends ReadableSender {
             return accepted.apply(json);
         }
         String problem = reply.problem(detail(json, reply.status()));
-        boolean invalid = reply.status() / 100 == 4 || reply.status() == 200 && status != null;
+        boolean invalid = reply.status() / 100 == 4 || (reply.status() == 200 && status != null);
         return invalid ? SendResult.forbidden(problem) : SendResult.failed(problem, reply.retryAfterMs());
     }
 

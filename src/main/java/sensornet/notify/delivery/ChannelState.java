@@ -125,7 +125,7 @@ final class ChannelState {
         boolean standsIn = route.standIns().contains(this);
         for (Seen<Notice> message : alarm.messages()) {
             Notice notice = message.value();
-            if (!lacks(alarm, message) || notice.state() == State.REMINDER && hushed.test(notice.alarm())) {
+            if (!lacks(alarm, message) || (notice.state() == State.REMINDER && hushed.test(notice.alarm()))) {
                 continue;
             }
             if (!standsIn) {
@@ -157,7 +157,7 @@ final class ChannelState {
             return false;
         }
         // People get one message of a late alarm. And who came in with a later message does not need the first.
-        boolean needless = alarm.first().value().late() && traits.isReadByPeople() || message.value().state() == State.RAISED;
+        boolean needless = (alarm.first().value().late() && traits.isReadByPeople()) || message.value().state() == State.RAISED;
         return !(needless && wasTold(alarm));
     }
 
@@ -211,10 +211,10 @@ final class ChannelState {
         List<String> hosts = rotation.hosts.stream().map(Seen::host).sorted().toList();
         boolean isDown = isRunning() && faults.size() == hosts.size();
         String problem = errand == null ? "" : errand.problem();
-        boolean broken = failsEverywhere(SendFault::isRefusal) || errand != null && errand.holdMs() >= Turn.BROKEN_HOLD_MS;
+        boolean broken = failsEverywhere(SendFault::isRefusal) || (errand != null && errand.holdMs() >= Turn.BROKEN_HOLD_MS);
         // While a message waits, a failed try shows at once: a host may hang. And only the turn knows of a pause.
         boolean isLongPause = rotation.failure().holdMs() >= Turn.BROKEN_HOLD_MS;
-        boolean onlyTurnKnows = isLongPause || isDown && !written.keySet().containsAll(hosts);
+        boolean onlyTurnKnows = isLongPause || (isDown && !written.keySet().containsAll(hosts));
         if (rotation.isFailing() && (waiting > 0 || onlyTurnKnows)) {
             problem = rotation.failure().problem();
             broken |= rotation.failure().broken();

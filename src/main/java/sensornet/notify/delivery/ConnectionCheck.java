@@ -185,7 +185,7 @@ final class ConnectionCheck {
     private List<Edit> ended(Optional<SendFault> own, Predicate<SendFault> isOver) {
         return logbook.all(SendFault.KIND).stream().filter(event -> SendFault.of(event)
                 .filter(other -> other.channel().equals(local.spec.id())
-                        && (isOver.test(other) || own.isPresent() && own.get().problem().equals(other.problem()))).isPresent())
+                        && (isOver.test(other) || (own.isPresent() && own.get().problem().equals(other.problem())))).isPresent())
                 .map(event -> Edit.remove(SendFault.KIND, event.key())).toList();
     }
 

@@ -143,7 +143,7 @@ public final class Delivery {
                 sends.addAll(errands.step(state, offer.clock(), timer));
             }
         }
-        if (degraded.sweeps(state.roster) || state.roster.caughtUp() && !unrecorded.isEmpty()) {
+        if (degraded.sweeps(state.roster) || (state.roster.caughtUp() && !unrecorded.isEmpty())) {
             append(sweeper.sweep(state, hushed, timer), timer);
             append(lost.sweep(logbook, state, timer), timer);
         } else if (state.roster.caughtUp()) {

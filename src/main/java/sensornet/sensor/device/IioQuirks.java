@@ -45,7 +45,7 @@ record IioQuirks(String chip) {
      */
     boolean isWhole(Quantity quantity, BigDecimal scale) {
         boolean isSmall = scale == null || scale.abs().compareTo(LARGEST_STEP) < 0;
-        return isSmall && (quantity == Quantity.HUMIDITY || quantity == Quantity.TEMPERATURE && DEGREES.matcher(chip).matches());
+        return isSmall && (quantity == Quantity.HUMIDITY || (quantity == Quantity.TEMPERATURE && DEGREES.matcher(chip).matches()));
     }
 
     BigDecimal scaled(BigDecimal raw, BigDecimal offset, BigDecimal scale) {

@@ -99,7 +99,7 @@ final class ColumnOffers {
             omissions.sayOnce(doubted.name(), () -> doubted.field.asSent() + " may be in kelvin, and is an extra field; map="
                     + doubted.name() + ":temperature_k or :temperature_c says which it is");
             // Weaker fields go too. They would have the column only until this one falls below the range of kelvins.
-            offers.removeIf(each -> each.equals(doubted) || each.isFor(Quantity.TEMPERATURE) && doubted.beats(each));
+            offers.removeIf(each -> each.equals(doubted) || (each.isFor(Quantity.TEMPERATURE) && doubted.beats(each)));
         }
         return offers;
     }
@@ -127,13 +127,13 @@ final class ColumnOffers {
         Meaning meaning = field.meaning();
         String about = field.field().name().equalsIgnoreCase("source") ? FieldNames.of(field.text()) : offer.name();
         return OF_WEATHER.matcher(about).find() || meaning.name().equals("pgn")
-                || meaning.unit() != null && meaning.unit().quantity() == Quantity.HUMIDITY;
+                || (meaning.unit() != null && meaning.unit().quantity() == Quantity.HUMIDITY);
     }
 
     private static Offer byName(NamedField field, boolean isRelay) {
         Unit unit = field.meaning().unit();
         String name = field.meaning().name();
-        if (isRelay && name.matches("temperature|tmp_t[cf]") || field.meaning().inner() && isOfElectronics(field.field().path())) {
+        if ((isRelay && name.matches("temperature|tmp_t[cf]")) || (field.meaning().inner() && isOfElectronics(field.field().path()))) {
             return new Offer(field, unit, Reason.ELECTRONICS, Rank.NONE);
         }
         if (field.meaning().inner()) {
@@ -165,7 +165,7 @@ final class ColumnOffers {
         String name = field.meaning().name();
         TitleMeaning title = FieldTitles.of(field.field());
         boolean isT = field.field().path().equalsIgnoreCase("t") && hasHumidity(fields);
-        if (!isT && !title.isMeasured() || isAlwaysExtra(field, title) || KeptColumns.isInOptions(wanted, name)) {
+        if ((!isT && !title.isMeasured()) || isAlwaysExtra(field, title) || KeptColumns.isInOptions(wanted, name)) {
             return null;
         }
         if (isT) {

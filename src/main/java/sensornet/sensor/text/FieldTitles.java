@@ -35,6 +35,6 @@ final class FieldTitles {
         if (!title.isUnderstood() || field.name().length() <= 2 || Character.isDigit(field.name().charAt(0))) {
             return false;
         }
-        return title.isNamed() && title.qualifiers().isEmpty() || !title.unit().isEmpty();
+        return (title.isNamed() && title.qualifiers().isEmpty()) || !title.unit().isEmpty();
     }
 }

@@ -53,6 +53,6 @@ final class InfluxBatch implements Iterator<String> {
         while (end < text.length() && text.charAt(end) != '"') {
             end += text.charAt(end) == '\\' ? 2 : 1;
         }
-        return end == text.length() - 1 || end < text.length() && ", \r\n".indexOf(text.charAt(end + 1)) >= 0 ? end : -1;
+        return end == text.length() - 1 || (end < text.length() && ", \r\n".indexOf(text.charAt(end + 1)) >= 0) ? end : -1;
     }
 }

@@ -90,8 +90,8 @@ final class JsonNames {
         if (tree instanceof List<?> list) {
             return alsoInLists && list.stream().anyMatch(item -> hasMainQuantity(item, true));
         }
-        return tree instanceof Map<?, ?> object && object.entrySet().stream().anyMatch(member -> !(member.getValue() instanceof List)
-                && isMainQuantity((String) member.getKey()) || hasMainQuantity(member.getValue(), alsoInLists));
+        return tree instanceof Map<?, ?> object && object.entrySet().stream().anyMatch(member -> (!(member.getValue() instanceof List)
+                && isMainQuantity((String) member.getKey())) || hasMainQuantity(member.getValue(), alsoInLists));
     }
 
     /** The device that an item of a list names; null if it names none. */

@@ -98,7 +98,7 @@ final class JsonShapes {
         senderMeasures = JsonNames.hasMainQuantity(message, false);
         ownValues = senderMeasures ? JsonFields.of(message, false) : List.of();
         read(SenmlPack.withoutEnvelope(message), "", new Scope(null, Map.of()));
-        return taken == 0 || parts.isEmpty() && !hasNoDevices ? null : parts;
+        return taken == 0 || (parts.isEmpty() && !hasNoDevices) ? null : parts;
     }
 
     private static boolean isSignalK(List<Map<?, ?>> updates) {
@@ -139,7 +139,7 @@ final class JsonShapes {
     private static boolean mayHaveParts(Map<?, ?> message) {
         for (Map.Entry<?, ?> each : message.entrySet()) {
             Object value = each.getValue();
-            if (value instanceof List || value instanceof Map<?, ?> inner && !isPlainObject((String) each.getKey(), inner)) {
+            if (value instanceof List || (value instanceof Map<?, ?> inner && !isPlainObject((String) each.getKey(), inner))) {
                 return true;
             }
         }
@@ -211,7 +211,7 @@ final class JsonShapes {
         boolean haveOwnTimes = last(path).equals("sensors") || object.values().stream().filter(JsonShapes::isReading).count() > 1;
         Set<Object> devices = object.entrySet().stream().filter(each -> each.getValue() instanceof Map)
                 .filter(each -> areAll || JsonPart.Origin.of((String) each.getKey()).isAddress()
-                        || haveOwnTimes && isReading(each.getValue()))
+                        || (haveOwnTimes && isReading(each.getValue())))
                 .map(Map.Entry::getKey).collect(Collectors.toSet());
         return devices.stream().anyMatch(key -> isExempt(path + key, false)) ? Set.of() : devices;
     }
@@ -283,12 +283,12 @@ final class JsonShapes {
             return false;
         }
         boolean isAlone = items.size() == 1;
-        return items.stream().allMatch(item -> JsonNames.origin(item) != null || !senderMeasures && hasKnownTime(item, isAlone));
+        return items.stream().allMatch(item -> JsonNames.origin(item) != null || (!senderMeasures && hasKnownTime(item, isAlone)));
     }
 
     /** Whether it says its time, has a list of values that may, or is the only item and so of this moment. */
     private static boolean hasKnownTime(Map<?, ?> item, boolean isAlone) {
-        return JsonNames.hasTime(item) || item.get("values") instanceof List || isAlone && !hidesTime(item);
+        return JsonNames.hasTime(item) || item.get("values") instanceof List || (isAlone && !hidesTime(item));
     }
 
     /** Whether it has a time that cannot be read. It would be wrong to give such an item the time of its arrival. */

@@ -65,7 +65,7 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
             return ofSignalK(name, item.get(valueKey));
         }
         Map<Object, Object> rest = new LinkedHashMap<>(item);
-        rest.keySet().removeIf(key -> key.equals(nameKey) || key.equals("id") && !idsNameDevices);
+        rest.keySet().removeIf(key -> key.equals(nameKey) || (key.equals("id") && !idsNameDevices));
         JsonPart.Origin origin = JsonNames.origin(rest);
         String unit = unitIn(rest);
         rest.keySet().removeIf(key -> !JsonNames.isTime(key));
@@ -136,7 +136,7 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         boolean isSaid = unit.isEmpty() || FieldNames.of(name).endsWith('_' + ending);
         String title = isSaid ? name : name + " (" + shown + ")";
         // In an unknown unit it must not be taken for °C, and a listed "location" must not rename its sensor.
-        boolean isExtra = !isSaid && known.isEmpty() && !UnitsInText.isUnit(unit) || JsonNames.isId(title);
+        boolean isExtra = (!isSaid && known.isEmpty() && !UnitsInText.isUnit(unit)) || JsonNames.isId(title);
         return new ListedValue(origin, context, isExtra ? Meaning.FURTHER + title : title, value);
     }
 

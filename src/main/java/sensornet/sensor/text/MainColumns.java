@@ -155,7 +155,7 @@ final class MainColumns {
 
     /** After a plain name, no title gets the column. A probe in an inner object keeps its claim for lines without that name. */
     private void closeToTitles(Slot slot, Chosen before) {
-        if (before == null || before.reason != Reason.INNER_NAME && !before.name.isEmpty()) {
+        if (before == null || (before.reason != Reason.INNER_NAME && !before.name.isEmpty())) {
             chosen.put(slot, NO_TITLE);
         }
     }
@@ -171,7 +171,7 @@ final class MainColumns {
     /** The one of several probes that had the column before this start; or null. It keeps it also when it is dead. */
     private Chosen probe(Slot slot, List<Offer> offers, FieldRules wanted) {
         long inner = offers.stream().filter(each -> each.isFor(slot.quantity) && each.reason() == Reason.INNER_NAME).count();
-        String name = inner > 1 || inner == 1 && NumberedProbes.known(kept, slot.sensor).size() > 1
+        String name = inner > 1 || (inner == 1 && NumberedProbes.known(kept, slot.sensor).size() > 1)
                 ? kept.choice(slot.sensor, slot.quantity.word).get("probe") : null;
         return name == null || wanted.names().containsKey(name) ? null : new Chosen(name, Reason.INNER_NAME);
     }
@@ -318,7 +318,7 @@ final class MainColumns {
             return null;
         }
         // One that has its column already was not watched by an earlier release, and an upgrade must not change that.
-        boolean isOld = kept.inFile(id).contains(column) || isConverted && kept.has(id, wanted, offer.name());
+        boolean isOld = kept.inFile(id).contains(column) || (isConverted && kept.has(id, wanted, offer.name()));
         return isOld ? null : column;
     }
 
@@ -334,7 +334,7 @@ final class MainColumns {
     }
 
     private boolean mayTake(Slot slot, Offer offer, Chosen before, List<Offer> offers) {
-        if (offer.reason() == Reason.NAME || before != null && before.name.equals(offer.name())) {
+        if (offer.reason() == Reason.NAME || (before != null && before.name.equals(offer.name()))) {
             return true;
         }
         if (before != null && before.reason.compareTo(offer.reason()) >= 0) {

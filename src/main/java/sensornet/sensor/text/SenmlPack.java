@@ -27,13 +27,13 @@ final class SenmlPack {
 
     static boolean is(List<Map<?, ?>> records) {
         return !records.isEmpty() && (records.get(0).get("bn") instanceof String
-                || records.stream().anyMatch(each -> each.get("n") instanceof String)
-                        && records.stream().allMatch(each -> LABELS.containsAll(each.keySet())));
+                || (records.stream().anyMatch(each -> each.get("n") instanceof String)
+                        && records.stream().allMatch(each -> LABELS.containsAll(each.keySet()))));
     }
 
     /** The drafts of SenML, and LwM2M with them, have the base values beside a list {@code e}. Other messages stay as they are. */
     static Map<?, ?> withoutEnvelope(Map<?, ?> message) {
-        if (!(message.get("e") instanceof List<?> records) || !message.containsKey("bn") && !message.containsKey("bt")) {
+        if (!(message.get("e") instanceof List<?> records) || (!message.containsKey("bn") && !message.containsKey("bt"))) {
             return message;
         }
         Map<Object, Object> base = new HashMap<>(message);
@@ -76,7 +76,7 @@ final class SenmlPack {
         int split = Math.max(base.length() < whole.length() ? base.length() : 0, whole.replace('/', ':').lastIndexOf(':') + 1);
         String leaf = whole.substring(split);
         boolean isDevice = leaf.matches("\\d*") || JsonPart.Origin.of(leaf).isAddress()
-                || base.equals(whole) && !JsonNames.isMainQuantity(leaf);
+                || (base.equals(whole) && !JsonNames.isMainQuantity(leaf));
         String device = (isDevice ? whole : whole.substring(0, split)).replaceAll("[:/]+", ".").replaceFirst("[-_.]+$", "");
         BigDecimal time = sum(resolved, "t");
         BigDecimal seconds = time.compareTo(ABSOLUTE) < 0 ? time.add(BigDecimal.valueOf(now.toEpochMilli(), 3)) : time;

@@ -61,7 +61,7 @@ final class SketchLine {
         List<Field> fields = new ArrayList<>();
         Matcher pair = PAIR.matcher(line);
         for (int at = 0; at < line.length(); at = pair.end()) {
-            if (!pair.region(at, line.length()).lookingAt() || pair.group("text") == null && CLOCK.matcher(pair.group()).matches()) {
+            if (!pair.region(at, line.length()).lookingAt() || (pair.group("text") == null && CLOCK.matcher(pair.group()).matches())) {
                 return null;
             }
             fields.add(field(pair));

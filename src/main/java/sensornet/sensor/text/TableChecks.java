@@ -74,7 +74,7 @@ final class TableChecks {
     static void checkUntimed(List<NamedField> row, FieldRules wanted, boolean hadTime) {
         // With the columns of a peer, an empty time has always meant now.
         boolean isOurs = row.stream().map(cell -> cell.meaning().name()).toList().containsAll(List.of(Meaning.SENSOR_ID, "timestamp"));
-        if (hadTime || !isOurs && row.stream().anyMatch(cell -> cell.meaning().kind() == Meaning.Kind.TIME)) {
+        if (hadTime || (!isOurs && row.stream().anyMatch(cell -> cell.meaning().kind() == Meaning.Kind.TIME))) {
             throw new IllegalArgumentException("a row without a time, in a table with times, is no reading" + IMPORT);
         }
         List<NamedField> numbers = row.stream().filter(cell -> Numbers.isNumber(cell.text())).toList();

@@ -64,7 +64,7 @@ public final class TextReadings {
      * @param sensor a valid id for all readings, whatever the text says; null to let the text decide
      */
     public Result lines(String sensor, String text) {
-        if (!text.isEmpty() && text.indexOf('\n') < 0 && text.indexOf('\r') < 0 || isOneMessage(text)) {
+        if ((!text.isEmpty() && text.indexOf('\n') < 0 && text.indexOf('\r') < 0) || isOneMessage(text)) {
             return read(sensor, List.of(text), parser::reading); // as most requests are; a stream of lines costs more than the line
         }
         String first = text.stripLeading().lines().findFirst().orElse("").strip();
@@ -125,7 +125,7 @@ public final class TextReadings {
     private List<Reading> all(String line, Function<String, Reading> parse) {
         boolean isLong = line.length() > LinePump.MAX_LINE;
         List<Reading> all = new ArrayList<>(1);
-        if (!isLong || line.length() <= JsonFields.MAX_MESSAGE && line.matches("(?s)\\s*+[{\\[].*")) {
+        if (!isLong || (line.length() <= JsonFields.MAX_MESSAGE && line.matches("(?s)\\s*+[{\\[].*"))) {
             for (Reading reading = parse.apply(line); reading != null; reading = parser.next()) {
                 all.add(reading);
                 hasSure = hasSure || isSurelyMeasured(reading);

@@ -49,7 +49,7 @@ final class SharedPoller implements SensorSource {
             }
             boolean isNeeded = finish(readings.isEmpty(), shared, began);
             // A poll without a reading and without trouble has met dedup.
-            group.polled(setup, sensors, !hasAnswered || isFailing() && poll.trouble() != null);
+            group.polled(setup, sensors, !hasAnswered || (isFailing() && poll.trouble() != null));
             out.putAll(readings.stream().filter(r -> isNeeded || !isShared(r.sensor())).map(Reading::payload).toList(), sink);
         }
     }

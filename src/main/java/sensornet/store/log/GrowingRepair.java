@@ -99,7 +99,7 @@ final class GrowingRepair extends HoleRepair {
 
     @Override
     void onOther(JournalLine line, LineScanner text) throws IOException {
-        if (line.kind == JournalLine.FORMAT && line.first == JournalLine.WITH_BASE && last() == start || Holes.isOfHead(line, start)) {
+        if ((line.kind == JournalLine.FORMAT && line.first == JournalLine.WITH_BASE && last() == start) || Holes.isOfHead(line, start)) {
             return;
         }
         if (line.kind == JournalLine.VIEW) {

@@ -61,7 +61,7 @@ final class Heads {
         }
         remains.views().forEach(known.views()::add);
         boolean needsBase = remains.begin() > 0 || last > 0;
-        if (first == 0 || needsBase && base == null) {
+        if (first == 0 || (needsBase && base == null)) {
             return null;
         }
         return new Head(base, known, remains.begin());

@@ -58,7 +58,8 @@ final class Holes {
         long committed = 0;
         long soundEnd = begin;
         while (holes.found.size() < MOST && lines.next()) {
-            if (!lines.complete || !line.parse(lines.buf, lines.from, lines.to) || line.kind == JournalLine.ENTRIES && !line.isCounted()) {
+            if (!lines.complete || !line.parse(lines.buf, lines.from, lines.to)
+                    || (line.kind == JournalLine.ENTRIES && !line.isCounted())) {
                 holes.damagedAt = holes.damagedAt < 0 ? lines.offset : holes.damagedAt;
                 holes.damagedBytes += lines.nextOffset() - lines.offset;
                 continue;
@@ -66,7 +67,7 @@ final class Holes {
             soundEnd = lines.nextOffset();
             if (line.kind == JournalLine.COMMIT) {
                 committed = line.first;
-            } else if (line.kind == JournalLine.ENTRIES || line.kind == JournalLine.VIEW && !isOfHead(line, before)) {
+            } else if (line.kind == JournalLine.ENTRIES || (line.kind == JournalLine.VIEW && !isOfHead(line, before))) {
                 holes.take(line, lines.offset);
             }
         }
@@ -92,7 +93,7 @@ final class Holes {
 
     /** Whether a sound line only says what comes before the entries behind {@code before}. */
     static boolean isOfHead(JournalLine line, long before) {
-        return line.kind == JournalLine.ORIGIN || line.kind == JournalLine.BASE || line.kind == JournalLine.VIEW && line.first <= before;
+        return line.kind == JournalLine.ORIGIN || line.kind == JournalLine.BASE || (line.kind == JournalLine.VIEW && line.first <= before);
     }
 
     private void take(JournalLine line, long offset) {

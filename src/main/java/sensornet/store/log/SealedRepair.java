@@ -39,7 +39,7 @@ final class SealedRepair extends ProvenRepair {
         if (before == null && previous != null && run(disk, previous, expired, numbers)) {
             before = Heads.before(disk, part.first());
         }
-        if (proof == null || before == null && part.first() > 1 || numbers.views().under(before == null ? 1 : before.seq() + 1) == null) {
+        if (proof == null || (before == null && part.first() > 1) || numbers.views().under(before == null ? 1 : before.seq() + 1) == null) {
             return false;
         }
         try (SoundBlocks text = new SoundBlocks(openOrNull(disk, part)); SealedWriter writer = new SealedWriter(disk, NAME, before)) {

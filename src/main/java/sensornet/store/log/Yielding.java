@@ -61,7 +61,7 @@ final class Yielding {
      * @param journal null if no reading is to be left out
      */
     static List<Run> rest(List<Entries> piece, Journal journal) throws IOException {
-        if (journal == null || !journal.hasStandIn() && piece.stream().noneMatch(each -> each.run().origin().isStandIn())) {
+        if (journal == null || (!journal.hasStandIn() && piece.stream().noneMatch(each -> each.run().origin().isStandIn()))) {
             return piece.stream().map(Entries::run).toList();
         }
         Yielding search = new Yielding();

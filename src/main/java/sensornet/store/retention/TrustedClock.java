@@ -173,7 +173,7 @@ public final class TrustedClock {
         arrivals.removeIf(each -> each.seq() <= journal.before() || each.time() > trusted);
         Arrival last = arrivals.isEmpty() ? null : arrivals.get(arrivals.size() - 1);
         long seq = journal.marked();
-        if (seq > journal.before() && (last == null || seq != last.seq() && trusted - last.time() >= keepForMs / ARRIVALS)) {
+        if (seq > journal.before() && (last == null || (seq != last.seq() && trusted - last.time() >= keepForMs / ARRIVALS))) {
             arrivals.add(new Arrival(trusted, seq, journal.hashAt(seq)));
         }
         if (arrivals.size() > 2 * ARRIVALS) {

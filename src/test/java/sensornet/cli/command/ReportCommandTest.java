@@ -152,7 +152,7 @@ class ReportCommandTest {
     @Test
     void anExcursionNamesWhoAcknowledgedItsAlarm() throws IOException, UsageException {
         record.put("rule", "f above -15 for 20m", Map.of());
-        record.add("f", DAY, MINUTE, 1_440, i -> i == 620 ? "-9.5" : i >= 600 && i < 645 || i == 900 ? "-12" : "-20");
+        record.add("f", DAY, MINUTE, 1_440, i -> i == 620 ? "-9.5" : (i >= 600 && i < 645) || i == 900 ? "-12" : "-20");
         String since = Long.toString(Instant.parse("2025-11-03T10:00:00Z").toEpochMilli());
         for (String kind : List.of("alarm.raised", "alarm.ack", "alarm.cleared")) {
             record.put(kind, "1", Map.of("alarm", "1", "type", "limit", "sensor", "f", "quantity", "temperature_c", "since", since,

@@ -151,7 +151,7 @@ class VerdictTest {
 
     @Test
     void aPowerCutOfAllHostsIsOneLine() throws IOException, UsageException {
-        probe("f1", "lab1", i -> i >= TUESDAY && i < TUESDAY + 24 || i / 12 == 200 ? null : "-80");
+        probe("f1", "lab1", i -> (i >= TUESDAY && i < TUESDAY + 24) || i / 12 == 200 ? null : "-80");
         probe("f2", "lab2", i -> i >= TUESDAY && i < TUESDAY + 24 ? null : "-80");
         alarm(Map.of("type", "idle"), "2025-06-03T09:55:00Z", Duration.ofHours(2), "Anna");
         assertEquals(List.of("f1 and f2 had no data on Tue 3 Jun from 10:00, for 2 h, because the group recorded nothing."
@@ -161,7 +161,7 @@ class VerdictTest {
     @Test
     @Tag("long")
     void gapsThatWouldNotRingGetNoLine() throws IOException, UsageException {
-        probe("f-radio", "lab1", i -> i % DAY > 100 && i % DAY < 108 || i > 5 * DAY + 200 && i < 5 * DAY + 210 ? null : "-80");
+        probe("f-radio", "lab1", i -> (i % DAY > 100 && i % DAY < 108) || (i > 5 * DAY + 200 && i < 5 * DAY + 210) ? null : "-80");
         record.add("f-radio", "2025-05-24T00:00:00Z", Duration.ofMinutes(5), 7 * DAY, i -> i % DAY > 100 && i % DAY < 108 ? null : "-80");
         probe("f-new", "lab1", i -> i < 10 * DAY ? null : "-80");
         probe("neighbour", "lab1", THREE_DAYS_SILENT);

@@ -65,7 +65,7 @@ class GapsTest {
 
     @Test
     void aSensorThatReportsChangesBetweenItsSlowReadingsHasNoGap() {
-        assertEquals(0, minutesWithoutData(s -> s % 900 == 0 || s % 15 == 0 && (s / 120 == 360 || s / 120 == 363)));
+        assertEquals(0, minutesWithoutData(s -> s % 900 == 0 || (s % 15 == 0 && (s / 120 == 360 || s / 120 == 363))));
     }
 
     @Test

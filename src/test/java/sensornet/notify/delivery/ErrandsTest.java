@@ -152,7 +152,7 @@ class ErrandsTest {
 
     @Test
     void eachHostProvesItsWayDailyABlipIsNoTroubleAndAFaultKeepsItsWordsUntilItEnds() {
-        group.service = (host, send) -> host.equals("a") && (group.now < 6_000 || group.now > HOUR && group.now < 26 * HOUR)
+        group.service = (host, send) -> host.equals("a") && (group.now < 6_000 || (group.now > HOUR && group.now < 26 * HOUR))
                 ? SendResult.failed("down in hour " + group.now / HOUR) : SendResult.SENT;
         startThree(false, 0, HOOK);
         group.run(10_000);
