@@ -90,11 +90,11 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
     static Optional<Alarm> of(LogbookEvent event) {
         Evidence evidence = new Evidence(number(event, "value"), number(event, "worst"), whole(event, "from"),
                 new Mark(whole(event, "time"), whole(event, "sequence")));
-        return Arrays.stream(Kind.values()).filter(kind -> kind.word().equals(event.field("type"))).findAny()
-                .map(kind -> new Source(kind, event.field("rule"), event.field("sensor"), event.field("quantity"), event.field("host"),
-                        event.field("to")))
-                .map(source -> new Alarm(event.field("alarm"), source, whole(event, "since"), whole(event, "lasted"), evidence,
-                        event.field(Edit.SUMMARY)));
+        Optional<Kind> known = Arrays.stream(Kind.values()).filter(kind -> kind.word().equals(event.field("type"))).findAny();
+        Optional<Source> source = known.map(kind -> new Source(kind, event.field("rule"), event.field("sensor"), event.field("quantity"),
+                event.field("host"), event.field("to")));
+        return source.map(from -> new Alarm(event.field("alarm"), from, whole(event, "since"), whole(event, "lasted"), evidence,
+                event.field(Edit.SUMMARY)));
     }
 
     /** 0 if the field is no whole number. Fifteen digits leave room for sums. */

@@ -86,14 +86,18 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
 
     /** Learning keeps the phone quiet, at a price that the owner has to know. */
     private Optional<Finding> longSilenceLimit(WatchedSensor sensor) {
-        return sensor.series().stream().filter(series -> series.newest() != null && !series.rules().onValues().isEmpty()
-                        && !ColumnMeaning.of(series.column).isHousekeeping() && series.silence(result.now).terms().setMs() == 0)
-                .map(WatchedSeries::silence).max(Comparator.comparingLong(SilenceLimit::millis))
-                .filter(limit -> limit.millis() > SilenceLimit.LONG_MS)
-                .map(limit -> Finding.advice("silence_limit_long", sensor.name, sensor.name + " has long pauses, so it rings only after "
-                        + Spans.words(DurationText.rounded(limit.millis())) + " of silence",
-                        "let it report more often, or set the time with peer alarm add '" + new Selector(sensor.name) + " silent for "
-                        + (limit.usualMs() * 5 / 4 / Spans.HOUR + 1) + "h'")); // a rule that its usual interval keeps
+        Stream<WatchedSeries> learning = sensor.series().stream()
+                .filter(series -> series.newest() != null && !series.rules().onValues().isEmpty())
+                .filter(series -> !ColumnMeaning.of(series.column).isHousekeeping() && series.silence(result.now).terms().setMs() == 0);
+        Optional<SilenceLimit> longest = learning.map(WatchedSeries::silence).max(Comparator.comparingLong(SilenceLimit::millis));
+        return longest.filter(limit -> limit.millis() > SilenceLimit.LONG_MS).map(limit -> adviceOnPauses(sensor.name, limit));
+    }
+
+    private static Finding adviceOnPauses(String sensor, SilenceLimit limit) {
+        String wait = Spans.words(DurationText.rounded(limit.millis()));
+        long hours = limit.usualMs() * 5 / 4 / Spans.HOUR + 1; // a rule that its usual interval keeps
+        return Finding.advice("silence_limit_long", sensor, sensor + " has long pauses, so it rings only after " + wait + " of silence",
+                "let it report more often, or set the time with peer alarm add '" + new Selector(sensor) + " silent for " + hours + "h'");
     }
 
     /** An acknowledgement ends the reminders, and not the thaw. */

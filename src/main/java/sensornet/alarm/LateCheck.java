@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import sensornet.internal.past.Tenure;
 import sensornet.logbook.Logbook;
 
@@ -106,9 +107,10 @@ final class LateCheck {
         long from = series.toSteady(series.spans.from());
         if (from < series.owner.sensor().rulesSince) {
             allRules = allRules != null ? allRules : Tenure.all(logbook, Set.of(AlarmBook.RULE), now.wall());
-            allRules.stream().filter(past -> past.to() != Now.NEVER && now.toSteady(past.to()) > from).forEach(past -> AlarmBook
-                    .rule(past.put()).filter(rule -> rule.isAboutValues() && rule.quantity().equals(series.rules().quantity())
-                            && result.names.selects(rule.subject(), series.owner.id))
+            Stream<Tenure> endedSince = allRules.stream().filter(past -> past.to() != Now.NEVER && now.toSteady(past.to()) > from);
+            Predicate<Rule> isAboutSeries = rule -> rule.isAboutValues() && rule.quantity().equals(series.rules().quantity())
+                    && result.names.selects(rule.subject(), series.owner.id);
+            endedSince.forEach(past -> AlarmBook.rule(past.put()).filter(isAboutSeries)
                     .map(rule -> new Term(rule, past.put().id().toString(), now.toSteady(past.from()), now.toSteady(past.to())))
                     .ifPresent(terms::add));
         }

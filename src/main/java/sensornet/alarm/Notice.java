@@ -105,12 +105,15 @@ public record Notice(String alarm, State state, long number, String rule, String
     /** Reads {@link #edit} back; empty for an event that this release does not understand. */
     public static Optional<Notice> of(LogbookEvent event) {
         try {
-            String value = event.field("value");
-            return Optional.of(new Notice(event.field("alarm"), State.valueOf(event.field("state").toUpperCase(Locale.ROOT)),
-                    Long.parseLong(event.field("number")), event.field("rule"), event.field("sensor"), event.field("host"),
-                    value.isEmpty() ? null : new BigDecimal(value), Long.parseLong(event.field("since")), event.field(Edit.SUMMARY),
-                    event.field("to"), !event.field("late").isEmpty(), !event.field("unresolved").isEmpty(), Alarm.whole(event, "wait"),
-                    Alarm.whole(event, UNANSWERED)));
+            State state = State.valueOf(event.field("state").toUpperCase(Locale.ROOT));
+            long number = Long.parseLong(event.field("number"));
+            BigDecimal value = event.field("value").isEmpty() ? null : new BigDecimal(event.field("value"));
+            long since = Long.parseLong(event.field("since"));
+            boolean late = !event.field("late").isEmpty();
+            boolean unresolved = !event.field("unresolved").isEmpty();
+            return Optional.of(new Notice(event.field("alarm"), state, number, event.field("rule"), event.field("sensor"),
+                    event.field("host"), value, since, event.field(Edit.SUMMARY), event.field("to"), late, unresolved,
+                    Alarm.whole(event, "wait"), Alarm.whole(event, UNANSWERED)));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

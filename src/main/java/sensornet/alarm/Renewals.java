@@ -3,6 +3,7 @@ package sensornet.alarm;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Replaces an open alarm about values with a new one, which rings again, when people know something that is no longer true. That is so if
@@ -76,9 +77,9 @@ record Renewals(SeriesReader record, Assessment result, LogbookEntry<Alarm> open
     /** Whether the rest of its pair was good too, before this probe went bad. Otherwise it is still the same thaw. */
     private boolean hadOthersRecovered(Breach probe) {
         long lastGood = probe.judge().beforeRelapse().heard();
-        return probe.series().owner.sensor().allSeries().filter(other -> other.owner != probe.series().owner)
-                .filter(other -> other.owner.isPaired() || other.owner.leftPairAt(result.now) > lastGood)
-                .map(other -> other.judges.of(probe.rule())).filter(Objects::nonNull)
+        Stream<WatchedSeries> partners = probe.series().owner.sensor().allSeries().filter(other -> other.owner != probe.series().owner)
+                .filter(other -> other.owner.isPaired() || other.owner.leftPairAt(result.now) > lastGood);
+        return partners.map(other -> other.judges.of(probe.rule())).filter(Objects::nonNull)
                 .allMatch(judge -> judge.firstGood() != null && judge.clearsAt() <= lastGood);
     }
 

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -78,9 +79,11 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
             ColumnMeaning meaning = ColumnMeaning.of(probe.column());
             double value = names.value(each.getValue(), probe.column());
             long age = each.getValue().millis() == CommittedReading.NO_TIME ? 0 : now.wall() - each.getValue().millis();
-            return probe.column() + " of " + probe.sensor() + (age < Spans.HOUR ? " (now " : " (" + Spans.words(age) + " ago ")
-                    + meaning.states().filter(words -> value == 0 || value == 1).map(words -> value == 0 ? words.zero() : words.one())
-                            .orElseGet(() -> meaning.reading(value, scale)) + ")";
+            String when = age < Spans.HOUR ? "now" : Spans.words(age) + " ago";
+            Optional<String> state = meaning.states().filter(words -> value == 0 || value == 1)
+                    .map(words -> value == 0 ? words.zero() : words.one());
+            String reading = state.orElseGet(() -> meaning.reading(value, scale));
+            return probe.column() + " of " + probe.sensor() + " (" + when + " " + reading + ")";
         }).toList();
     }
 

@@ -50,10 +50,13 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
 
     /** The worst first. An alarm about something else, such as the battery, does not hide that a freezer gets warm. */
     List<Finding> pastLimits() {
-        return watched.sensors().stream().flatMap(sensor -> sensor.series().stream().filter(this::isPastLimit)
-                        .filter(series -> !hasLimitAlarm(series)).flatMap(series -> firstToRing(series).stream())
-                        .max(Comparator.comparingDouble(PastLimit::weight)).stream())
+        return watched.sensors().stream().flatMap(sensor -> worstWithoutAlarm(sensor).stream())
                 .sorted(Comparator.comparingDouble(past -> -past.weight())).map(this::finding).toList();
+    }
+
+    private Optional<PastLimit> worstWithoutAlarm(WatchedSensor sensor) {
+        return sensor.series().stream().filter(this::isPastLimit).filter(series -> !hasLimitAlarm(series))
+                .flatMap(series -> firstToRing(series).stream()).max(Comparator.comparingDouble(PastLimit::weight));
     }
 
     /** The owner knows of a lost probe, so this is only advice. Retiring or hiding its id would take the whole sensor. */

@@ -193,10 +193,10 @@ final class SilenceCheck {
             return;
         }
         double value = series.column.isEmpty() ? Double.NaN : last.value();
-        String text = series.owner.name() + (namesQuantity ? " has sent no " + ColumnMeaning.of(series.column).label() : " has been silent")
-                + " since " + result.clock(last.heard()) + (series.newest() == null ? " or earlier" : "")
-                + (Double.isNaN(value) ? "" : "; it was last " + Sentences.at(value, series.rules().quantity(), result.scale))
-                + " (silence limit " + Spans.words(DurationText.rounded(limitMs)) + ")"
+        String what = namesQuantity ? " has sent no " + ColumnMeaning.of(series.column).label() : " has been silent";
+        String since = " since " + result.clock(last.heard()) + (series.newest() == null ? " or earlier" : "");
+        String lastValue = Double.isNaN(value) ? "" : "; it was last " + Sentences.at(value, series.rules().quantity(), result.scale);
+        String text = series.owner.name() + what + since + lastValue + " (silence limit " + Spans.words(DurationText.rounded(limitMs)) + ")"
                 + PairWords.whoWatches(series, watchingInsteadOf(series));
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);

@@ -74,14 +74,15 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
     /** Gives the present value to an alarm whose newest reading is not bad, but has not cleared it either. */
     private void noteUnsettled(LogbookEntry<Alarm> open, Rule rule) {
         Alarm alarm = open.value();
-        watched.series(alarm.source().sensor()).stream().filter(series -> series.isUnder(rule) && !series.isCovered(now))
-                .max(Comparator.comparingDouble(series -> rule.excess(series.newest().value())))
-                .filter(series -> open.compare(series.newest(), alarm.evidence().newest()) > 0).ifPresent(series -> {
-                    Sample newest = series.newest();
-                    result.unsettled.put(alarm.id(), new Alarm(alarm.id(), alarm.source(), alarm.since(), alarm.lastedMs(),
-                            new Alarm.Evidence(newest.value(), alarm.evidence().worst(), alarm.evidence().from(), newest.mark()),
-                            Sentences.inThePast(alarm.text()) + (series.isAlive(now) ? "; now it is " : "; it was last ")
-                                    + Sentences.at(newest.value(), alarm.source().quantity(), result.scale)));
-                });
+        Optional<WatchedSeries> worst = watched.series(alarm.source().sensor()).stream()
+                .filter(series -> series.isUnder(rule) && !series.isCovered(now))
+                .max(Comparator.comparingDouble(series -> rule.excess(series.newest().value())));
+        worst.filter(series -> open.compare(series.newest(), alarm.evidence().newest()) > 0).ifPresent(series -> {
+            Sample newest = series.newest();
+            Alarm.Evidence evidence = new Alarm.Evidence(newest.value(), alarm.evidence().worst(), alarm.evidence().from(), newest.mark());
+            String text = Sentences.inThePast(alarm.text()) + (series.isAlive(now) ? "; now it is " : "; it was last ")
+                    + Sentences.at(newest.value(), alarm.source().quantity(), result.scale);
+            result.unsettled.put(alarm.id(), new Alarm(alarm.id(), alarm.source(), alarm.since(), alarm.lastedMs(), evidence, text));
+        });
     }
 }

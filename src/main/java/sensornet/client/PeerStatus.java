@@ -48,21 +48,28 @@ public record PeerStatus(Self peer, View view, Log log, Load load, List<String> 
         Answer view = status.object("view");
         Answer log = status.object("log");
         Answer queues = status.object("queues");
-        return new PeerStatus(
-                new Self(peer.text("id"), peer.text("group"), peer.text("address"), peer.text("http"), peer.text("version"),
-                        peer.text("phase"), peer.text("not_ready"), peer.number("uptime_seconds"),
-                        Optional.of(peer.text("time")).filter(time -> !time.isEmpty()).map(Instant::parse)),
-                new View(view.whole("id"), view.text("leader"), view.is("in_force"), view.is("quorate"), view.each("members",
-                        each -> new Member(each.text("id"), each.text("address"), each.text("role"), each.number("last"),
-                                each.number("lag")))),
-                new Log(log.whole("first"), log.whole("last"), log.whole("committed"), log.whole("delivered")),
-                new Load(status.object("rates").number("delivered_per_second_10s"), queues.number("outbox_readings"),
-                        queues.number("window_bytes"), queues.number("disk_operations")),
-                status.texts("missing"),
-                status.each("silent_sensors", each -> new SilentSensor(each.text("id"), each.text("source"),
-                        each.text("reason").isEmpty() ? null : each.text("reason"))),
-                status.texts("warnings"), status.texts("hints"),
-                new Election(status.object("last_election").text("at"), status.object("last_election").text("text")),
+        Optional<Instant> time = Optional.of(peer.text("time")).filter(text -> !text.isEmpty()).map(Instant::parse);
+        Self self = new Self(peer.text("id"), peer.text("group"), peer.text("address"), peer.text("http"), peer.text("version"),
+                peer.text("phase"), peer.text("not_ready"), peer.number("uptime_seconds"), time);
+        View itsView = new View(view.whole("id"), view.text("leader"), view.is("in_force"), view.is("quorate"),
+                view.each("members", PeerStatus::member));
+        Log itsLog = new Log(log.whole("first"), log.whole("last"), log.whole("committed"), log.whole("delivered"));
+        Load load = new Load(status.object("rates").number("delivered_per_second_10s"), queues.number("outbox_readings"),
+                queues.number("window_bytes"), queues.number("disk_operations"));
+        return new PeerStatus(self, itsView, itsLog, load, status.texts("missing"), status.each("silent_sensors", PeerStatus::silentSensor),
+                status.texts("warnings"), status.texts("hints"), election(status.object("last_election")),
                 status.each("sensors", SensorStatus::read), status.whole("sensor_count"));
+    }
+
+    private static Member member(Answer member) {
+        return new Member(member.text("id"), member.text("address"), member.text("role"), member.number("last"), member.number("lag"));
+    }
+
+    private static SilentSensor silentSensor(Answer sensor) {
+        return new SilentSensor(sensor.text("id"), sensor.text("source"), sensor.text("reason").isEmpty() ? null : sensor.text("reason"));
+    }
+
+    private static Election election(Answer election) {
+        return new Election(election.text("at"), election.text("text"));
     }
 }

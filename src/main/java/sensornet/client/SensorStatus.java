@@ -28,11 +28,13 @@ public record SensorStatus(List<String> ids, String name, boolean hidden, long s
                 further.put((String) column, number);
             }
         });
-        return new SensorStatus(sensor.texts("ids"), sensor.text(sensor.text("name").isEmpty() ? "id" : "name"), sensor.is("hidden"),
-                sensor.whole("sequence"), sensor.number("age_seconds"), sensor.text("quiet_since"), sensor.number("temperature_c"),
-                sensor.number("humidity_pct"), sensor.number("pressure_hpa"), further, origin(sensor),
-                sensor.text(sensor.text("role").isEmpty() ? "state" : "role"),
-                sensor.each("probes", SensorStatus::read).stream().filter(probe -> !probe.state().equals("gone")).toList());
+        String name = sensor.text(sensor.text("name").isEmpty() ? "id" : "name");
+        String state = sensor.text(sensor.text("role").isEmpty() ? "state" : "role");
+        List<SensorStatus> probes = sensor.each("probes", SensorStatus::read).stream()
+                .filter(probe -> !probe.state().equals("gone")).toList();
+        return new SensorStatus(sensor.texts("ids"), name, sensor.is("hidden"), sensor.whole("sequence"), sensor.number("age_seconds"),
+                sensor.text("quiet_since"), sensor.number("temperature_c"), sensor.number("humidity_pct"), sensor.number("pressure_hpa"),
+                further, origin(sensor), state, probes);
     }
 
     private static String origin(Answer sensor) {

@@ -27,14 +27,14 @@ final class AlarmMetrics {
         GaugeSnapshot.Builder each = GaugeSnapshot.builder().name("sensornet_alarm").help("1 for each alarm that has not cleared.");
         board.alarms().stream().map(AlarmMetrics::labels).distinct()
                 .forEach(labels -> each.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(1).build()));
+        long failing = channels.stream().filter(channel -> channel.broken() || !channel.problem().isEmpty()).count();
+        long waiting = channels.stream().mapToLong(ChannelHealth::waiting).sum();
         return List.of(each.build(),
                 MetricsText.gauge("sensornet_alarms_raised", "Alarms that nobody has acknowledged.", board.alarms().size() - acknowledged),
                 MetricsText.gauge("sensornet_alarms_acknowledged", "Acknowledged alarms that have not cleared.", acknowledged),
                 MetricsText.gauge("sensornet_alarm_rules", "Alarm rules of the group.", board.rules().size()),
-                MetricsText.gauge("sensornet_channels_failing", "Channels whose last try failed, or that no running host has.",
-                        channels.stream().filter(channel -> channel.broken() || !channel.problem().isEmpty()).count()),
-                MetricsText.gauge("sensornet_messages_waiting", "Messages that a channel has not got yet.",
-                        channels.stream().mapToLong(ChannelHealth::waiting).sum()));
+                MetricsText.gauge("sensornet_channels_failing", "Channels whose last try failed, or that no running host has.", failing),
+                MetricsText.gauge("sensornet_messages_waiting", "Messages that a channel has not got yet.", waiting));
     }
 
     private static Labels labels(AlarmBoard.Open open) {

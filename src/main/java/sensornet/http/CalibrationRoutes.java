@@ -122,8 +122,9 @@ final class CalibrationRoutes {
         boolean withHistory = new Query(exchange, "history").flag("history");
         JsonWriter json = new JsonWriter().beginObject().name("calibrations").beginArray();
         for (Calibration each : withHistory ? Calibration.history(logbook) : Calibration.all(logbook)) {
-            json.beginObject().member("id", each.id()).member("offset", each.offset().map(BigDecimal::doubleValue).orElse(Double.NaN))
-                    .member("due", each.due().map(LocalDate::toString).orElse(null)).member("certificate", each.certificate())
+            double offset = each.offset().map(BigDecimal::doubleValue).orElse(Double.NaN);
+            String due = each.due().map(LocalDate::toString).orElse(null);
+            json.beginObject().member("id", each.id()).member("offset", offset).member("due", due).member("certificate", each.certificate())
                     .member("by", each.by()).member("at", Instant.ofEpochMilli(each.at()).toString())
                     .member("removed", each.isRemoved()).member("text", each.text(scale())).endObject();
         }

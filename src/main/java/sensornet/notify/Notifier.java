@@ -182,15 +182,20 @@ public final class Notifier implements AutoCloseable {
 
     /** No API. The gate gets the id of each channel and may run the sending, which says whether it worked. */
     public void sendDirectly(Notice notice, long waitMs, BiConsumer<String, BooleanSupplier> gate) {
-        Threads.join(waitMs, senders.entrySet().stream().filter(channel -> channel.getValue().kind() != ChannelSpec.Kind.PING)
-                .map(channel -> Threads.start("notify-" + channel.getKey(), () -> {
-                    Send send = new Send(ChannelSpec.of(channel.getKey(), channel.getValue().kind(), 0), List.of(notice));
-                    gate.accept(channel.getKey(), () -> {
-                        SendResult result = new ChannelRequest(send, channel.getValue(), around).run();
-                        log(send, result);
-                        return result.isSent();
-                    });
-                })).toArray(Thread[]::new));
+        Thread[] sending = senders.entrySet().stream().filter(channel -> channel.getValue().kind() != ChannelSpec.Kind.PING)
+                .map(channel -> Threads.start("notify-" + channel.getKey(),
+                        () -> sendThrough(gate, channel.getKey(), channel.getValue(), notice)))
+                .toArray(Thread[]::new);
+        Threads.join(waitMs, sending);
+    }
+
+    private void sendThrough(BiConsumer<String, BooleanSupplier> gate, String channel, Sender sender, Notice notice) {
+        Send send = new Send(ChannelSpec.of(channel, sender.kind(), 0), List.of(notice));
+        gate.accept(channel, () -> {
+            SendResult result = new ChannelRequest(send, sender, around).run();
+            log(send, result);
+            return result.isSent();
+        });
     }
 
     private List<Notice> ringing() {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.catalog.Note;
 import sensornet.export.table.NamedSensor;
+import sensornet.imports.send.ImportSpan;
 import sensornet.imports.undo.PastImport;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Figures;
@@ -61,14 +62,14 @@ record Overview(Writer out, ReportPeriod period) {
     }
 
     void devices(List<QuantityText> all) throws IOException {
+        List<List<String>> rows = all.stream().map(text -> {
+            QuantitySummary summary = text.summary();
+            return List.of(isolated(summary.sensor().name()), html(summary.meaning().label()), text.value(summary.total().min()),
+                    text.value(summary.total().max()), text.value(summary.last()), html(text.limits(summary.range().terms())),
+                    outOfRange(summary));
+        }).toList();
         HtmlTable.titled(out, "Batteries and signal", List.of(Column.text("Sensor"), Column.time("Quantity"), Column.number("Min"),
-                Column.number("Max"), Column.number("Last"), Column.text("Limits"), Column.number("Minutes out of range")),
-                all.stream().map(text -> {
-                    QuantitySummary summary = text.summary();
-                    return List.of(isolated(summary.sensor().name()), html(summary.meaning().label()), text.value(summary.total().min()),
-                            text.value(summary.total().max()), text.value(summary.last()), html(text.limits(summary.range().terms())),
-                            outOfRange(summary));
-                }).toList());
+                Column.number("Max"), Column.number("Last"), Column.text("Limits"), Column.number("Minutes out of range")), rows);
     }
 
     /** One sensor's step from one set of limits to the next. */
@@ -101,11 +102,11 @@ record Overview(Writer out, ReportPeriod period) {
                 }
             }
         }
+        List<List<String>> rows = sensors.keySet().stream().sorted(Comparator.comparingLong(LimitChange::at))
+                .map(change -> List.of(period.moment(change.at), String.join(", ", sensors.get(change)), html(change.quantity),
+                        html(change.before), html(change.after), isolated(change.by))).toList();
         HtmlTable.titled(out, title, List.of(Column.time("When"), Column.text("Sensor"), Column.time("Quantity"),
-                Column.text("Before"), Column.text("After"), Column.text("By")),
-                sensors.keySet().stream().sorted(Comparator.comparingLong(LimitChange::at)).map(change -> List.of(period.moment(change.at),
-                        String.join(", ", sensors.get(change)), html(change.quantity), html(change.before), html(change.after),
-                        isolated(change.by))).toList());
+                Column.text("Before"), Column.text("After"), Column.text("By")), rows);
     }
 
     /** Nothing for a site that records no checks. No check is missing before the first sensor was installed. */
@@ -136,10 +137,14 @@ record Overview(Writer out, ReportPeriod period) {
     }
 
     private String names(PastImport past, List<NamedSensor> sensors) {
-        return sensors.stream().filter(sensor -> past.spans().stream().anyMatch(span -> sensor.life().stints().stream()
-                .anyMatch(stint -> stint.id().equals(span.sensor())
-                        && stint.overlaps(Math.max(span.from(), period.from()), Math.min(span.to(), period.to() - 1) + 1))))
+        return sensors.stream().filter(sensor -> past.spans().stream().anyMatch(span -> countsFor(sensor, span)))
                 .map(sensor -> isolated(sensor.name())).collect(Collectors.joining(", "));
+    }
+
+    private boolean countsFor(NamedSensor sensor, ImportSpan span) {
+        long from = Math.max(span.from(), period.from());
+        long to = Math.min(span.to(), period.to() - 1) + 1;
+        return sensor.life().stints().stream().anyMatch(stint -> stint.id().equals(span.sensor()) && stint.overlaps(from, to));
     }
 
     /** What makes this report differ from one that was printed when the period ended. First rules and undone imports have their tables. */
@@ -164,9 +169,10 @@ record Overview(Writer out, ReportPeriod period) {
                     .forEach(probe -> changes.add(new Change(probe.named(), name, "Named " + probe.stint().id()
                             + ", which counts from when its predecessor fell silent", "")));
         }
-        HtmlTable.titled(out, "Changes after the period", List.of(Column.time("When"), Column.text("Sensor"), Column.text("What"),
-                Column.text("By")), changes.stream().filter(each -> each.at >= period.to() && each.at < Long.MAX_VALUE)
-                .filter(each -> !each.sensors.isEmpty()).sorted(Comparator.comparingLong(Change::at))
-                .map(each -> List.of(period.moment(each.at), each.sensors, isolated(each.what), isolated(each.by))).toList());
+        Stream<Change> later = changes.stream().filter(each -> each.at >= period.to() && each.at < Long.MAX_VALUE);
+        List<List<String>> rows = later.filter(each -> !each.sensors.isEmpty()).sorted(Comparator.comparingLong(Change::at))
+                .map(each -> List.of(period.moment(each.at), each.sensors, isolated(each.what), isolated(each.by))).toList();
+        HtmlTable.titled(out, "Changes after the period",
+                List.of(Column.time("When"), Column.text("Sensor"), Column.text("What"), Column.text("By")), rows);
     }
 }

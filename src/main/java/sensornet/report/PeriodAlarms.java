@@ -73,9 +73,11 @@ final class PeriodAlarms {
 
     /** The outage of the sensor's host or of the whole group that was there when the gap began, and covers at least half of it. */
     Optional<PastAlarm> causeOf(NamedSensor sensor, Span gap) {
-        return alarms.stream().filter(past -> isOutage(past.alarm()))
-                .filter(past -> start(past.alarm()) <= gap.from() + NOTICED_MS && 2 * overlapMs(past, gap) >= Silences.length(gap))
-                .filter(past -> past.alarm().source().host().isEmpty() || wasReadBy(past.alarm().source().host(), sensor, gap.from()))
+        Predicate<PastAlarm> coversGap =
+                past -> start(past.alarm()) <= gap.from() + NOTICED_MS && 2 * overlapMs(past, gap) >= Silences.length(gap);
+        Predicate<PastAlarm> hitsSensor =
+                past -> past.alarm().source().host().isEmpty() || wasReadBy(past.alarm().source().host(), sensor, gap.from());
+        return alarms.stream().filter(past -> isOutage(past.alarm())).filter(coversGap).filter(hitsSensor)
                 .max(Comparator.comparingLong(past -> start(past.alarm())));
     }
 

@@ -39,13 +39,17 @@ final class ReportCsv {
                 ReportPeriod.Day day = period.days().get(i);
                 Figures figures = summary.days().get(i);
                 List<AllowedRange.Term> terms = summary.range().terms(day.from(), day.to());
-                out.write(String.join(",", day.date().toString(), subject, CellText.number(figures.min()), CellText.number(figures.max()),
-                        mean(summary, figures.timeMean()), ReportText.minutes(figures.outOfRangeMs()),
-                        ReportText.minutes(figures.withoutDataMs()), ReportText.minutes(figures.excludedMs()),
-                        ReportText.minutes(day.length()), time(figures, figures.minTime()), time(figures, figures.maxTime()),
-                        CellText.mean(figures.meanKineticTemperature(), 1), Long.toString(figures.readings()),
-                        Long.toString(figures.excludedReadings()), CellText.csv(text.limits(terms)), ids, notes(sensor, day),
-                        mean(summary, figures.mean()), byKind(summary, figures), CellText.csv(changes(terms, day))) + "\n");
+                String values = String.join(",", CellText.number(figures.min()), CellText.number(figures.max()),
+                        mean(summary, figures.timeMean()));
+                String minutes = String.join(",", ReportText.minutes(figures.outOfRangeMs()), ReportText.minutes(figures.withoutDataMs()),
+                        ReportText.minutes(figures.excludedMs()), ReportText.minutes(day.length()));
+                String peakTimes = time(figures, figures.minTime()) + "," + time(figures, figures.maxTime());
+                String kineticMean = CellText.mean(figures.meanKineticTemperature(), 1);
+                String counts = figures.readings() + "," + figures.excludedReadings();
+                String limits = CellText.csv(text.limits(terms));
+                out.write(String.join(",", day.date().toString(), subject, values, minutes, peakTimes, kineticMean, counts, limits, ids,
+                        notes(sensor, day), mean(summary, figures.mean()), byKind(summary, figures), CellText.csv(changes(terms, day)))
+                        + "\n");
             }
         }
     }

@@ -86,10 +86,13 @@ final class SensorSection {
 
     /** Each with the moments in the period at which it began or ceased to count. */
     private String ids() {
-        return sensor.ids().stream().map(id -> id + sensor.life().stints().stream().filter(stint -> stint.id().equals(id))
+        return sensor.ids().stream().map(id -> id + fromAndUntil(id)).collect(Collectors.joining(", "));
+    }
+
+    private String fromAndUntil(String id) {
+        return sensor.life().stints().stream().filter(stint -> stint.id().equals(id))
                 .map(stint -> (period.contains(stint.from()) ? " from " + period.moment(stint.from()) : "")
-                        + (period.contains(stint.to()) ? " until " + period.moment(stint.to()) : "")).collect(Collectors.joining()))
-                .collect(Collectors.joining(", "));
+                        + (period.contains(stint.to()) ? " until " + period.moment(stint.to()) : "")).collect(Collectors.joining());
     }
 
     private String facts(QuantityText text) {
@@ -139,10 +142,11 @@ final class SensorSection {
                 case LIMIT_CHANGED -> ", then the limit changed";
                 case PERIOD_OVER -> ", up to the period's end";
             };
-            table.row(List.of(period.moment(excursion.start()) + (excursion.start() == period.from() ? " or before" : ""),
-                    DurationText.words(excursion.length()) + ending, text.value(excursion.peak()), period.moment(excursion.peakTime()),
-                    about.isEmpty() ? noAlarm(summary, excursion)
-                            : about.stream().map(this::handling).collect(Collectors.joining("<br>"))));
+            String start = period.moment(excursion.start()) + (excursion.start() == period.from() ? " or before" : "");
+            String length = DurationText.words(excursion.length()) + ending;
+            String response = about.isEmpty() ? noAlarm(summary, excursion)
+                    : about.stream().map(this::handling).collect(Collectors.joining("<br>"));
+            table.row(List.of(start, length, text.value(excursion.peak()), period.moment(excursion.peakTime()), response));
         }
         table.end();
     }

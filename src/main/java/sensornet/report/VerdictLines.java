@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.alarm.AlarmBoard.Acknowledgement;
 import sensornet.alarm.AlarmRecords.PastAlarm;
 import sensornet.base.text.DurationText;
@@ -54,10 +55,9 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms) {
 
     /** The lines of a sensor stand together, and the worst come first. */
     List<Line> ofExcursions(List<QuantityText> measured) throws IOException {
-        Map<String, List<Worst>> bySensor = measured.stream()
-                .flatMap(text -> text.summary().broken().stream().flatMap(limit -> limit.worstFirst().stream()
-                        .map(excursion -> new Worst(text, limit, excursion))))
-                .sorted(Worst.FIRST)
+        Stream<Worst> excursions = measured.stream().flatMap(text -> text.summary().broken().stream()
+                .flatMap(limit -> limit.worstFirst().stream().map(excursion -> new Worst(text, limit, excursion))));
+        Map<String, List<Worst>> bySensor = excursions.sorted(Worst.FIRST)
                 .collect(Collectors.groupingBy(worst -> worst.text.summary().sensor().name(), LinkedHashMap::new, Collectors.toList()));
         List<Line> lines = new ArrayList<>();
         for (Map.Entry<String, List<Worst>> sensor : bySensor.entrySet()) {
@@ -91,12 +91,13 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms) {
         String peak = worst.text.value(excursion.peak());
         long count = summary.excursionCount();
         List<PastAlarm> rung = PeriodAlarms.about(alarms.of(summary.sensor()), summary, excursion);
-        return subject(summary) + " was " + (worst.isState() ? html(summary.meaning().afterIs(peak)) : "out of range")
-                + when(excursion.start(), DurationText.words(excursion.length()))
-                + (worst.isState() ? "" : "; the peak was " + html(peak))
-                + (count == 1 || !isFirstOfQuantity ? ". " : ". It had " + ReportText.count(count, "excursion") + ". ")
-                + (rung.isEmpty() && summary.hadNoRuleDuring(excursion) ? "It came before the first rule, so there was no alarm."
-                        : handling(rung));
+        String what = subject(summary) + " was " + (worst.isState() ? html(summary.meaning().afterIs(peak)) : "out of range");
+        String when = when(excursion.start(), DurationText.words(excursion.length()));
+        String howFar = worst.isState() ? "" : "; the peak was " + html(peak);
+        String howOften = count == 1 || !isFirstOfQuantity ? ". " : ". It had " + ReportText.count(count, "excursion") + ". ";
+        boolean isBeforeRules = rung.isEmpty() && summary.hadNoRuleDuring(excursion);
+        String response = isBeforeRules ? "It came before the first rule, so there was no alarm." : handling(rung);
+        return what + when + howFar + howOften + response;
     }
 
     /** The longest first. Sensors that one dead host or one power cut has silenced share a line, which keeps the first sheet short. */

@@ -39,10 +39,11 @@ public record SummaryList(List<Listed> schedules, Optional<DailyCheck> checked) 
 
     /** @throws RuntimeException of several kinds, if {@link #json} has not written it */
     public static SummaryList read(Map<?, ?> json) {
-        return new SummaryList(((List<?>) json.get("schedules")).stream().map(each -> (Map<?, ?>) each)
+        List<Listed> schedules = ((List<?>) json.get("schedules")).stream().map(each -> (Map<?, ?>) each)
                 .map(each -> new Listed(((Number) each.get("number")).intValue(), (String) each.get("schedule"), (String) each.get("by"),
-                        OffsetDateTime.parse((String) each.get("next")))).toList(),
-                Optional.ofNullable((Map<?, ?>) json.get("checked"))
-                        .map(check -> new DailyCheck(Instant.parse((String) check.get("at")).toEpochMilli(), (String) check.get("by"))));
+                        OffsetDateTime.parse((String) each.get("next")))).toList();
+        Optional<DailyCheck> checked = Optional.ofNullable((Map<?, ?>) json.get("checked"))
+                .map(check -> new DailyCheck(Instant.parse((String) check.get("at")).toEpochMilli(), (String) check.get("by")));
+        return new SummaryList(schedules, checked);
     }
 }

@@ -60,12 +60,15 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         PastRules watch = sensor.life().rules();
         Set<String> quantities = new LinkedHashSet<>();
         for (Rule rule : watch.today()) {
-            // A rule on silence watches no column. The one that the sensor is there for stands in.
-            List<String> meant = !rule.quantity().equals(Rule.ANY) ? watch.columns(rule.quantity(), Long.MAX_VALUE).entrySet().stream()
-                    .filter(column -> column.getValue().stream().anyMatch(span -> span.to() > from)).map(Map.Entry::getKey).toList()
-                    : sensor.quantities().stream().sorted(Comparator.comparing(column -> ColumnMeaning.of(column).isHousekeeping()))
-                            .limit(1).toList();
-            quantities.addAll(meant);
+            if (rule.quantity().equals(Rule.ANY)) {
+                // A rule on silence watches no column. The one that the sensor is there for stands in.
+                Comparator<String> housekeepingLast = Comparator.comparing(column -> ColumnMeaning.of(column).isHousekeeping());
+                sensor.quantities().stream().sorted(housekeepingLast).findFirst().ifPresent(quantities::add);
+            } else {
+                List<String> meant = watch.columns(rule.quantity(), Long.MAX_VALUE).entrySet().stream()
+                        .filter(column -> column.getValue().stream().anyMatch(span -> span.to() > from)).map(Map.Entry::getKey).toList();
+                quantities.addAll(meant);
+            }
         }
         return quantities;
     }

@@ -100,8 +100,11 @@ public record SummaryText(String title, String text) {
         if (!facts.watched().isEmpty()) {
             lines.all.add(period);
         }
-        facts.watched().stream().collect(Collectors.groupingBy(Watched::sensor, LinkedHashMap::new, Collectors.toList())).values().stream()
-                .sorted(Comparator.comparing(sensor -> sensor.stream().noneMatch(each -> each.hasGaps() || !each.hasOnlyToleratedPeaks())))
+        Map<String, List<Watched>> bySensor = facts.watched().stream()
+                .collect(Collectors.groupingBy(Watched::sensor, LinkedHashMap::new, Collectors.toList()));
+        Comparator<List<Watched>> troubledFirst =
+                Comparator.comparing(sensor -> sensor.stream().noneMatch(each -> each.hasGaps() || !each.hasOnlyToleratedPeaks()));
+        bySensor.values().stream().sorted(troubledFirst)
                 .forEach(sensor -> lines.all.add(shortened(sensor.get(0).sensor(), maxName) + ": " + figures(sensor, scale)
                         + recordedSince(sensor.get(0).figures(), zone)));
         return String.join("\n", lines.all);

@@ -34,11 +34,11 @@ final class ImportList {
         Table table = new Table("ID", "WHEN", "BY", "WHAT", "SENSORS", "FIRST", "LAST", "STATE");
         for (ImportListing each : imports) {
             List<String> sensors = each.sensors().stream().map(names::shown).toList();
-            table.row(each.id(), each.made().at().truncatedTo(ChronoUnit.SECONDS), each.made().by(),
-                    each.summary().replaceFirst("^import of ", ""),
-                    String.join(" ", sensors.stream().limit(MOST_SENSORS).toList()) + (sensors.size() > MOST_SENSORS ? " ..." : ""),
-                    each.from(), each.to(),
-                    each.undone().map(undone -> "undone by " + undone.by()).orElse(each.canUndo() ? "in use" : "in use, no undo"));
+            String what = each.summary().replaceFirst("^import of ", "");
+            String some = String.join(" ", sensors.stream().limit(MOST_SENSORS).toList()) + (sensors.size() > MOST_SENSORS ? " ..." : "");
+            String state = each.undone().map(undone -> "undone by " + undone.by()).orElse(each.canUndo() ? "in use" : "in use, no undo");
+            table.row(each.id(), each.made().at().truncatedTo(ChronoUnit.SECONDS), each.made().by(), what, some, each.from(), each.to(),
+                    state);
         }
         return imports.isEmpty() ? "Nothing has been imported.\n" : table.toString();
     }

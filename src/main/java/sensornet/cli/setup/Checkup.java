@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -227,9 +228,10 @@ final class Checkup {
 
     /** For a peer that was started by hand in another directory. */
     private static Optional<PeerClient> byBroadcast(PeerConfig config) throws IOException {
-        return PeerFinder.find(config.group(), config.broadcastPort(), FIND_MS, member -> Hardware.isOwnAddress(member.host()),
-                all -> all.stream().anyMatch(peer -> peer.member().id().equals(config.peerId()))).stream()
-                .filter(peer -> peer.http() != null).min(Comparator.comparing(peer -> !peer.member().id().equals(config.peerId())))
+        Predicate<PeerFinder.Found> hasOurId = peer -> peer.member().id().equals(config.peerId());
+        List<PeerFinder.Found> onThisHost = PeerFinder.find(config.group(), config.broadcastPort(), FIND_MS,
+                member -> Hardware.isOwnAddress(member.host()), all -> all.stream().anyMatch(hasOurId));
+        return onThisHost.stream().filter(peer -> peer.http() != null).min(Comparator.comparing(peer -> !hasOurId.test(peer)))
                 .map(peer -> new PeerClient(new HttpText(config.tls()), peer.http(), RunningPeer.ASK_MS));
     }
 

@@ -50,16 +50,19 @@ final class HostOverview {
         ProbeIds probes = logbook.probes();
         List<SensorSpec> own = options.sensors().stream().filter(spec -> !spec.source().equals("none")).toList();
         Table table = new Table("sensor", "id", "host", "probe");
-        Stream.of(own.stream().map(SensorSpec::id), probes.claims().stream().map(ProbeClaim::id), names.names().keySet().stream())
-                .flatMap(ids -> ids).distinct().sorted(Comparator.comparing(names::name).thenComparing(id -> id)).forEach(id -> {
-                    Optional<ProbeClaim> probe = probes.ofId(id);
-                    Optional<String> source = own.stream().filter(spec -> spec.id().equals(id)).findFirst()
-                            .map(spec -> Opt.SENSOR.show(spec.source() + (spec.argument().isEmpty() ? "" : ":" + spec.argument())));
-                    boolean isRemoved = source.isEmpty() && probe.filter(claim -> claim.host().equals(options.peerId())).isPresent()
-                            && own.stream().noneMatch(spec -> spec.source().equals("hwmon") && !ProbeIds.isSerial(spec.argument()));
-                    table.row(names.name(id), id, source.isPresent() ? options.peerId() : probe.map(ProbeClaim::host).orElse(null),
-                            probe.map(claim -> claim.serial() + (isRemoved ? " (removed)" : "")).or(() -> source).orElse(null));
-                });
+        List<String> ids = Stream.of(own.stream().map(SensorSpec::id), probes.claims().stream().map(ProbeClaim::id),
+                names.names().keySet().stream())
+                .flatMap(some -> some).distinct().sorted(Comparator.comparing(names::name).thenComparing(id -> id)).toList();
+        for (String id : ids) {
+            Optional<ProbeClaim> probe = probes.ofId(id);
+            Optional<String> source = own.stream().filter(spec -> spec.id().equals(id)).findFirst()
+                    .map(spec -> Opt.SENSOR.show(spec.source() + (spec.argument().isEmpty() ? "" : ":" + spec.argument())));
+            boolean isRemoved = source.isEmpty() && probe.filter(claim -> claim.host().equals(options.peerId())).isPresent()
+                    && own.stream().noneMatch(spec -> spec.source().equals("hwmon") && !ProbeIds.isSerial(spec.argument()));
+            String host = source.isPresent() ? options.peerId() : probe.map(ProbeClaim::host).orElse(null);
+            String device = probe.map(claim -> claim.serial() + (isRemoved ? " (removed)" : "")).or(() -> source).orElse(null);
+            table.row(names.name(id), id, host, device);
+        }
         return table;
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import sensornet.base.Internal;
 import sensornet.base.text.SensorPattern;
 import sensornet.base.text.UserText;
@@ -119,12 +120,16 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
         List<Stint> begun = readings.keySet().stream().filter(stint -> readings.get(stint).earliest() < end).toList();
         List<String> ids = begun.stream().filter(stint -> stint.to() > from || begun.stream().allMatch(each -> each.to() <= from))
                 .map(Stint::id).distinct().sorted().toList();
-        List<String> quantities = !wanted.isEmpty() ? wanted.stream().filter(life.columns(Long.MAX_VALUE)::contains).toList()
-                : readings.values().stream().flatMap(extent -> extent.began().entrySet().stream()).filter(began -> began.getValue() < end)
-                        .map(Map.Entry::getKey).distinct().sorted(Comparator.comparing(quantity -> new Value(quantity, ""), Value.ORDER))
-                        .toList();
+        List<String> quantities = wanted.isEmpty() ? quantitiesBefore(end, readings)
+                : wanted.stream().filter(life.columns(Long.MAX_VALUE)::contains).toList();
         return quantities.isEmpty() ? Optional.empty() : Optional.of(new NamedSensor(life.name(), ids, quantities, earliest,
                 readings.values().stream().mapToLong(Extent::latest).max().orElseThrow(), life.notes(), life));
+    }
+
+    private static List<String> quantitiesBefore(long end, Map<Stint, Extent> readings) {
+        Stream<String> begun = readings.values().stream().flatMap(extent -> extent.began().entrySet().stream())
+                .filter(began -> began.getValue() < end).map(Map.Entry::getKey);
+        return begun.distinct().sorted(Comparator.comparing(quantity -> new Value(quantity, ""), Value.ORDER)).toList();
     }
 
     /**

@@ -45,10 +45,11 @@ record DateOrderChoice(DateOrder order, String reason) {
             return new DateOrderChoice(likely.get(0), "as such dates are written");
         }
         List<DateOrder> open = likely.isEmpty() ? List.of(DateOrder.DAY_FIRST, DateOrder.MONTH_FIRST) : likely;
-        findings.ask(OpenQuestion.choice(likely.isEmpty() ? "some dates have the day first and some the month, so one kind will be left out"
-                : "the date " + Texts.shown(dates.example()) + " may have the "
-                        + open.stream().map(DateOrder::toString).collect(Collectors.joining(" or the ")),
-                "give " + open.stream().map(DateOrder::option).collect(Collectors.joining(" or ")),
+        String orders = open.stream().map(DateOrder::toString).collect(Collectors.joining(" or the "));
+        String doubt = likely.isEmpty() ? "some dates have the day first and some the month, so one kind will be left out"
+                : "the date " + Texts.shown(dates.example()) + " may have the " + orders;
+        String advice = "give " + open.stream().map(DateOrder::option).collect(Collectors.joining(" or "));
+        findings.ask(OpenQuestion.choice(doubt, advice,
                 open.stream().map(order -> new OpenQuestion.Choice(order.toString(), order.option(), "")).toList()));
         return new DateOrderChoice(open.get(0), "");
     }

@@ -242,9 +242,9 @@ final class ValueColumn {
     }
 
     TablePlan.Line line() {
-        return new TablePlan.Line(column.index() + 1, title, (sensor().isEmpty() ? "" : sensor() + '/') + name
-                + (channel.isEmpty() ? "" : " of channel " + channel) + scaling
-                + (conversion.isEmpty() ? "" : ", " + conversion) + (thousands ? ", marks group thousands" : ""), lowest, highest,
-                leftOut == 0 ? "" : leftOut + leftOutCells.stream().collect(Collectors.joining(" ", " (", ")")));
+        String target = (sensor().isEmpty() ? "" : sensor() + '/') + name + (channel.isEmpty() ? "" : " of channel " + channel);
+        String howRead = scaling + (conversion.isEmpty() ? "" : ", " + conversion) + (thousands ? ", marks group thousands" : "");
+        String omissions = leftOut == 0 ? "" : leftOut + leftOutCells.stream().collect(Collectors.joining(" ", " (", ")"));
+        return new TablePlan.Line(column.index() + 1, title, target + howRead, lowest, highest, omissions);
     }
 }

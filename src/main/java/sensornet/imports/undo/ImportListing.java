@@ -26,12 +26,13 @@ public record ImportListing(String id, Signature made, String summary, List<Stri
     }
 
     static ImportListing of(PastImport past) {
-        return new ImportListing(past.id(), new Signature(Instant.ofEpochMilli(past.at()), past.by()), past.summary(),
-                past.spans().stream().map(ImportSpan::sensor).limit(MOST_SENSORS).toList(),
-                Instant.ofEpochMilli(past.spans().stream().mapToLong(ImportSpan::from).min().orElse(0)),
-                Instant.ofEpochMilli(past.spans().stream().mapToLong(ImportSpan::to).max().orElse(0)),
-                past.undone().isEmpty() && !past.ranges().isEmpty(),
-                past.undone().map(event -> new Signature(Instant.ofEpochMilli(event.timeMs()), event.author())));
+        Signature made = new Signature(Instant.ofEpochMilli(past.at()), past.by());
+        List<String> sensors = past.spans().stream().map(ImportSpan::sensor).limit(MOST_SENSORS).toList();
+        Instant from = Instant.ofEpochMilli(past.spans().stream().mapToLong(ImportSpan::from).min().orElse(0));
+        Instant to = Instant.ofEpochMilli(past.spans().stream().mapToLong(ImportSpan::to).max().orElse(0));
+        boolean canUndo = past.undone().isEmpty() && !past.ranges().isEmpty();
+        Optional<Signature> undone = past.undone().map(event -> new Signature(Instant.ofEpochMilli(event.timeMs()), event.author()));
+        return new ImportListing(past.id(), made, past.summary(), sensors, from, to, canUndo, undone);
     }
 
     /** Those of an answer. Throws runtime exceptions of several kinds for other JSON. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import sensornet.base.Internal;
 import sensornet.feed.JournalViews;
+import sensornet.imports.send.ImportSpan;
 import sensornet.internal.series.RowMask;
 import sensornet.internal.series.UndoneImports;
 import sensornet.journal.Positions;
@@ -66,10 +67,16 @@ public final class UndoneRows implements Logbook.Listener {
     public synchronized UndoneImports now() {
         if (undone == null) {
             Map<String, List<UndoneImports.Rows>> found = new HashMap<>();
-            PastImport.all(logbook).stream().filter(past -> past.undone().isPresent()).forEach(past -> past.spans()
-                    .forEach(span -> past.ranges().forEach(range -> found.computeIfAbsent(span.sensor(), id -> new ArrayList<>())
-                            .add(new UndoneImports.Rows(past.id(), span.from(), span.to(), range.origin(), range.after(), range.upTo(),
-                                    range.position())))));
+            List<PastImport> takenBack = PastImport.all(logbook).stream().filter(past -> past.undone().isPresent()).toList();
+            for (PastImport past : takenBack) {
+                for (ImportSpan span : past.spans()) {
+                    for (CounterRange range : past.ranges()) {
+                        UndoneImports.Rows rows = new UndoneImports.Rows(past.id(), span.from(), span.to(), range.origin(), range.after(),
+                                range.upTo(), range.position());
+                        found.computeIfAbsent(span.sensor(), id -> new ArrayList<>()).add(rows);
+                    }
+                }
+            }
             undone = new UndoneImports(found);
         }
         return undone;

@@ -155,11 +155,12 @@ public final class PastRules {
         long first = fitting.stream().filter(part -> !wasCorrected(part, fitting)).mapToLong(part -> part.tenure.from()).min().orElse(0)
                 + SensorTimeline.AT_ONCE_MS;
         NavigableMap<Long, LongFunction<SilenceLimit.Terms>> terms = new TreeMap<>();
-        Stream.concat(Stream.of(first), fitting.stream().flatMap(part -> Stream.of(part.tenure.from(), part.tenure.to())))
-                .filter(time -> time >= first && time < Long.MAX_VALUE).distinct()
-                .forEach(time -> terms.put(time, RuleTrial.terms(fitting.stream()
-                        .filter(part -> part.tenure.contains(time)).map(part -> part.whole.rule())
-                        .map(rule -> rule.quantity().equals(Rule.ANY) ? rule : rule.onColumn(column)).toList(), column)));
+        Stream<Long> changes = fitting.stream().flatMap(part -> Stream.of(part.tenure.from(), part.tenure.to()));
+        Stream.concat(Stream.of(first), changes).filter(time -> time >= first && time < Long.MAX_VALUE).distinct().forEach(time -> {
+            List<Rule> inForce = fitting.stream().filter(part -> part.tenure.contains(time)).map(part -> part.whole.rule())
+                    .map(rule -> rule.quantity().equals(Rule.ANY) ? rule : rule.onColumn(column)).toList();
+            terms.put(time, RuleTrial.terms(inForce, column));
+        });
         if (terms.size() == 1) {
             return terms.get(first); // it is asked for each reading, and rules seldom change
         }

@@ -176,10 +176,10 @@ public final class SensorLife {
     public List<PastNote> everNoted() {
         return timeline.notes().stream().flatMap(past -> {
             Note note = past.note();
-            return meantBy(past).stream().filter(span -> note.touches(span.from(), span.to()))
+            Stream<Note> parts = meantBy(past).stream().filter(span -> note.touches(span.from(), span.to()))
                     .map(span -> new Note(note.sensor(), Math.max(note.from(), span.from()), Math.min(note.to(), span.to()), note.text(),
-                            note.excludes(), note.author(), note.written()))
-                    .map(part -> new PastNote(part, past.byName(), past.written(), past.removed(), past.removedBy()));
+                            note.excludes(), note.author(), note.written()));
+            return parts.map(part -> new PastNote(part, past.byName(), past.written(), past.removed(), past.removedBy()));
         }).toList();
     }
 

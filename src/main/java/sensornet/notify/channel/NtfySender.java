@@ -146,8 +146,9 @@ final class NtfySender extends ReadableSender {
             shown = message.excerpt(excerpt -> jsonBytes(beside + excerpt.text() + buttons(message, excerpt, isAnyRinging))
                     <= PUSH_BYTES - (traits.hasButtons() ? BUTTON_IDS_BYTES : 0));
         }
+        String asciiTitle = isPlain ? title : "=?UTF-8?B?" + Base64.getEncoder().encodeToString(title.getBytes(UTF_8)) + "?=";
         return topic.call(topic.uri, shown.text())
-                .header("X-Title", isPlain ? title : "=?UTF-8?B?" + Base64.getEncoder().encodeToString(title.getBytes(UTF_8)) + "?=")
+                .header("X-Title", asciiTitle)
                 .header("X-Priority", priorityOf(message))
                 .header("X-Tags", tags.isEmpty() ? icon(message) : tags)
                 .header("X-Click", click.isEmpty() ? link : click)

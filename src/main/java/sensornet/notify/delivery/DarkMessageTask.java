@@ -116,9 +116,13 @@ final class DarkMessageTask implements BackgroundTask {
     private void notePosts(LocalChannel local, DeliveryState state) {
         String target = local.traits.target();
         state.channels.values().stream().filter(channel -> channel.traits.target().equals(target) || channel.spec.equals(local.spec))
-                .flatMap(channel -> Stream.concat(MemoTask.sent(channel, state), state.records.stream().filter(record ->
-                        record.value().channel().equals(channel.spec.id()) && record.value().verdict() == SendResult.Verdict.SENT)))
+                .flatMap(channel -> Stream.concat(MemoTask.sent(channel, state), sentNotices(channel, state)))
                 .forEach(sent -> postedAt.merge(target, sent.at(), Math::max));
+    }
+
+    private static Stream<Seen<SendRecord>> sentNotices(ChannelState channel, DeliveryState state) {
+        return state.records.stream().filter(record -> record.value().channel().equals(channel.spec.id()))
+                .filter(record -> record.value().verdict() == SendResult.Verdict.SENT);
     }
 
     /**

@@ -26,8 +26,7 @@ final class JoinedRuns {
         List<Entries> parts = new ArrayList<>();
         int bytes = 0;
         for (JournalRecord record : records) {
-            if (!parts.isEmpty() && !(record instanceof Entries next && bytes + next.run().size() <= Run.MAX_BYTES
-                    && continues(parts.get(parts.size() - 1).run(), next.run()))) {
+            if (!parts.isEmpty() && !canJoin(parts, bytes, record)) {
                 joined.add(join(parts, bytes));
                 parts.clear();
                 bytes = 0;
@@ -43,6 +42,14 @@ final class JoinedRuns {
             joined.add(join(parts, bytes));
         }
         return joined;
+    }
+
+    private static boolean canJoin(List<Entries> parts, int bytes, JournalRecord record) {
+        if (!(record instanceof Entries next)) {
+            return false;
+        }
+        boolean fits = bytes + next.run().size() <= Run.MAX_BYTES;
+        return fits && continues(parts.get(parts.size() - 1).run(), next.run());
     }
 
     private static boolean continues(Run run, Run next) {
