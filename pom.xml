@@ -546,6 +546,7 @@
                 <argument>${project.basedir}/CHANGELOG.md</argument>
                 <argument>${project.build.directory}/peer-bridges.jar</argument>
                 <argument>${project.build.directory}/deb</argument>
+                <argument>${project.version}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -13,10 +13,10 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * Writes the files of the Debian package that are made from others: the manual page, the completion and the changelog. The build
- * runs it: {@code java PackageTexts.java CHANGELOG.md JAR DIRECTORY}.
+ * runs it: {@code java PackageTexts.java CHANGELOG.md JAR DIRECTORY VERSION}.
  */
 final class PackageTexts {
-    private static final Pattern RELEASE = Pattern.compile("(?m)^## ([\\d.]+) \\((\\d{4}-\\d\\d-\\d\\d)\\)$");
+    private static final Pattern RELEASE = Pattern.compile("(?m)^## [\\d.]+ \\((\\d{4}-\\d\\d-\\d\\d)\\)$");
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE, dd MMM yyyy", Locale.ENGLISH);
     private static final int EXTRA_FLAGS = 8;
     private static final byte BEST_COMPRESSION = 2;
@@ -28,7 +28,8 @@ final class PackageTexts {
         Path to = Files.createDirectories(Path.of(args[2]));
         Process man = peer(args[1], "man");
         Process completion = peer(args[1], "completion");
-        Files.write(to.resolve("changelog.gz"), packed(changelog(Files.readString(Path.of(args[0]))).getBytes(StandardCharsets.UTF_8)));
+        String changelog = changelog(args[3], Files.readString(Path.of(args[0])));
+        Files.write(to.resolve("changelog.gz"), packed(changelog.getBytes(StandardCharsets.UTF_8)));
         Files.write(to.resolve("peer.1.gz"), packed(man.getInputStream().readAllBytes()));
         String script = new String(completion.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         Files.writeString(to.resolve("peer"), script.replaceFirst("^#!.*\n", "")); // bash reads it, and never runs it
@@ -39,14 +40,17 @@ final class PackageTexts {
                 command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }
 
-    /** The newest release, in the form that Debian's tools read. */
-    private static String changelog(String text) {
+    /**
+     * This version, in the form that Debian's tools read. If its heading has no date yet, it gets that of the release before, since the
+     * clock would make two builds differ.
+     */
+    private static String changelog(String version, String text) {
         Matcher release = RELEASE.matcher(text);
         if (!release.find()) {
-            throw new IllegalArgumentException("CHANGELOG.md has no line such as: ## 0.2.0 (2026-12-17)");
+            throw new IllegalArgumentException("CHANGELOG.md has no line such as: ## 0.2.0 (2026-12-26)");
         }
-        return "sensornet (" + release.group(1) + ") stable; urgency=medium\n\n  * CHANGELOG.md in this directory says what is new.\n\n"
-                + " -- The Sensornet authors <sensornet@users.noreply.example>  " + LocalDate.parse(release.group(2)).format(DAY)
+        return "sensornet (" + version + ") stable; urgency=medium\n\n  * CHANGELOG.md in this directory says what is new.\n\n"
+                + " -- The Sensornet authors <sensornet@users.noreply.example>  " + LocalDate.parse(release.group(1)).format(DAY)
                 + " 00:00:00 +0000\n";
     }
 

@@ -44,6 +44,15 @@ class DebianPackageIT {
     }
 
     @Test
+    void theChangelogNamesTheVersionOfThePackage() throws IOException {
+        Commands.assumeWorks("dpkg-deb", "--version");
+        String version = Commands.output("dpkg-deb", "--field", built(), "Version");
+        String changelog = Commands.output("sh", "-c",
+                "dpkg-deb --fsys-tarfile " + built() + " | tar -xO ./usr/share/doc/sensornet/changelog.gz | gunzip");
+        assertTrue(changelog.startsWith("sensornet (" + version + ") "), changelog);
+    }
+
+    @Test
     void lintianFindsNoError() throws IOException {
         Commands.assumeWorks("lintian", "--version");
         Commands.run("lintian", "--allow-root", "--fail-on", "error", built());

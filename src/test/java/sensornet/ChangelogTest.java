@@ -1,0 +1,19 @@
+package sensornet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ChangelogTest {
+    /** The Debian changelog takes the newest date from these headings. */
+    @Test
+    void onlyTheNewestVersionMayLackItsDate() throws IOException {
+        Stream<String> earlier = Files.readString(Path.of("CHANGELOG.md")).lines().filter(line -> line.startsWith("## ")).skip(1);
+        assertEquals(List.of(), earlier.filter(heading -> !heading.matches("## [\\d.]+ \\(\\d{4}-\\d\\d-\\d\\d\\)")).toList());
+    }
+}
