@@ -77,7 +77,7 @@ public final class AlarmDesk {
         return acknowledge(subject, typedComment, Double.NaN, now);
     }
 
-    /** No API. The same for a person who has seen that value, on the page or in an older message; NaN if that is not known. */
+    /** The same for a person who has seen that value, on the page or in an older message; NaN if that is not known. */
     public Accepted acknowledge(String subject, String typedComment, double shown, Now now) throws RuleException {
         String comment = UserText.line(typedComment);
         if (comment.length() > MAX_COMMENT) {

@@ -61,7 +61,7 @@ public final class AlarmRecords {
     }
 
     /**
-     * No API. As {@link #history}, but it chooses by outlines, and reads only the alarms that are needed. The others are returned as
+     * As {@link #history}, but it chooses by outlines, and reads only the alarms that are needed. The others are returned as
      * outlines. An outline has the id, the source, the times and the number of acknowledgements, but no text and no value.
      */
     public static List<PastAlarm> outlines(Logbook logbook, Predicate<Alarm> wanted, int most, Predicate<PastAlarm> needed) {

@@ -290,12 +290,12 @@ public final class AlarmWatcher {
                 || List.of(AlarmBook.RULE, AlarmBook.RETIRED, AlarmBook.CHANNELS).contains(kind);
     }
 
-    /** No API. Null, or why this host could not read its record lately. Any thread. */
+    /** Null, or why this host could not read its record lately. Any thread. */
     public String recordTrouble() {
         return recordTrouble;
     }
 
-    /** No API. The same state as findings of the group. */
+    /** The same state as findings of the group. */
     public List<Finding> groupFindings(Predicate<String> isThermometer, Now now) {
         Checked checked = check(now);
         BoardBuilder builder = new BoardBuilder(watched, checked.result());
@@ -325,7 +325,7 @@ public final class AlarmWatcher {
                 .collect(Collectors.toMap(id -> id.id, id -> id.role(now)));
     }
 
-    /** No API. After how long a pause is a gap, as of a minute or two ago at most; 0 for an id that is not watched. Any thread. */
+    /** After how long a pause is a gap, as of a minute or two ago at most; 0 for an id that is not watched. Any thread. */
     public long silenceLimit(String id) {
         return gapLimits.getOrDefault(id, 0L);
     }

@@ -37,7 +37,7 @@ public sealed interface Condition {
             return Double.isNaN(a) || excess(b) > excess(a) ? b : a;
         }
 
-        /** No API. Whether these are most likely a slip for a thermometer that shows so many °C. */
+        /** Whether these are most likely a slip for a thermometer that shows so many °C. */
         public boolean canHardlyRing(double celsius) {
             return !isBad(celsius) && (lackMinus(celsius) || areFarFrom(celsius));
         }

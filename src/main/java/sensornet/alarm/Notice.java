@@ -27,7 +27,7 @@ import sensornet.logbook.LogbookEvent;
  * @param to the names of the only channels that are told, with commas between them, or empty for all
  * @param late the trouble was over when it was found: it is raised and cleared at once
  * @param unresolved it clears although the sensor is not known to be alive and within its limits, so it must not look like an all-clear
- * @param waitMs no API: for so long a message to people may wait for further ones of the same trouble
+ * @param waitMs for so long a message to people may wait for further ones of the same trouble
  * @param unansweredMs for how long nobody had acknowledged the alarms whose place this one takes. An escalation does not wait anew
  */
 public record Notice(String alarm, State state, long number, String rule, String sensor, String host, BigDecimal value, long since,

@@ -62,7 +62,7 @@ public final class RuleTrial {
         return run(typed, List.of(), from, lookback, now);
     }
 
-    /** No API. The rules of the group have a say in each sensor's silence limit. */
+    /** The rules of the group have a say in each sensor's silence limit. */
     public static Result run(Rule typed, List<Rule> others, long from, Lookback lookback, Now now) throws RuleException {
         RuleSubjects subjects = new RuleSubjects(lookback);
         Rule rule = subjects.withWholeName(typed);
@@ -113,12 +113,12 @@ public final class RuleTrial {
         rings.subList(Math.min(MAX_LISTED, rings.size()), rings.size()).clear();
     }
 
-    /** No API. The judge of the alarms, for past readings of the rule's quantity. */
+    /** The judge of the alarms, for past readings of the rule's quantity. */
     public static SeriesJudge judge(Rule rule, LongFunction<SilenceLimit.Terms> terms, Consumer<Episode> found) {
         return new PastJudge(rule, terms, found);
     }
 
-    /** No API. What these rules of a sensor say about the silence limit of that quantity, at each time. */
+    /** What these rules of a sensor say about the silence limit of that quantity, at each time. */
     public static LongFunction<SilenceLimit.Terms> terms(List<Rule> rules, String quantity) {
         List<RuleSet> sets = RuleSet.byQuantity(rules.stream());
         RuleSet own = sets.stream().filter(set -> set.quantity().equals(quantity) || set.quantity().equals(Rule.ANY))

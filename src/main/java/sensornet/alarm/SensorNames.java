@@ -29,7 +29,7 @@ public interface SensorNames {
 
     /**
      * Whose readings were those of this id's sensor at which time, also of ids that it no longer has. Unlike the other methods it reads
-     * files, and throws {@code UncheckedIOException} if that fails. No API.
+     * files, and throws {@code UncheckedIOException} if that fails.
      */
     default List<Stint> stints(String id) {
         return ids(id).stream().map(Stint::always).toList();

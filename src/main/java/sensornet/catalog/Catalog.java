@@ -172,7 +172,7 @@ public final class Catalog {
                 .collect(Collectors.toMap(ChosenTitle::name, each -> each, (a, b) -> a));
     }
 
-    /** All fields that fill main columns of that id. No API. */
+    /** All fields that fill main columns of that id. */
     public List<ChosenTitle> titles(String id) {
         return titles.getOrDefault(id, List.of());
     }

@@ -40,7 +40,7 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
         return following(logbook, stopRecording, null);
     }
 
-    /** @param stints answers {@link #stints}, which takes the record; null if there is none. No API */
+    /** @param stints answers {@link #stints}, which takes the record; null if there is none */
     public static LiveCatalog following(Logbook logbook, Consumer<Predicate<String>> stopRecording, Function<String, List<Stint>> stints) {
         LiveCatalog live = new LiveCatalog(logbook, stopRecording, stints);
         logbook.addListener(new Logbook.Listener() {

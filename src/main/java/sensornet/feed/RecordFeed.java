@@ -92,12 +92,12 @@ public final class RecordFeed implements AutoCloseable {
         dispatcher.imported(rows);
     }
 
-    /** No API. Call it before {@link #start}, and {@link #wake} after each undo. */
+    /** Call it before {@link #start}, and {@link #wake} after each undo. */
     public void undone(UndoneImports.Source source) {
         dispatcher.undone(source);
     }
 
-    /** No API. What the followers know to be undone. {@link #changes} grows when it becomes another object. */
+    /** What the followers know to be undone. {@link #changes} grows when it becomes another object. */
     public UndoneImports undone() {
         return dispatcher.undone();
     }
@@ -122,7 +122,7 @@ public final class RecordFeed implements AutoCloseable {
         return delivered.getAsLong();
     }
 
-    /** No API. Up to which number the followers have been told the record; -1 before the start. */
+    /** Up to which number the followers have been told the record; -1 before the start. */
     public long told() {
         return told;
     }

@@ -53,7 +53,7 @@ public interface AlarmService {
     /** Sends a message through every channel, and says what has become of it. */
     List<Receipt> test(String author) throws IOException;
 
-    /** No API. @param to the only channels that get it, with commas between them; empty for all */
+    /** @param to the only channels that get it, with commas between them; empty for all */
     default List<Receipt> test(String author, String to) throws IOException {
         return test(author);
     }
@@ -80,7 +80,7 @@ public interface AlarmService {
         return Map.of();
     }
 
-    /** No API. The milliseconds of a pause that is a gap, as of a minute ago; 0 if that sensor is not watched. It does not block. */
+    /** The milliseconds of a pause that is a gap, as of a minute ago; 0 if that sensor is not watched. It does not block. */
     default long silenceLimit(String id) {
         return 0;
     }

@@ -96,7 +96,7 @@ public final class LogbookState {
         return puts(kind, key).size();
     }
 
-    /** No API. About how much of the heap that share takes. */
+    /** About how much of the heap that share takes. */
     public long bytes(LogbookShare share) {
         return share == LogbookShare.STARTS ? (long) ids.rangeCount() * ID_BYTES : valueBytes[share.ordinal()];
     }

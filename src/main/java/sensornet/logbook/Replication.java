@@ -74,7 +74,7 @@ public final class Replication implements ViewListener {
         return roster;
     }
 
-    /** No API. The partners with which the exchange is stuck, and this peer itself while it has the whole logbook of no partner. */
+    /** The partners with which the exchange is stuck, and this peer itself while it has the whole logbook of no partner. */
     public List<String> lagging() {
         boolean lacks = !exchanges.isEmpty() && allExchanges().noneMatch(Exchange::isComplete);
         return Stream.concat(exchanges.entrySet().stream().filter(each -> each.getValue().isStuck()).map(each -> each.getKey().id()),
@@ -196,7 +196,7 @@ public final class Replication implements ViewListener {
     }
 
     /**
-     * No API. The file has lost events, and has those of {@code left}. What is in force is written again from memory. For the rest, this
+     * The file has lost events, and has those of {@code left}. What is in force is written again from memory. For the rest, this
      * peer compares its log with its partners' anew, as at the beginning of a view.
      */
     public void onRepaired(EventLog left, long timeMs) {

@@ -51,7 +51,6 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
         return finding().map(found -> hosts.isEmpty() || problem.isEmpty() ? found.line() : found.text()).orElse("");
     }
 
-    /** No API. */
     public Optional<Finding> finding() {
         String what = "channel " + name;
         if (hosts.isEmpty()) {

@@ -87,7 +87,7 @@ public final class Notifier implements AutoCloseable {
         this(settings, logbook, hushed, link, recording, null);
     }
 
-    /** No API. With a site it also serves buttons, {@code dark=} and memos. */
+    /** With a site it also serves buttons, {@code dark=} and memos. */
     public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> hushed, Supplier<String> link, BooleanSupplier recording,
             WatchedSite site) {
         this.logbook = logbook;
@@ -102,7 +102,7 @@ public final class Notifier implements AutoCloseable {
         delivery = new Delivery(logbook, settings.specs(), site == null ? Map.of() : traits, hushed, recording);
     }
 
-    /** No API. Gives summaries their attachment and their button. */
+    /** Gives summaries their attachment and their button. */
     public void serve(SummaryHooks hooks) {
         summaries = hooks;
     }
@@ -138,7 +138,7 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
-    /** No API. Whether a step has succeeded since the last call, and requests still end. Asks for another step. */
+    /** Whether a step has succeeded since the last call, and requests still end. Asks for another step. */
     public boolean makesProgress() {
         boolean stepped = hasStepped.getAndSet(false);
         wake();
@@ -157,7 +157,7 @@ public final class Notifier implements AutoCloseable {
         return state.health(hushed, now());
     }
 
-    /** No API. What is wrong with the channels of this host. It does not block, and a text stays the same while its fault lasts. */
+    /** What is wrong with the channels of this host. It does not block, and a text stays the same while its fault lasts. */
     public List<Finding> channelFindings() {
         boolean pings = state.hasPing(); // the service of the ping notices the power cut that a local server misses
         return Stream.concat(state.findings().stream(),
@@ -180,7 +180,7 @@ public final class Notifier implements AutoCloseable {
         sendDirectly(notice, waitMs, (channel, send) -> send.getAsBoolean());
     }
 
-    /** No API. The gate gets the id of each channel and may run the sending, which says whether it worked. */
+    /** The gate gets the id of each channel and may run the sending, which says whether it worked. */
     public void sendDirectly(Notice notice, long waitMs, BiConsumer<String, BooleanSupplier> gate) {
         Thread[] sending = senders.entrySet().stream().filter(channel -> channel.getValue().kind() != ChannelSpec.Kind.PING)
                 .map(channel -> Threads.start("notify-" + channel.getKey(),

@@ -79,7 +79,7 @@ public final class GroupLogbook implements Logbook {
         file.accept(reader);
     }
 
-    /** No API. See {@link Replication#lagging}. */
+    /** See {@link Replication#lagging}. */
     public List<String> lagging() {
         synchronized (protocol.group()) {
             return replication.lagging();
@@ -91,7 +91,7 @@ public final class GroupLogbook implements Logbook {
         protocol.event(false, () -> replication.onStored(position));
     }
 
-    /** No API. See {@link Replication#onRepaired}. */
+    /** See {@link Replication#onRepaired}. */
     public void onRepaired(EventLog left) {
         protocol.event(false, () -> replication.onRepaired(left, wallClock.getAsLong()));
     }

@@ -15,8 +15,8 @@ import sensornet.internal.past.Stint;
  * @param ids whose files are read as one
  * @param excluded readings of these times do not count
  * @param derived by name, as a function of a row's temperature and humidity; used where a file has no column of that name
- * @param titles the same for other names of main columns; no API
- * @param stints when the readings of an id count; always, if it has none. No API
+ * @param titles the same for other names of main columns
+ * @param stints when the readings of an id count; always, if it has none
  */
 public record Selection(List<String> ids, List<Span> excluded, Map<String, DoubleBinaryOperator> derived,
                         Map<String, ChosenTitle> titles, List<Stint> stints) {

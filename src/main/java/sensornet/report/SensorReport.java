@@ -168,7 +168,7 @@ public final class SensorReport {
         return summaries;
     }
 
-    /** The figures of the whole period, by the sensor's name and the column. No API, as {@link Figures} is none. */
+    /** The figures of the whole period, by the sensor's name and the column. */
     public Map<String, Map<String, Figures>> totals() throws IOException {
         Map<String, Map<String, Figures>> totals = new LinkedHashMap<>();
         for (NamedSensor sensor : sensors) {

@@ -15,7 +15,7 @@ import sensornet.internal.timeline.SensorLife;
  * @param earliest the time of its first reading, in milliseconds since 1970
  * @param latest that of its last
  * @param notes by their beginning
- * @param life null if all readings of these ids count. No API
+ * @param life null if all readings of these ids count
  */
 public record NamedSensor(String name, List<String> ids, List<String> quantities, long earliest, long latest, List<Note> notes,
         SensorLife life) {

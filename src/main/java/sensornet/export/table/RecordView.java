@@ -52,7 +52,7 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
 
     /**
      * The same as they were in a period. A sensor or quantity that came later has not failed to record, and is left out unless it was
-     * named. One that has fallen silent has. No API.
+     * named. One that has fallen silent has.
      *
      * @param to exclusive
      */

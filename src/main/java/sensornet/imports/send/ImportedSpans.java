@@ -62,7 +62,7 @@ public final class ImportedSpans implements ImportedRows {
         logbook.append(author, edits(id, summary, spans), done).forEach(this::learn);
     }
 
-    /** No API. Many spans share an event, since the logbook keeps each in memory. */
+    /** Many spans share an event, since the logbook keeps each in memory. */
     public static List<Edit> edits(String id, String summary, List<ImportSpan> spans) {
         List<Edit> edits = new ArrayList<>();
         StringBuilder text = new StringBuilder();
@@ -78,7 +78,7 @@ public final class ImportedSpans implements ImportedRows {
         return edits;
     }
 
-    /** No API. From now on, the spans of the imports with these ids do not count, except where another import has them too. */
+    /** From now on, the spans of the imports with these ids do not count, except where another import has them too. */
     public void leaveOut(Set<String> ids) {
         synchronized (learning) {
             if (!ids.equals(undone)) {

@@ -32,17 +32,16 @@ public interface Sender {
      */
     SendResult send(List<Notice> notices, String link);
 
-    /** No API. As {@link #send}, for people: the context has the names and places for the title. */
+    /** As {@link #send}, for people: the context has the names and places for the title. */
     default SendResult tell(List<Notice> notices, Errand.Context context) {
         return send(notices, context.link());
     }
 
-    /** No API. */
     default ChannelTraits traits() {
         return new ChannelTraits(kind().word(), ChannelUrl.fingerprint(destination() + " " + server()), false, 0);
     }
 
-    /** No API. Blocks for a bounded time, except that it listens until the errand is aborted. A sender skips what it does not know. */
+    /** Blocks for a bounded time, except that it listens until the errand is aborted. A sender skips what it does not know. */
     default SendResult perform(Errand errand, Errand.Context context) {
         return SendResult.SENT;
     }
@@ -53,12 +52,12 @@ public interface Sender {
         return Optional.empty();
     }
 
-    /** No API. What the owner should change in a URL that works, or empty. */
+    /** What the owner should change in a URL that works, or empty. */
     default String advice() {
         return "";
     }
 
-    /** No API. What is wrong beside the way to the service, by its URL and its last connection check. It does not block. */
+    /** What is wrong beside the way to the service, by its URL and its last connection check. It does not block. */
     default List<Finding> findings(String channel) {
         return List.of();
     }

@@ -68,7 +68,7 @@ public final class Delivery {
      *
      * @param notices oldest first; none for a ping
      * @param stillOpen reminders that go with them, and are not recorded
-     * @param errand null, or what to do in place of sending notices; no API
+     * @param errand null, or what to do in place of sending notices
      */
     public record Send(ChannelSpec channel, List<Notice> notices, List<Notice> stillOpen, Errand errand) {
         public Send(ChannelSpec channel, List<Notice> notices) {
@@ -90,7 +90,7 @@ public final class Delivery {
         this(logbook, own, Map.of(), hushed, recording);
     }
 
-    /** No API. The channels that have traits, by id, are also given errands. */
+    /** The channels that have traits, by id, are also given errands. */
     public Delivery(Logbook logbook, List<ChannelSpec> own, Map<String, ChannelTraits> traits, Predicate<String> hushed,
             BooleanSupplier recording) {
         this.logbook = logbook;
@@ -103,7 +103,7 @@ public final class Delivery {
         offer = new OwnOffer(logbook, localChannels.options(), errands.checksConnections(), lost);
     }
 
-    /** No API. Whether an errand under way should be broken off, as when another host has its turn now. */
+    /** Whether an errand under way should be broken off, as when another host has its turn now. */
     public boolean isCalledOff(Send send) {
         return localChannels.isDropped(send) || errands.isCalledOff(send);
     }

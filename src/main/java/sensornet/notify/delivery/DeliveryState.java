@@ -153,7 +153,7 @@ public final class DeliveryState {
                 .filter(due -> due.at() <= now && !(inRounds && due.notice().state() == State.REMINDER)).count();
     }
 
-    /** No API. What this host has found wrong with the errands of its own channels. */
+    /** What this host has found wrong with the errands of its own channels. */
     public List<Finding> findings() {
         return List.copyOf(findings);
     }

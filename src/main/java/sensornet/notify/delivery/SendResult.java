@@ -7,7 +7,7 @@ import sensornet.internal.message.ServiceAnswer;
  *
  * @param problem one line without secrets, since it goes into the logbook; empty if it was sent
  * @param retryAfterMs how long the service asks everybody to wait
- * @param answer null unless the service said something that matters later; no API
+ * @param answer null unless the service said something that matters later
  */
 public record SendResult(Verdict verdict, String problem, long retryAfterMs, ServiceAnswer answer) {
     public static final SendResult SENT = new SendResult(Verdict.SENT, "", 0);

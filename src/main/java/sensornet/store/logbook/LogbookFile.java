@@ -48,7 +48,7 @@ public final class LogbookFile implements AutoCloseable {
         this.disk = disk;
     }
 
-    /** No API. @param listener told in a few words of each damage, and what became of it. Call it before {@link #open} */
+    /** @param listener told in a few words of each damage, and what became of it. Call it before {@link #open} */
     public void onDamage(Consumer<String> listener) {
         damage = listener;
     }
@@ -133,7 +133,7 @@ public final class LogbookFile implements AutoCloseable {
     }
 
     /**
-     * No API. Reads the whole file, and takes damaged lines out of it. Every event keeps its position, or gets a later one.
+     * Reads the whole file, and takes damaged lines out of it. Every event keeps its position, or gets a later one.
      *
      * @param left gets each event that is left, if there was damage
      * @return whether there was

@@ -36,7 +36,7 @@ public record LogbookScan(long events, long damagedLines, long firstDamage) {
         }
     }
 
-    /** No API. Answers questions about the logbook in a peer's directory, and keeps in memory what makes the next ones cheap. */
+    /** Answers questions about the logbook in a peer's directory, and keeps in memory what makes the next ones cheap. */
     public static Past.Indexed index(Path directory) {
         return new LogbookIndex(directory, LogbookIndex.MOST_LINES);
     }

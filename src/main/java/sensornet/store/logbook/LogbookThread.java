@@ -69,12 +69,12 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
         thread.start();
     }
 
-    /** No API. @param listener gets the events that the file has left after a repair. Call it before {@link #start} */
+    /** @param listener gets the events that the file has left after a repair. Call it before {@link #start} */
     public void onRepaired(Consumer<EventLog> listener) {
         onRepaired = listener;
     }
 
-    /** No API. A reader has met a bad line: the next check comes soon. Any thread. */
+    /** A reader has met a bad line: the next check comes soon. Any thread. */
     public void checkSoon() {
         if (isSuspect.compareAndSet(false, true)) {
             tasks.add(() -> { });
