@@ -1,4 +1,5 @@
-# Alert rules for Prometheus. See docs/operate.md, "Prometheus, alerts and Grafana".
+# Alert rules for Prometheus. See docs/out.md, "Prometheus and Grafana".
+# A sensor's name is looked up in the summary, and not in the expression. So an alert also fires without a name, and lasts through a renaming.
 groups:
   - name: sensornet
     rules:
@@ -6,7 +7,10 @@ groups:
       - alert: SensornetAlarm
         expr: max by (job, rule, sensor_id, peer_id) (sensornet_alarm{state="raised"}) == 1
         annotations:
-          summary: The rule {{ $labels.rule }} has raised an alarm for {{ or $labels.sensor_id $labels.peer_id "the group" }}
+          summary: >-
+            The rule {{ $labels.rule }} has raised an alarm for
+            {{ with printf "sensornet_sensor_info{job=%q, sensor_id=%q}" $labels.job $labels.sensor_id | query -}}
+            {{ first . | label "name" }}{{ else }}{{ or $labels.sensor_id $labels.peer_id "the group" }}{{ end }}
           description: It ends here when it clears, or when somebody acknowledges it on the page or with "peer alarm ack".
 
       - alert: SensornetChannelFailing
@@ -44,7 +48,11 @@ groups:
           and max by (job, sensor_id) (sensornet_sensor_last_reading_timestamp_seconds) > time() - 30 * 86400
         for: 1m
         annotations:
-          summary: The sensor {{ $labels.sensor_id }} has stopped
+          summary: >-
+            The sensor
+            {{ with printf "sensornet_sensor_info{job=%q, sensor_id=%q}" $labels.job $labels.sensor_id | query -}}
+            {{ first . | label "name" }}{{ else }}{{ $labels.sensor_id }}{{ end }}
+            has stopped
           description: Nothing has come for more than three of its usual intervals.
 
       - alert: SensornetSensorSilent

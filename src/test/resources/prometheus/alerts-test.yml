@@ -73,6 +73,53 @@ tests:
               summary: The sensor attic has stopped
               description: Nothing has come for more than three of its usual intervals.
 
+  # The other cases have no sensornet_sensor_info, so their alerts give the id.
+  - name: alerts give the name that a sensor has in its own group, and last through a renaming
+    interval: 1m
+    input_series:
+      - series: 'sensornet_sensor_info{job="sensornet-ship", instance="0:80", sensor_id="28-ccc", name="Bilge"}'
+        values: '1x5'
+      - series: 'sensornet_sensor_info{job="sensornet", instance="a:80", sensor_id="28-ccc", name="28-ccc"}'
+        values: '1 1 stale'
+      - series: 'sensornet_sensor_info{job="sensornet", instance="a:80", sensor_id="28-ccc", name="Freezer 1"}'
+        values: '_ _ 1x3'
+      - series: 'sensornet_sensor_info{job="sensornet", instance="b:80", sensor_id="28-ccc", name="Freezer 1"}'
+        values: '_ _ 1x3'
+      - series: 'sensornet_sensor_quiet{job="sensornet", instance="a:80", sensor_id="28-ccc"}'
+        values: '1x5'
+      - series: 'sensornet_sensor_last_reading_timestamp_seconds{job="sensornet", instance="a:80", sensor_id="28-ccc"}'
+        values: '0x5'
+      - series: 'sensornet_alarm{job="sensornet", instance="a:80", rule="* above -15", sensor_id="28-ccc", state="raised"}'
+        values: '1x5'
+      - series: 'sensornet_alarm{job="sensornet", instance="a:80", rule="host missing", peer_id="cellar", state="raised"}'
+        values: '1x5'
+    alert_rule_test:
+      - alertname: SensornetSensorQuiet
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {job: sensornet, sensor_id: 28-ccc}
+            exp_annotations:
+              summary: The sensor 28-ccc has stopped
+              description: Nothing has come for more than three of its usual intervals.
+      - alertname: SensornetSensorQuiet
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: sensornet, sensor_id: 28-ccc}
+            exp_annotations:
+              summary: The sensor Freezer 1 has stopped
+              description: Nothing has come for more than three of its usual intervals.
+      - alertname: SensornetAlarm
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: sensornet, rule: '* above -15', sensor_id: 28-ccc}
+            exp_annotations:
+              summary: The rule * above -15 has raised an alarm for Freezer 1
+              description: It ends here when it clears, or when somebody acknowledges it on the page or with "peer alarm ack".
+          - exp_labels: {job: sensornet, rule: 'host missing', peer_id: cellar}
+            exp_annotations:
+              summary: The rule host missing has raised an alarm for cellar
+              description: It ends here when it clears, or when somebody acknowledges it on the page or with "peer alarm ack".
+
   - name: a sensor that never speaks
     interval: 1m
     input_series:
