@@ -1,0 +1,181 @@
+package sensornet.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Recipes as the manual has them, with a real InfluxDB, DuckDB and pandas, and with a stand-in for Twilio. */
+class OtherToolsIT {
+    /** One old reading, two in one millisecond, and a sensor that gains a quantity. */
+    private static final List<String> READINGS = List.of("DATA|cellar|2026-01-05T10:00:00Z|11||", "DATA|cellar|2026-01-06T10:00:00Z|12||",
+            "DATA|cellar|2026-01-06T10:00:00Z|13||", "DATA|air||21|40|1013", "DATA|air||21.4|40|1013|co2_ppm=612");
+
+    @RegisterExtension
+    final Peers peers = new Peers();
+
+    private final List<String> calls = new CopyOnWriteArrayList<>();
+
+    @Test
+    void influxGetsEachReadingOnce() throws Exception {
+        Commands.assumeWorks("influxd", "version");
+        Commands.assumeWorks("curl", "--version");
+        PeerProcess peer = peerWithReadings();
+        String address = "127.0.0.1:" + Peers.freeTcpPort();
+        String tail = PeerProcess.javaCommand() + " -jar " + PeerProcess.JAR + " tail --peer " + peer.httpAddress();
+        String send = "bash " + save("to-influx", script("out.md", "to-influx").replace("localhost:8086", address)
+                .replace("peer tail", tail));
+        String timer = send + documented("out.md", "sensornet /usr/local/bin/to-influx( .*)'");
+        assertThrows(AssertionError.class, () -> shell(send), "the script fails while InfluxDB is down");
+
+        Process influx = startInflux(address);
+        try {
+            Await.until("InfluxDB answers", () -> shell("curl -si http://" + address + "/ping || true").contains(" 204 "));
+            shell(documented("out.md", "(curl .*create database.*)").replace("localhost:8086", address));
+            shell(timer);
+            assertEquals(2, points(address));
+            shell(send);
+            assertEquals(READINGS.size(), points(address));
+            shell(timer);
+            assertEquals(READINGS.size(), points(address));
+        } finally {
+            influx.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void duckDbReadsFilesWithDifferentColumns() throws IOException {
+        Commands.assumeWorks("duckdb", "--version");
+        PeerProcess peer = peers.start("lab1");
+        peer.feed(Collections.nCopies(25_000, "DATA|air||20||"));
+        peer.feed(READINGS);
+        Peers.awaitSameRows(25_000 + READINGS.size(), List.of(peer));
+        String table = shell("cd " + peers.dir() + " && duckdb -csv " + documented("out.md", "\nduckdb (.*)"));
+        assertEquals(List.of("air,21.4", "cellar,13.0"), table.lines().skip(1).sorted().toList());
+    }
+
+    @Test
+    void pandasReadsTheExportOfAGroupWithAKey() throws IOException {
+        String python = System.getenv().getOrDefault("PANDAS_PYTHON", "python3");
+        Commands.assumeWorks(python, "-c", "import pandas");
+        String key = peers.dir().resolve("group.key").toString();
+        assertEquals(0, Jar.run("key", "--output", key).code());
+        PeerProcess peer = peerWithReadings("--key-file", key);
+        String token = run(peer, "link").lines().findFirst().orElseThrow().replaceFirst(".*token=", "");
+        String program = documented("out.md", "(?s)(import pandas.*?)```").replace("localhost:8080", peer.httpAddress());
+        String printed = Commands.output(python, "-c", program.replace("VIEW-TOKEN", token) + "print(readings['air co2 (ppm)'].max())");
+        assertTrue(printed.matches("(?s).*\n612(\\.0)?"), printed);
+    }
+
+    @Test
+    void anAlarmCallsAndGoodNewsDoesNot() throws IOException {
+        Commands.assumeWorks("curl", "--version");
+        HttpServer twilio = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        twilio.createContext("/2010-04-01/Accounts/SID/Calls.json", this::takeCall);
+        twilio.start();
+        try {
+            String script = script("notify.md", "call-phone")
+                    .replaceAll("https://[^/]+", "http://127.0.0.1:" + twilio.getAddress().getPort());
+            Path handled = save("handled", "");
+            String call = "sh " + save("call-phone", script);
+            String channel = documented("notify.md", "'(call=text:.*)'").replace("/usr/local/bin/call-phone", call)
+                    .replace("?after=15m", " && echo >>" + handled + "?after=1s");
+            PeerProcess peer = peerWithReadings("--notify", channel);
+            run(peer, "name", "air", "Room R&D");
+            run(peer, "alarm", "add", "air above 20");
+            Await.until("the alarm is handled", () -> handled.toFile().length() == 1);
+            run(peer, "alarm", "ack", "air");
+            Await.until("the acknowledgement is handled", () -> handled.toFile().length() == 2);
+            for (String title : List.of("All clear: Cellar", "2 alarms cleared: Attic, Cellar", "Still open")) {
+                shell("echo '" + title + "' | " + call + " +15550100");
+            }
+            assertEquals(List.of("From=+15550199&To=+15550100&Twiml=<Response><Say loop='3'>Alarm: Room R D</Say></Response>"), calls);
+
+            shell("echo '2 alarms, 2 cleared' | " + call + " +15550100");
+            assertEquals(2, calls.size(), "mixed news calls");
+            save("call-phone", script.replace("TOKEN", "WRONG"));
+            assertThrows(AssertionError.class, () -> shell("echo Test | " + call + " +15550100"), "a refused call is not sent");
+        } finally {
+            twilio.stop(0);
+        }
+    }
+
+    private void takeCall(HttpExchange request) throws IOException {
+        String login = "Basic " + Base64.getEncoder().encodeToString("SID:TOKEN".getBytes(UTF_8));
+        boolean isAllowed = login.equals(request.getRequestHeaders().getFirst("Authorization"));
+        if (isAllowed) {
+            calls.add(URLDecoder.decode(new String(request.getRequestBody().readAllBytes(), UTF_8), UTF_8));
+        }
+        request.sendResponseHeaders(isAllowed ? 201 : 401, -1);
+        request.close();
+    }
+
+    private Process startInflux(String address) throws IOException {
+        Path config = save("influx.conf", """
+                reporting-disabled = true
+                bind-address = "127.0.0.1:0"
+                [meta]
+                dir = "influx/meta"
+                [data]
+                dir = "influx/data"
+                wal-dir = "influx/wal"
+                [http]
+                bind-address = "%s"
+                """.formatted(address));
+        return new ProcessBuilder("influxd", "-config", config.toAbsolutePath().toString()).directory(peers.dir().toFile())
+                .redirectErrorStream(true).redirectOutput(peers.dir().resolve("influx.log").toFile()).start();
+    }
+
+    private static int points(String address) {
+        String answer = Commands.output("curl", "-fsS", "-H", "Accept: application/csv", "http://" + address + "/query?db=lab",
+                "-d", "q=select count(temperature_c) from sensornet");
+        return Integer.parseInt(answer.substring(answer.lastIndexOf(',') + 1));
+    }
+
+    private PeerProcess peerWithReadings(String... options) throws IOException {
+        PeerProcess peer = peers.start("lab1", options);
+        peer.feed(READINGS);
+        Peers.awaitSameRows(READINGS.size(), List.of(peer));
+        return peer;
+    }
+
+    private static String run(PeerProcess peer, String... words) {
+        Stream<String> where = Stream.of("--data-dir", peer.dataDir().toString());
+        Jar.Ended ended = Jar.run(Stream.concat(Stream.of(words), where).toArray(String[]::new));
+        assertEquals(0, ended.code(), ended::toString);
+        return ended.out();
+    }
+
+    private Path save(String name, String text) throws IOException {
+        return Files.writeString(peers.dir().resolve(name), text);
+    }
+
+    private static String shell(String command) {
+        return Commands.output("sh", "-c", command);
+    }
+
+    private static String script(String page, String name) throws IOException {
+        return documented(page, "(?s)" + name + "[^\n]*<<'END'\n(.*?\n)END\n");
+    }
+
+    private static String documented(String page, String pattern) throws IOException {
+        String text = Files.readString(Path.of("docs", page));
+        return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
+    }
+}
