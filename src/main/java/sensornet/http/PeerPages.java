@@ -2,7 +2,6 @@ package sensornet.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +9,6 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import sensornet.base.Internal;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.LiveCatalog;
@@ -37,10 +35,6 @@ import sensornet.summary.Summaries;
 public final class PeerPages {
     private static final int SENSORS = 100;
     private static final int MOST_SENSORS = 10_000;
-    private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "js", "text/javascript; charset=utf-8",
-            "css", "text/css; charset=utf-8", "svg", "image/svg+xml", "png", "image/png");
-    /** The page's own files. No slash or second dot in a row, so nothing outside their directory can be named. */
-    private static final Pattern FILES = Pattern.compile("/(\\w{1,32}\\.){1,3}(html|js|css|svg|png)");
 
     /**
      * Where the answers about sensors come from.
@@ -93,7 +87,7 @@ public final class PeerPages {
         SensorHistory history = sources.history();
         AlarmService alarms = sources.alarms();
         PeerPages pages = new PeerPages(status, sources, new Neighbours(status, broadcastPort, asker), front.address(), version);
-        front.serve("/", pages::file);
+        front.serve("/", PageFiles::answer);
         front.serve("/status", pages::status);
         front.serve("/sensors", new SensorsHandler(sensors::sensors, () -> status.snapshot().silent(), sources.catalog(),
                 alarms == null ? Map::of : alarms::states, alarms == null ? Map::of : alarms::roles));
@@ -171,19 +165,5 @@ public final class PeerPages {
     private void ready(HttpExchange exchange) throws IOException {
         String why = status.snapshot().notReady();
         Answers.text(exchange, why == null ? 200 : 503, (why == null ? "ready" : why) + "\n");
-    }
-
-    private void file(HttpExchange exchange) throws IOException {
-        String path = exchange.getRequestURI().getPath();
-        String file = path.equals("/") ? "/index.html" : path;
-        if (!FILES.matcher(file).matches() || PeerPages.class.getResource("/page" + file) == null) {
-            Answers.text(exchange, 404,
-                    "not found: there are /, /status, /sensors, /history, /query, /readings, /metrics, /healthz, /readyz,"
-                            + " /findings, /alarms, /logbook, /catalog, /export, /report\n");
-            return;
-        }
-        try (InputStream in = PeerPages.class.getResourceAsStream("/page" + file)) {
-            Answers.send(exchange, 200, TYPES.get(file.substring(file.lastIndexOf('.') + 1)), in.readAllBytes());
-        }
     }
 }
