@@ -1,7 +1,7 @@
 #!/bin/sh
 # The benchmark: compares the product with JGroups SEQUENCER and with bare sockets, in real processes on loopback.
-#   scripts/bench.sh [--quick] [--only CONTENDER,...] [--against RELEASE|JAR,...] [--rounds N] [--minutes N] [SECTION...]
-# Sections by default: throughput failover year alarms idle start
+#   scripts/bench.sh [--quick] [--installed] [--only CONTENDER,...] [--against RELEASE|JAR,...] [--rounds N] [--minutes N] [SECTION...]
+# Sections by default: throughput failover year alarms idle start small
 # On request: latency delay fsync crowd history logbook
 # Prints tables and writes them to target/bench. BENCH_DIR is the directory for the data of the peers (default target/bench/run).
 # See docs/benchmark.md.
@@ -17,6 +17,7 @@ fi
 for release in 0.4.0:09dd3bfd 0.5.0:7e3d44fa 0.6.0:bf5c5d77 0.7.0:8174245d; do
     version=${release%:*}
     case " $* " in *[\ ,]"$version"[\ ,]*) ;; *) continue ;; esac
+    git show "${release#*:}:scripts/peer" >"$out/peer-$version.jar.sh"
     [ ! -f "$out/peer-$version.jar" ] || continue
     git archive --prefix=previous/ "${release#*:}" | tar -x -C "$out"
     mvn -q -B -f "$out/previous" -Dmaven.test.skip package >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import sensornet.store.DataDirectory;
 
@@ -39,9 +40,11 @@ final class AlarmPeers implements AutoCloseable {
         group.awaitView();
     }
 
-    void start(int index) throws IOException {
-        group.start(index, List.of(Bench.HEAP), List.of("--keep-data", "--notify", channel, "--max-sensors", "20000",
+    void start(int index, String... more) throws IOException {
+        List<String> options = new ArrayList<>(List.of("--keep-data", "--notify", channel, "--max-sensors", "20000",
                 "--http-port", group.ports.get(index).toString()));
+        options.addAll(List.of(more));
+        group.start(index, List.of(Bench.HEAP), options);
     }
 
     /** A line with the present time. */
@@ -60,10 +63,13 @@ final class AlarmPeers implements AutoCloseable {
         WaitUntil.until("row of " + sensor, PATIENCE_SECONDS, () -> Files.exists(group.nodes.get(0).csv(sensor)));
     }
 
+    String changeToken() throws IOException {
+        return Files.readAllLines(group.base.resolve("data").resolve(group.ids.get(0)).resolve(DataDirectory.CHANGE_TOKEN)).get(0);
+    }
+
     void addRule(String rule) throws IOException, InterruptedException {
-        String token = Files.readAllLines(group.base.resolve("data").resolve(group.ids.get(0)).resolve(DataDirectory.CHANGE_TOKEN)).get(0);
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + group.ports.get(0) + "/alarms/add"))
-                .header("Authorization", "Bearer " + token).header("Content-Type", "application/json")
+                .header("Authorization", "Bearer " + changeToken()).header("Content-Type", "application/json")
                 .timeout(Duration.ofSeconds(PATIENCE_SECONDS))
                 .POST(HttpRequest.BodyPublishers.ofString("{\"rule\":\"" + rule + "\"}")).build();
         HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());

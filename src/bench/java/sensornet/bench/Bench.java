@@ -16,6 +16,7 @@ public final class Bench {
     private static final String NUMBER = "[1-9][0-9]{0,3}";
     /** Names of contenders; empty: the usual ones of each section. */
     private static List<String> only = List.of();
+    private static Contender ours = Contender.OURS;
     /** Other jars of the product. */
     private static List<Contender> others = List.of();
     /** {@link Throughput} begins no round that would end later. */
@@ -27,7 +28,8 @@ public final class Bench {
         void run(Results results, Scale scale) throws Exception;
     }
 
-    private static final List<String> BY_DEFAULT = List.of("throughput", "failover", YearOnDisk.YEAR, AlarmDelays.SECTION, "idle", "start");
+    private static final List<String> BY_DEFAULT = List.of("throughput", "failover", YearOnDisk.YEAR, AlarmDelays.SECTION, "idle", "start",
+            SmallHost.SECTION);
     /** Whoever asks for a number of rounds wants them all. */
     private static final int MINUTES_FOR_ALL_ROUNDS = 24 * 60;
     private static final Map<String, Section> SECTIONS = new LinkedHashMap<>();
@@ -40,6 +42,7 @@ public final class Bench {
         SECTIONS.put(AlarmDelays.SECTION, AlarmDelays::run);
         SECTIONS.put("idle", Idle::run);
         SECTIONS.put("start", StartUp::run);
+        SECTIONS.put(SmallHost.SECTION, SmallHost::run);
         SECTIONS.put("delay", Latency::overLinks);
         SECTIONS.put("fsync", Latency::forced);
         SECTIONS.put("crowd", Crowd::run);
@@ -58,6 +61,10 @@ public final class Bench {
                 .orElse(chosen.contains("--rounds") ? MINUTES_FOR_ALL_ROUNDS : throughputMinutes);
         scale = take(chosen, "--rounds", NUMBER).map(Integer::parseInt).map(scale::withRounds).orElse(scale);
         others = take(chosen, "--against", ".+").stream().flatMap(jars -> Stream.of(jars.split(","))).map(Contender::other).toList();
+        if (chosen.remove("--installed")) {
+            ours = ours.installed(ours.name);
+            others = others.stream().map(other -> other.installed(other.name)).toList();
+        }
         for (Contender other : others) {
             if (!Files.isRegularFile(other.jar) || products().stream().filter(each -> each.name.equals(other.name)).count() > 1) {
                 System.err.println(other.jar + " is missing, or another contender has its name: give --against releases or jars");
@@ -109,12 +116,12 @@ public final class Bench {
     /** Those that {@code --only} names, or else the usual ones; and in any case the jars of {@code --against}. */
     static List<Contender> contenders(List<Contender> usual, Contender... onRequest) {
         return Stream.concat(Stream.concat(usual.stream(), only.isEmpty() ? Stream.empty() : Stream.of(onRequest)).filter(Bench::measures),
-                others.stream()).toList();
+                others.stream()).map(each -> each.isOurs() ? ours : each).toList();
     }
 
     /** This jar and those of {@code --against}. */
     static List<Contender> products() {
-        return Stream.concat(Stream.of(Contender.OURS), others.stream()).toList();
+        return Stream.concat(Stream.of(ours), others.stream()).toList();
     }
 
     /** Removes an option with its value, and ends the program if that does not fit. */

@@ -56,27 +56,47 @@ abstract class Contender {
         return product(Path.of(word).getFileName().toString().replaceFirst("\\.jar$", ""), jar);
     }
 
-    /** This jar as the Debian package starts it: through scripts/peer, with an archive of the classes that a start needs. */
+    /** This jar as the Debian package starts it: through scripts/peer, or NAME.jar.sh beside it, with an archive of classes. */
     Contender installed(String newName) {
         return new Contender(newName, true, jar) {
             @Override
             List<String> command(Group group, int index, List<String> flags) throws IOException {
-                Path home = Bench.dir.resolve("installed-" + name);
-                Path script = home.resolve("scripts/peer");
+                String cache = "CACHE_DIRECTORY=" + Files.createDirectories(home().resolve("archive"));
+                return launched(List.of(cache, "JAVA_OPTS=" + String.join(" ", flags)), options(group, index));
+            }
+
+            @Override
+            List<String> subcommand(String... words) throws IOException {
+                return launched(List.of(), List.of(words));
+            }
+
+            private Path home() {
+                return Bench.dir.resolve("installed-" + name);
+            }
+
+            private List<String> launched(List<String> variables, List<String> arguments) throws IOException {
+                Path script = home().resolve("scripts/peer");
                 if (Files.notExists(script)) { // it finds its jar by its own place
-                    Files.copy(jar, Files.createDirectories(home.resolve("target")).resolve("peer.jar"));
-                    Files.copy(Path.of("scripts/peer"), Files.createDirectories(script.getParent()).resolve("peer"));
+                    Path itsOwn = Path.of(jar + ".sh");
+                    Files.copy(jar, Files.createDirectories(home().resolve("target")).resolve("peer.jar"));
+                    Files.createDirectories(script.getParent());
+                    Files.copy(Files.exists(itsOwn) ? itsOwn : Path.of("scripts/peer"), script);
                 }
-                List<String> command = new ArrayList<>(List.of("env", "CACHE_DIRECTORY=" + Files.createDirectories(home.resolve("archive")),
-                        "JAVA_HOME=" + System.getProperty("java.home"), "JAVA_OPTS=" + String.join(" ", flags), "sh", script.toString()));
-                command.addAll(options(group, index));
+                List<String> command = new ArrayList<>(List.of("env", "JAVA_HOME=" + System.getProperty("java.home")));
+                command.addAll(variables);
+                command.addAll(List.of("sh", script.toString()));
+                command.addAll(arguments);
                 return command;
             }
         };
     }
 
+    boolean isOurs() {
+        return name.equals(OURS.name);
+    }
+
     /** Such as {@code status}, from the jar of this contender. */
-    List<String> subcommand(String... words) {
+    List<String> subcommand(String... words) throws IOException {
         return java(List.of("-jar", jar.toString()), words);
     }
 

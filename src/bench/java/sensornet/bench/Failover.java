@@ -59,7 +59,7 @@ final class Failover {
                     }
                 } catch (IllegalStateException failed) {
                     Bench.say("failover of %s: %s", c.name, failed.getMessage());
-                    if (c == Contender.OURS) {
+                    if (c.isOurs()) {
                         results.failed("failover of " + c.name, failed.getMessage());
                     }
                 }
@@ -93,7 +93,7 @@ final class Failover {
         for (Paced feed : feeds) {
             feed.finish();
         }
-        if (group.contender == Contender.OURS) {
+        if (group.contender.isOurs()) {
             verify();
         }
     }

@@ -109,9 +109,18 @@ final class Node {
         return sum;
     }
 
+    /** Of those that have ended. */
+    static double cpuSecondsOfChildren(long pid) throws IOException {
+        return userAndSystemSeconds(Files.readString(Path.of("/proc/" + pid + "/stat")), 13);
+    }
+
     private static double cpuSeconds(String stat) {
+        return userAndSystemSeconds(stat, 11);
+    }
+
+    private static double userAndSystemSeconds(String stat, int field) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_A_SECOND;
+        return (Long.parseLong(fields[field]) + Long.parseLong(fields[field + 1])) / TICKS_A_SECOND;
     }
 
     double rssMiB() throws IOException {

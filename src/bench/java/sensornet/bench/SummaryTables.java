@@ -5,13 +5,14 @@ import java.util.List;
 /** The tables of README.md and docs/benchmark.md, and the comparison with other jars. All are Markdown. */
 final class SummaryTables {
     private static final String OURS = Contender.OURS.name;
-    private static final List<String> TIMES_AND_SIZES = List.of("s", "ms", "us", "%", "MiB", "/s");
+    private static final List<String> TIMES_AND_SIZES = List.of("s", "ms", "us", "%", "MiB", "kB", "/s");
 
     private SummaryTables() {
     }
 
     static String of(Results r, List<Contender> others) {
-        return String.join("\n", readme(r), group(r), YearOnDisk.table(r)) + (others.isEmpty() ? "" : "\n" + comparison(r, others));
+        return String.join("\n", readme(r), group(r), smallHost(r), YearOnDisk.table(r))
+                + (others.isEmpty() ? "" : "\n" + comparison(r, others));
     }
 
     /** What a user feels, beside what the machine itself allows. */
@@ -57,6 +58,16 @@ final class SummaryTables {
         table.row("`peer status`", r.cell("start", OURS, StartUp.STATUS));
         table.row("an idle process: memory", r.cell("idle", OURS, "rss"), r.cell("idle", Contender.FLOOR.name, "rss"));
         table.row("... share of a core", r.cell("idle", OURS, "cpu"), r.cell("idle", Contender.FLOOR.name, "cpu"));
+        return table.toString();
+    }
+
+    private static String smallHost(Results r) {
+        MarkdownTable table = new MarkdownTable("one host with a key, 20 sensors and 20 rules", "Sensornet");
+        table.row("processor time from a start to the first row", r.cell(SmallHost.SECTION, OURS, SmallHost.FIRST_ROW));
+        table.row("... of `peer status`", r.cell(SmallHost.SECTION, OURS, SmallHost.STATUS));
+        table.row("... of `peer alarm list`", r.cell(SmallHost.SECTION, OURS, SmallHost.ALARM_LIST));
+        table.row("the page's own files at a first visit", r.cell(SmallHost.SECTION, OURS, SmallHost.FIRST_VISIT));
+        table.row("... at the next", r.cell(SmallHost.SECTION, OURS, SmallHost.NEXT_VISIT));
         return table.toString();
     }
 

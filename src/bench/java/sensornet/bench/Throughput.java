@@ -58,7 +58,7 @@ final class Throughput {
                 } catch (IllegalStateException failed) {
                     stuck.merge(e.getKey(), 1, Integer::sum);
                     Bench.say("throughput %s: %s", e.getKey().name, failed.getMessage());
-                    if (e.getKey() == Contender.OURS) {
+                    if (e.getKey().isOurs()) {
                         results.failed("throughput", failed.getMessage());
                     }
                 }

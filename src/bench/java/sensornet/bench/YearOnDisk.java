@@ -36,7 +36,7 @@ final class YearOnDisk {
     private final Timings timings = new Timings();
 
     private YearOnDisk(Contender contender, int minutes) throws IOException {
-        group = new Group(contender, 2);
+        group = new Group(contender.installed(contender.name), 2);
         this.minutes = minutes;
     }
 

@@ -1,0 +1,95 @@
+package sensornet.bench;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the owner of a small host waits for. There a wait is mostly processor time, so that is measured. The peer runs as the package
+ * starts it, with a key, 20 sensors and 20 rules.
+ */
+final class SmallHost {
+    static final String SECTION = "small";
+    static final String FIRST_ROW = "cpu to the first row";
+    static final String STATUS = "cpu of status";
+    static final String ALARM_LIST = "cpu of alarm list";
+    static final String FIRST_VISIT = "first visit";
+    static final String NEXT_VISIT = "next visit";
+    private static final int STARTS_IN_A_ROUND = 3;
+
+    private final AlarmPeers peers;
+    private final Group group;
+    private final String key;
+    private final Timings timings = new Timings();
+
+    private SmallHost(Contender product) throws IOException {
+        peers = new AlarmPeers(product.installed(product.name), 1);
+        group = peers.group;
+        key = group.base.resolve("group.key").toString();
+    }
+
+    static void run(Results results, Scale scale) throws Exception {
+        List<SmallHost> all = new ArrayList<>();
+        try {
+            for (Contender product : Bench.products()) {
+                SmallHost host = new SmallHost(product);
+                all.add(host);
+                host.prepare(results);
+            }
+            for (int i = 0; i < scale.rounds() * STARTS_IN_A_ROUND; i++) {
+                for (SmallHost host : all) {
+                    host.measure();
+                    Bench.say("%s %s: %s", SECTION, host.group.contender.name, host.timings.latest());
+                }
+            }
+            all.forEach(host -> host.timings.record(results, SECTION, host.group.contender.name));
+        } finally {
+            all.forEach(host -> host.peers.close());
+        }
+    }
+
+    private void prepare(Results results) throws Exception {
+        group.runCommand(group.contender.subcommand("key", "--output", key));
+        Node peer = startAndRecord();
+        for (String sensor : YearRecord.SENSORS) {
+            peers.awaitRow(sensor);
+            peers.addRule(sensor + " above 30 for 10m");
+        }
+        PageVisits page = new PageVisits(peers.http, URI.create("http://127.0.0.1:" + group.ports.get(0)), peers.changeToken());
+        results.put(SECTION, group.contender.name, FIRST_VISIT, "kB", page.visit() / 1e3);
+        results.put(SECTION, group.contender.name, NEXT_VISIT, "kB", page.visit() / 1e3);
+        peer.stop(AlarmPeers.PATIENCE_SECONDS);
+    }
+
+    private void measure() throws Exception {
+        Node peer = startAndRecord();
+        timings.add(FIRST_ROW, peer.cpuSeconds() + Node.cpuSecondsOfChildren(peer.pid())); // those of the launcher
+        timings.add(STATUS, cpuSecondsOf("status"));
+        timings.add(ALARM_LIST, cpuSecondsOf("alarm", "list"));
+        peer.stop(AlarmPeers.PATIENCE_SECONDS);
+    }
+
+    private Node startAndRecord() throws Exception {
+        peers.start(0, "--key-file", key);
+        Node peer = group.nodes.get(0);
+        Path csv = peer.csv(YearRecord.SENSORS.get(0));
+        long before = Files.exists(csv) ? Files.size(csv) : 0;
+        for (String sensor : YearRecord.SENSORS) {
+            peers.feed(0, AlarmPeers.reading(sensor, 20));
+        }
+        WaitUntil.until("first row", AlarmPeers.PATIENCE_SECONDS, () -> csv.toFile().length() > before);
+        return peer;
+    }
+
+    private double cpuSecondsOf(String... words) throws Exception {
+        List<String> command = new ArrayList<>(group.contender.subcommand(words));
+        command.addAll(List.of("--key-file", key, "--broadcast-port", Integer.toString(group.broadcastPort)));
+        long self = ProcessHandle.current().pid();
+        double before = Node.cpuSecondsOfChildren(self);
+        group.runCommand(command);
+        return Node.cpuSecondsOfChildren(self) - before;
+    }
+}
