@@ -61,10 +61,7 @@ public final class Bench {
                 .orElse(chosen.contains("--rounds") ? MINUTES_FOR_ALL_ROUNDS : throughputMinutes);
         scale = take(chosen, "--rounds", NUMBER).map(Integer::parseInt).map(scale::withRounds).orElse(scale);
         others = take(chosen, "--against", ".+").stream().flatMap(jars -> Stream.of(jars.split(","))).map(Contender::other).toList();
-        if (chosen.remove("--installed")) {
-            ours = ours.installed(ours.name);
-            others = others.stream().map(other -> other.installed(other.name)).toList();
-        }
+        boolean isInstalled = chosen.remove("--installed");
         for (Contender other : others) {
             if (!Files.isRegularFile(other.jar) || products().stream().filter(each -> each.name.equals(other.name)).count() > 1) {
                 System.err.println(other.jar + " is missing, or another contender has its name: give --against releases or jars");
@@ -80,6 +77,9 @@ public final class Bench {
         String parent = System.getenv().getOrDefault("BENCH_DIR", "target/bench/run");
         dir = Files.createTempDirectory(Files.createDirectories(Path.of(parent).toAbsolutePath()), "bench");
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Group.delete(dir)));
+        if (isInstalled) {
+            install();
+        }
         Results results = new Results();
         for (Map.Entry<String, Section> e : SECTIONS.entrySet()) {
             if ((chosen.isEmpty() ? BY_DEFAULT : chosen).contains(e.getKey())) {
@@ -106,6 +106,14 @@ public final class Bench {
         results.write(Path.of("target/bench/results.json"));
         Files.writeString(Path.of("target/bench/summary.md"), summary);
         System.exit(results.anyFailed() ? 1 : 0);
+    }
+
+    private static void install() throws Exception {
+        ours = ours.installed(ours.name);
+        others = others.stream().map(other -> other.installed(other.name)).toList();
+        for (Contender product : products()) {
+            Group.started(product, 1, HEAP).close(); // makes the archive of classes
+        }
     }
 
     /** Whether that contender is to be measured, where several are compared. */

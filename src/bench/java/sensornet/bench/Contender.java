@@ -32,6 +32,9 @@ abstract class Contender {
     static final Contender JGROUPS_TCP_PACKED = jgroups("tcp", 100);
     static final Contender JGROUPS_NIO_PACKED = jgroups("nio", 100);
 
+    /** Each has its own archive, which fits the options of its first start. */
+    private static int installations;
+
     final String name;
     /** Whether all may be started at the same time and find each other; else one after the other. */
     final boolean startsTogether;
@@ -58,6 +61,7 @@ abstract class Contender {
 
     /** This jar as the Debian package starts it: through scripts/peer, or NAME.jar.sh beside it, with an archive of classes. */
     Contender installed(String newName) {
+        int number = ++installations;
         return new Contender(newName, true, jar) {
             @Override
             List<String> command(Group group, int index, List<String> flags) throws IOException {
@@ -71,7 +75,7 @@ abstract class Contender {
             }
 
             private Path home() {
-                return Bench.dir.resolve("installed-" + name);
+                return Bench.dir.resolve("installed-" + number);
             }
 
             private List<String> launched(List<String> variables, List<String> arguments) throws IOException {

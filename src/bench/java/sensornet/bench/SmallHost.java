@@ -16,6 +16,7 @@ final class SmallHost {
     static final String FIRST_ROW = "cpu to the first row";
     static final String STATUS = "cpu of status";
     static final String ALARM_LIST = "cpu of alarm list";
+    static final String MEMORY = "idle rss";
     static final String FIRST_VISIT = "first visit";
     static final String NEXT_VISIT = "next visit";
     private static final int STARTS_IN_A_ROUND = 3;
@@ -45,9 +46,20 @@ final class SmallHost {
                     Bench.say("%s %s: %s", SECTION, host.group.contender.name, host.timings.latest());
                 }
             }
+            measureIdle(all, results, scale);
             all.forEach(host -> host.timings.record(results, SECTION, host.group.contender.name));
         } finally {
             all.forEach(host -> host.peers.close());
+        }
+    }
+
+    private static void measureIdle(List<SmallHost> all, Results results, Scale scale) throws Exception {
+        for (SmallHost host : all) {
+            host.startAndRecord();
+        }
+        Thread.sleep(1_100L * scale.idleSeconds()); // after a minute, Java returns what its compilers have freed
+        for (SmallHost host : all) {
+            results.put(SECTION, host.group.contender.name, MEMORY, "MiB", host.group.nodes.get(0).rssMiB());
         }
     }
 

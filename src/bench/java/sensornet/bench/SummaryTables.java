@@ -66,6 +66,7 @@ final class SummaryTables {
         table.row("processor time from a start to the first row", r.cell(SmallHost.SECTION, OURS, SmallHost.FIRST_ROW));
         table.row("... of `peer status`", r.cell(SmallHost.SECTION, OURS, SmallHost.STATUS));
         table.row("... of `peer alarm list`", r.cell(SmallHost.SECTION, OURS, SmallHost.ALARM_LIST));
+        table.row("memory after an idle minute", r.cell(SmallHost.SECTION, OURS, SmallHost.MEMORY));
         table.row("the page's own files at a first visit", r.cell(SmallHost.SECTION, OURS, SmallHost.FIRST_VISIT));
         table.row("... at the next", r.cell(SmallHost.SECTION, OURS, SmallHost.NEXT_VISIT));
         return table.toString();

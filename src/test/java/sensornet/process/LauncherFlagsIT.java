@@ -1,0 +1,58 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How {@code scripts/peer} sets Java up, as Java itself tells it. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU timeout")
+class LauncherFlagsIT {
+    private static final String ARCHIVED = "CACHE_DIRECTORY=$0 JAVA_OPTS=-XX:+PrintSharedArchiveAndExit scripts/peer 2>&1"
+            + " | grep -e ' sun.security.ssl.Finished ' -e ' sensornet.store.csv.PendingRows '; true";
+
+    @RegisterExtension
+    final Peers peers = new Peers();
+
+    @ParameterizedTest
+    @CsvSource({
+        "4, status, '', 5000 1",
+        "4, import, '', 100000 4",
+        "4, --keep-data, '', 100000 4",
+        "4, '', '', 100000 4",
+        "1, --keep-data, '', 5000 1",
+        "4, status, -XX:TieredStopAtLevel=4, 5000 4",
+        "4, --keep-data, -XX:+TieredCompilation, 5000 4"})
+    void theCompilersFitTheWorkUnlessTheUserChooses(int cores, String word, String options, String thresholdAndLevel) {
+        String said = shell("echo 'echo " + cores + "' >$0/getconf; chmod +x $0/getconf; PATH=$0:$PATH"
+                + " JAVA_OPTS='" + options + " -XX:+PrintFlagsFinal -version' scripts/peer " + word + " 2>&1"
+                + " | awk '/ (Tier4InvocationThreshold|TieredStopAtLevel) / { print $4 }' | xargs");
+        assertEquals(thresholdAndLevel, said);
+    }
+
+    @Test
+    void theArchiveOfAPeerWithAKeyHasTheClassesOfAHandshakeAndOfARow() {
+        String archived = shell("PEER_KEY_FILE=group.key " + ARCHIVED);
+        assertTrue(archived.contains("Finished") && archived.contains("PendingRows"), archived);
+    }
+
+    @Test
+    void rootLoadsNoArchiveFromTheDirectoryOfAnotherUser() {
+        assumeTrue(shell("id -u").equals("0"), "needs root");
+        String own = shell(ARCHIVED);
+        assertTrue(own.contains("PendingRows"), own);
+        assertFalse(own.contains("Finished"), own);
+        assertEquals("", shell("chown nobody $0; " + ARCHIVED));
+    }
+
+    private String shell(String script) {
+        return Commands.output("bash", "-c", "export PEER_BROADCAST_PORT=" + peers.broadcastPort() + "; " + script, peers.dir().toString());
+    }
+}
