@@ -45,10 +45,12 @@ files_of() {
 mutate() { # DIRECTORY TESTS LOG
     local classes
     classes=$(files_of "$1" | class_names | sed 's/.*/&,&$*/' | paste -sd, -)
+    # PIT turns assertions on. One in the JDK's server fails after a refused handshake, and leaves the connection open.
     timeout -k 5 $((deadline - SECONDS)) "${apart[@]}" java -XX:TieredStopAtLevel=1 -Dmutate.lines="$out/lines" -cp "$classpath" \
         org.pitest.mutationtest.commandline.MutationCoverageReport --targetClasses "$classes" --targetTests "$2" \
         --mutableCodePaths "$PWD/target/classes" --sourceDirs src/main/java --reportDir "$out" --outputFormats VERDICTS \
-        --failWhenNoMutations=false --threads 3 --jvmArgs -XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx1g </dev/null >"$3" 2>&1 &
+        --failWhenNoMutations=false --threads 3 \
+        --jvmArgs -XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx1g,-da:sun.net.httpserver... </dev/null >"$3" 2>&1 &
     # timeout has a process group of its own, which Ctrl-C does not reach. It passes a signal on to PIT and its children.
     trap "kill $!; exit 130" INT TERM HUP
     wait $!
