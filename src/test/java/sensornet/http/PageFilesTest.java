@@ -40,6 +40,7 @@ class PageFilesTest {
     void onlyAClientThatAcceptsItGetsACompressedFile(String accepted, String encoding) throws IOException {
         HttpURLConnection answer = get("/app.js", "Accept-Encoding", accepted);
         assertEquals(encoding, answer.getContentEncoding());
+        assertEquals("Accept-Encoding", answer.getHeaderField("Vary"));
         assertEquals("text/javascript; charset=utf-8", answer.getContentType());
         try (InputStream body = encoding == null ? answer.getInputStream() : new GZIPInputStream(answer.getInputStream())) {
             assertArrayEquals(Files.readAllBytes(Path.of("src/main/resources/page/app.js")), body.readAllBytes());
