@@ -37,7 +37,7 @@ class PageCacheIT {
                     browser.evaluate("history.back()");
                 }
                 browser.await("release " + release + " runs", "window.release === " + release);
-                if (release > 1) {
+                if (release == 2) { // after Back, the browser also fetches a file that the reload has interrupted
                     assertEquals("/dom.js", browser.evaluate(FETCHED_MODULES));
                 }
                 // Otherwise the browser may keep the running page, which reloads itself at an upgrade like any open one.
