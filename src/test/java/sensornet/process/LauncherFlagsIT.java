@@ -24,10 +24,10 @@ class LauncherFlagsIT {
     @ParameterizedTest
     @CsvSource({
         "4, status, '', 5000 1",
-        "4, import, '', 100000 4",
-        "4, --keep-data, '', 100000 4",
-        "4, '', '', 100000 4",
-        "4, --keep-data, -XX:OfACompilerThatThisJavaLacks=1, 100000 4",
+        "4, import, '', 30000 4",
+        "4, --keep-data, '', 30000 4",
+        "4, '', '', 30000 4",
+        "4, --keep-data, -XX:OfACompilerThatThisJavaLacks=1, 30000 4",
         "1, --keep-data, '', 5000 1",
         "4, status, -XX:TieredStopAtLevel=4, 5000 4",
         "4, --keep-data, -XX:+TieredCompilation, 5000 4"})
