@@ -24,7 +24,8 @@ enum OldRelease {
     V0_4_0("09dd3bfd"),
     V0_5_0("7e3d44fa"),
     V0_6_0("bf5c5d77"),
-    V0_7_0("8174245d");
+    V0_7_0("8174245d"),
+    V0_8_0("e2e67221");
 
     private static final String LIBRARIES = "libraries.jar";
 
