@@ -26,8 +26,11 @@ export async function refreshPast() {
   });
 }
 
+/** An outage of the network needs no acknowledgement. */
+const isUnseen = alarm => !alarm.acknowledgements.length && !alarm.cut_off;
+
 export function showRules() {
-  const {rules, snoozes, channels} = board, ended = past.filter(alarm => alarm.until);
+  const {rules, snoozes, channels} = board, ended = past.filter(alarm => alarm.until && (alarm.outage || !alarm.cut_off));
   refill($('rules'), JSON.stringify(rules), () => rules.map(ruleRow));
   $('rules').parentNode.hidden = !rules.length;
   $('no-rules').hidden = rules.length > 0;
@@ -37,11 +40,11 @@ export function showRules() {
     : [entry('No host sends messages, so an alarm shows only here.', 'Run peer setup on each host to be told on your phone.')]);
   $('test').hidden = !channels.length;
   $('past').parentNode.hidden = !ended.length;
-  const unseen = ended.filter(alarm => !alarm.acknowledgements.length).length;
+  const unseen = ended.filter(isUnseen).length;
   say($('past').previousElementSibling, 'Past alarms' + (unseen ? ` (${unseen} not acknowledged)` : ''));
-  refill($('past'), ended.map(alarm => alarm.alarm + alarm.acknowledgements.length).join(), () => ended.map(alarm => entry(`${at(alarm.since)}: ${placed(alarm.ending, alarm)}`,
+  refill($('past'), ended.map(alarm => alarm.alarm + alarm.acknowledgements.length).join(), () => ended.map(alarm => entry(`${at(alarm.since)}: ${alarm.outage ?? placed(alarm.ending, alarm)}`,
     alarm.acknowledgements.map(ack => `Acknowledged by ${ack.by}${ack.comment ? ': “' + ack.comment + '”' : '.'}`).join(' '),
-    alarm.acknowledgements.length ? null : button('Acknowledge', () => acknowledge(alarm)))));
+    isUnseen(alarm) ? button('Acknowledge', () => acknowledge(alarm)) : null)));
 }
 
 const people = () => import('./people.js');

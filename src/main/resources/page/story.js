@@ -7,7 +7,7 @@ import {now} from './server.js';
 import {moment} from './units.js';
 
 /** @typedef {{at: string, kind: string, text: string, by?: string}} Happening */
-/** @typedef {{time: string, kind: string, key: string, author: string, fields: {summary: string}}} LogbookEvent */
+/** @typedef {{time: string, kind: string, key: string, author: string, fields: {summary: string, outage?: string}}} LogbookEvent */
 
 const SAME_CHANGE_MS = 1000;
 const askNews = polled('logbook?news&last=200', 60_000, /** @type {LogbookEvent[]} */ ([]));
@@ -16,7 +16,10 @@ const askNews = polled('logbook?news&last=200', 60_000, /** @type {LogbookEvent[
 export function merged(timeline, news) {
   // An open alarm is written again when its rule is edited.
   const fresh = news.filter(one => one.kind !== 'alarm.raised' || one === news.find(({kind, key}) => kind === one.kind && key === one.key));
-  const told = fresh.map(({time, kind, author, fields}) => ({at: time, kind, by: author, text: fields.summary}));
+  // The ends of all alarms of a network outage have one sentence, which also stands for their beginnings.
+  const cutOff = new Set(news.filter(one => one.fields.outage).map(one => one.key));
+  const told = fresh.filter(one => one.kind !== 'alarm.raised' || !cutOff.has(one.key))
+    .map(({time, kind, author, fields}) => ({at: time, kind, by: author, text: fields.outage ?? fields.summary}));
   const once = told.filter((one, i) => one.text !== told[i - 1]?.text || Date.parse(one.at) - Date.parse(told[i - 1].at) > SAME_CHANGE_MS);
   return [...timeline, ...once].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).reverse();
 }

@@ -57,6 +57,8 @@ final class AlarmBook {
     final LogbookTable<String> permanent = hosts("host.permanent");
     /** For how long the host had been gone when this was written. */
     final LogbookTable<Long> gone = new LogbookTable<>(GONE, e -> Optional.of(Alarm.whole(e, "lasted")));
+    /** By host: for how long it had recorded without a break when it learned that others had missed it. See {@link Reunion}. */
+    final LogbookTable<Long> recorded = new LogbookTable<>("host.recorded", e -> Optional.of(Alarm.whole(e, "for")));
     final LogbookTable<String> retired = hosts(RETIRED);
     /** The warning, by host. */
     final LogbookTable<String> disks = new LogbookTable<>("host.disk", e -> Optional.of(e.field("warning")));
@@ -78,7 +80,7 @@ final class AlarmBook {
 
     void read(Logbook logbook, Now now, boolean isWitness) {
         for (LogbookTable<?> table : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks,
-                lasting, memos, starts, restartWaits, losses)) {
+                lasting, memos, starts, restartWaits, losses, recorded)) {
             table.read(logbook, now, isWitness);
         }
     }
@@ -94,6 +96,10 @@ final class AlarmBook {
 
     static long place(LogbookEntry<Rule> rule) {
         return rule.event().field("place").isEmpty() ? rule.event().clock() : Alarm.whole(rule.event(), "place");
+    }
+
+    boolean isDiscarded(String id, SensorNames names) {
+        return memos.has(id) && memos.get(id).value().pairing().isDiscarded(names.isName(names.name(id)));
     }
 
     /** Those of that alarm itself, and of its sensor or host. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import sensornet.base.Internal;
 import sensornet.internal.past.Past;
 import sensornet.internal.past.Past.Entry;
 import sensornet.logbook.Logbook;
@@ -23,8 +24,17 @@ public final class AlarmRecords {
      * @param alarm as it was raised
      * @param raised 0 if its message was held back until it was over
      * @param ending as it cleared, with the worst value, and its whole length in {@code lastedMs}; null while it is open
+     * @param outage the sentence about the outage of the network that caused it, or empty. An outline has none
      */
-    public record PastAlarm(Alarm alarm, long raised, List<AlarmBoard.Acknowledgement> acknowledgements, Alarm ending) {
+    public record PastAlarm(Alarm alarm, long raised, List<AlarmBoard.Acknowledgement> acknowledgements, Alarm ending,
+            @Internal String outage) {
+        @Internal
+        public PastAlarm {
+        }
+
+        public PastAlarm(Alarm alarm, long raised, List<AlarmBoard.Acknowledgement> acknowledgements, Alarm ending) {
+            this(alarm, raised, acknowledgements, ending, "");
+        }
     }
 
     private AlarmRecords() {
@@ -85,17 +95,33 @@ public final class AlarmRecords {
         return all.values();
     }
 
+    /** Of these alarms, one for each outage of the network. */
+    @Internal
+    public static List<PastAlarm> outages(List<PastAlarm> all) {
+        List<PastAlarm> byEnd = all.stream().filter(past -> past.ending() != null)
+                .sorted(Comparator.comparingLong(past -> past.ending().since() + past.ending().lastedMs())).toList();
+        return NetworkOutage.oneOfEach(byEnd, past -> new NetworkOutage(past.alarm().since(), past.outage()));
+    }
+
+    /** Whether the logbook has that alarm as raised and not ended. */
+    @Internal
+    public static boolean isOpen(Logbook logbook, String alarm) {
+        return logbook.get(AlarmBook.RAISED, alarm).isPresent();
+    }
+
     private static Alarm read(Entry<AlarmOutline> entry) {
         return Alarm.of(entry.event()).orElseThrow(); // or it would have no outline
     }
 
     private static PastAlarm whole(List<Entry<AlarmOutline>> life) {
         PastAlarm known = null;
+        String outage = "";
         for (Entry<AlarmOutline> entry : life) {
             LogbookEvent event = entry.event();
+            outage = outage.isEmpty() ? event.field(NoticeDetails.OUTAGE) : outage;
             known = with(known, Alarm.of(event).orElseThrow(), entry.outline(), event.author(), event.field("comment"));
         }
-        return known;
+        return new PastAlarm(known.alarm(), known.raised(), known.acknowledgements(), known.ending(), outage);
     }
 
     private static PastAlarm outline(List<Entry<AlarmOutline>> life) {

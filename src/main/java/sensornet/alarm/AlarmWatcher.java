@@ -118,6 +118,9 @@ public final class AlarmWatcher {
             result.lookAgainAt(own.nextLook(now));
         }
         AllClear allClear = new AllClear(watched, presence, result);
+        if (roster.caughtUp()) {
+            edits.addAll(new Reunion(allClear).report(roster.self()));
+        }
         standby.see(roster);
         boolean decides = standby.takesPart(roster);
         result.lookAgainAt(presence.informedFrom());

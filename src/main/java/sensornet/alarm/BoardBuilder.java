@@ -45,8 +45,8 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         List<String> recorded = watched.record.ids(now);
         Map<String, String> given = new LinkedHashMap<>();
         recorded.stream().filter(id -> !names.name(id).equals(id)).forEach(id -> given.put(id, names.name(id)));
-        recorded.stream().filter(id -> !shownNames.contains(names.name(id)) && !names.isHidden(id)).forEach(id -> unwatched
-                .merge(names.name(id), id, (a, b) -> names.ids(id).indexOf(a) > names.ids(id).indexOf(b) ? a : b));
+        recorded.stream().filter(id -> !shownNames.contains(names.name(id)) && !names.isHidden(id) && !book.isDiscarded(id, names))
+                .forEach(id -> unwatched.merge(names.name(id), id, (a, b) -> names.ids(id).indexOf(a) > names.ids(id).indexOf(b) ? a : b));
         return new AlarmBoard(rules(users), alarms, snoozes(), quiet, new TreeSet<>(book.retired.keys()), troubles(self, channels),
                 List.copyOf(unwatched.values()), withinLimits, shortest(this::ringsAfter), given);
     }

@@ -3,6 +3,7 @@ package sensornet.alarm;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,12 +30,14 @@ final class Decisions {
     private final AlarmBook book;
     private final AllClear allClear;
     private final SilenceBatching batching;
+    private final Reunion reunion;
     private final Now now;
     private final List<Edit> edits = new ArrayList<>();
 
     Decisions(Assessment result, AllClear allClear) {
         this.allClear = allClear;
         this.batching = new SilenceBatching(allClear.watched(), result);
+        this.reunion = new Reunion(allClear);
         this.result = result;
         this.book = result.book;
         this.now = result.now;
@@ -54,7 +57,7 @@ final class Decisions {
         result.renewals.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), renewal.unansweredMs(), false));
         result.findings.forEach((key, alarm) -> {
             if (result.open(key).isEmpty()) {
-                result.whenDue(result.heldUntil(alarm), () -> raise(alarm, 0, 0, false));
+                result.whenDue(Math.max(result.heldUntil(alarm), reunion.awaitsRowsUntil(alarm)), () -> raise(alarm, 0, 0, false));
             }
         });
         tellStillOpen();
@@ -76,8 +79,13 @@ final class Decisions {
     }
 
     private void raise(Alarm alarm, long steps, long unansweredMs, boolean isLate) {
-        tell(steps > 0 ? alarm.withText("It got worse: " + alarm.text()) : alarm, Notice.State.RAISED, 0, isLate, false, unansweredMs);
+        String missing = reunion.causeOf(alarm.source());
+        tell(steps > 0 ? alarm.withText("It got worse: " + alarm.text()) : alarm, Notice.State.RAISED, 0, isLate, false, unansweredMs,
+                details(alarm, missing, ""));
         Map<String, String> fields = alarm.fields();
+        if (!missing.isEmpty()) {
+            fields.put(NoticeDetails.MISSING, missing);
+        }
         fields.putAll(Map.of("step", Long.toString(steps * Worsening.STEP), Notice.UNANSWERED, Long.toString(unansweredMs)));
         edits.add(book.raised.put(alarm.id(), fields));
     }
@@ -86,7 +94,8 @@ final class Decisions {
         String objection = isRecovery ? allClear.objection(ending.source()) : "";
         Alarm alarm = ending.withText(ending.text() + objection);
         boolean isLate = more.containsKey("late");
-        tell(alarm, Notice.State.CLEARED, 0, isLate, !isRecovery || !objection.isEmpty(), 0);
+        tell(alarm, Notice.State.CLEARED, 0, isLate, !isRecovery || !objection.isEmpty(), 0,
+                details(alarm, more.getOrDefault(NoticeDetails.MISSING, ""), more.getOrDefault(NoticeDetails.OUTAGE, "")));
         Map<String, String> fields = alarm.fields();
         fields.putAll(more);
         if (!isRecovery || mayRingAgainWithItsId(alarm.source(), isLate)) {
@@ -116,15 +125,29 @@ final class Decisions {
                 remindWhenDue(open);
             }
         } else if (ending.isRecovery()) {
-            result.whenDue(result.allClearHeldUntil(key), () -> allClear.whenHostIsHeard(open.value().source(), () -> end(open, ending)));
+            result.whenDue(allClearAt(open), () -> allClear.whenHostIsHeard(open.value().source(), () -> end(open, ending)));
         } else {
             end(open, ending);
         }
     }
 
+    private long allClearAt(LogbookEntry<Alarm> open) {
+        if (reunion.isOfOutage(open)) {
+            allClear.awaitSensors(open.value().source());
+            return reunion.endsAt();
+        }
+        return Math.max(result.allClearHeldUntil(result.key(open.value())), reunion.awaitsReportUntil(open));
+    }
+
     private void end(LogbookEntry<Alarm> open, Assessment.Ending ending) {
-        clear(ending.alarm(), ending.isRecovery(),
-                Map.of("open", Long.toString(now.steady() - open.at(now)), "recovered", Boolean.toString(ending.isRecovery())));
+        boolean isOfOutage = reunion.isOfOutage(open);
+        // A host that was only cut off has not flapped, so its alarm must not hold back that of a real death.
+        boolean countsAsFlapping = ending.isRecovery() && !isOfOutage;
+        Map<String, String> more = new HashMap<>(Map.of("open", Long.toString(now.steady() - open.at(now)),
+                "recovered", Boolean.toString(countsAsFlapping), NoticeDetails.MISSING, Reunion.missingHost(open),
+                NoticeDetails.OUTAGE, isOfOutage ? reunion.sentence() : ""));
+        more.values().removeIf(String::isEmpty);
+        clear(ending.alarm(), ending.isRecovery(), more);
     }
 
     private void remindWhenDue(LogbookEntry<Alarm> open) {
@@ -153,7 +176,7 @@ final class Decisions {
         Alarm present = result.present(open);
         String text = (result.isFound(alarm) ? "Reminder: " : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ")
                 + present.text();
-        tell(present.withText(text), Notice.State.REMINDER, number, false, false, 0);
+        tell(present.withText(text), Notice.State.REMINDER, number, false, false, 0, details(present, Reunion.missingHost(open), ""));
         // The entry holds the value that people know. They do not get each late reminder, so a worse value in one is still news.
         // A moment within the limits takes nothing back.
         Alarm before = book.lastTold(open).value();
@@ -184,7 +207,8 @@ final class Decisions {
         }
     }
 
-    private void tell(Alarm alarm, Notice.State state, long number, boolean isLate, boolean isUnresolved, long unansweredMs) {
+    private void tell(Alarm alarm, Notice.State state, long number, boolean isLate, boolean isUnresolved, long unansweredMs,
+            NoticeDetails details) {
         Alarm.Source source = alarm.source();
         double value = alarm.evidence().value();
         long waitMs = isLate || isUnresolved ? 0 : switch (state) {
@@ -194,7 +218,19 @@ final class Decisions {
         };
         edits.add(new Notice(alarm.id(), state, number, source.rule(), source.sensor(), source.host(),
                 Double.isNaN(value) ? null : BigDecimal.valueOf(value), alarm.since(), alarm.text(), source.channel(), isLate,
-                isUnresolved, waitMs, unansweredMs).edit());
+                isUnresolved, waitMs, unansweredMs, details).edit());
+    }
+
+    private NoticeDetails details(Alarm alarm, String missing, String outage) {
+        String probe = alarm.source().sensor();
+        if (probe.isEmpty()) {
+            return new NoticeDetails("", missing, outage, now.wall(), result.zone);
+        }
+        String wholeSensor = alarm.source().isSilence() ? "" : result.names.ids(probe).get(0);
+        // The evidence is the last bad reading, but that sentence has the present one.
+        long measured = alarm.text().contains(Sentences.MOSTLY) ? now.wall()
+                : allClear.watched().arrivals(probe).toWall(alarm.evidence().newest().time());
+        return new NoticeDetails(wholeSensor, missing, outage, measured, result.zone);
     }
 
     private void forgetStarts(Presence presence) {
@@ -210,7 +246,7 @@ final class Decisions {
     private void forget() {
         Set<String> current = new HashSet<>(book.raised.keys());
         result.findings.values().forEach(finding -> current.add(finding.id()));
-        for (LogbookTable<?> table : List.of(book.cleared, book.reminders, book.acks, book.lasting)) {
+        for (LogbookTable<?> table : List.of(book.cleared, book.reminders, book.acks, book.lasting, book.recorded)) {
             for (LogbookEntry<?> value : table.all()) {
                 if (!current.contains(value.event().key())) {
                     editAt(value.at(now) + Alarm.FLAPPING_MS, () -> table.forget(value.event().key()));

@@ -29,9 +29,11 @@ import sensornet.logbook.LogbookEvent;
  * @param unresolved it clears although the sensor is not known to be alive and within its limits, so it must not look like an all-clear
  * @param waitMs for so long a message to people may wait for further ones of the same trouble
  * @param unansweredMs for how long nobody had acknowledged the alarms whose place this one takes. An escalation does not wait anew
+ * @param details for the timing and the words of a message to people
  */
 public record Notice(String alarm, State state, long number, String rule, String sensor, String host, BigDecimal value, long since,
-        String text, String to, boolean late, boolean unresolved, long waitMs, @Internal long unansweredMs) {
+        String text, String to, boolean late, boolean unresolved, long waitMs, @Internal long unansweredMs,
+        @Internal NoticeDetails details) {
     /** Its kind in the logbook. */
     public static final String KIND = "message";
     /** Longer sentences are cut, so that no message is too large for the logbook. */
@@ -40,6 +42,8 @@ public record Notice(String alarm, State state, long number, String rule, String
     @Internal
     public static final long HOURLY_REMINDERS = 12;
     static final String UNANSWERED = "unanswered";
+    /** People read an older value in the past tense. */
+    private static final long PRESENT_MS = 5 * Spans.MINUTE;
 
     /** In the order in which the messages of one alarm follow each other. */
     public enum State {
@@ -77,6 +81,12 @@ public record Notice(String alarm, State state, long number, String rule, String
         this(alarm, state, number, rule, sensor, host, value, since, text, to, late, unresolved, waitMs, 0);
     }
 
+    @Internal
+    public Notice(String alarm, State state, long number, String rule, String sensor, String host, BigDecimal value, long since,
+            String text, String to, boolean late, boolean unresolved, long waitMs, long unansweredMs) {
+        this(alarm, state, number, rule, sensor, host, value, since, text, to, late, unresolved, waitMs, unansweredMs, NoticeDetails.NONE);
+    }
+
     /** The message of {@code alarm test}. Every channel gets it at once, escalations too. Each test needs a new {@code id}. */
     public static Notice test(String id, long now, String text) {
         return new Notice(id, State.TEST, 0, "", "", "", null, now, text, "");
@@ -99,6 +109,7 @@ public record Notice(String alarm, State state, long number, String rule, String
         if (unansweredMs > 0) {
             fields.put(UNANSWERED, Long.toString(unansweredMs));
         }
+        fields.putAll(details.fields());
         return Edit.put(KIND, key(), fields);
     }
 
@@ -113,7 +124,7 @@ public record Notice(String alarm, State state, long number, String rule, String
             boolean unresolved = !event.field("unresolved").isEmpty();
             return Optional.of(new Notice(event.field("alarm"), state, number, event.field("rule"), event.field("sensor"),
                     event.field("host"), value, since, event.field(Edit.SUMMARY), event.field("to"), late, unresolved,
-                    Alarm.whole(event, "wait"), Alarm.whole(event, UNANSWERED)));
+                    Alarm.whole(event, "wait"), Alarm.whole(event, UNANSWERED), NoticeDetails.of(event)));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -124,9 +135,37 @@ public record Notice(String alarm, State state, long number, String rule, String
         return MessageText.line(text, limit);
     }
 
-    /** What it is about. Of two messages with the same subject, the later one tells the present state. */
+    @Internal
+    public Notice withText(String other) {
+        return new Notice(alarm, state, number, rule, sensor, host, value, since, other, to, late, unresolved, waitMs, unansweredMs,
+                details);
+    }
+
+    /** As people are to read it at that time of day. A message may have waited for a delay, a round of reminders or the uplink. */
+    @Internal
+    public Notice asReadAt(long wallMs) {
+        boolean isOld = details.measured() != 0 && wallMs - details.measured() > PRESENT_MS;
+        return isOld ? withText(Sentences.measuredAt(text, Sentences.clock(details.measured(), wallMs, details.zone()))) : this;
+    }
+
+    /** Whether its value is a step further beyond its limit than that of an earlier message with the same subject. */
+    @Internal
+    public boolean isStepWorseThan(Notice earlier) {
+        try {
+            return value != null && earlier.value != null
+                    && RuleParser.parse(rule).isWorseBy(1, value.doubleValue(), earlier.value.doubleValue());
+        } catch (RuleException e) {
+            return false; // a built-in alarm has no limit
+        }
+    }
+
+    /**
+     * What it is about. Of two messages with the same subject, the later one tells the present state. A thaw has one subject, whichever
+     * probe of a pair speaks.
+     */
     public String subject() {
-        return (rule + sensor + host).isEmpty() ? alarm : rule + "\n" + sensor + "\n" + host;
+        String about = details.wholeSensor().isEmpty() ? sensor : details.wholeSensor();
+        return (rule + about + host).isEmpty() ? alarm : rule + "\n" + about + "\n" + host;
     }
 
     /** Sixteen hexadecimal digits that follow from the alarm, the state and the number. */

@@ -50,7 +50,7 @@ final class PairChanges {
 
     /** A dead probe that has lost its name must not ring as a sensor of its own. One that is left alone with the name has to. */
     private void separate(WatchedId id) {
-        boolean isDiscarded = id.pairing().isGivenUp() && !hasReturned(id) && !result.names.isName(id.sensor().name);
+        boolean isDiscarded = result.book.isDiscarded(id.id, result.names) && !hasReturned(id);
         change(id, isDiscarded ? id.pairing().gone() : Pairing.NONE);
     }
 
@@ -60,6 +60,8 @@ final class PairChanges {
             change(id, Pairing.PAIRED);
         } else if (id.pairing().isGivenUp() && silence.isRetired(id)) {
             change(id, id.pairing().gone());
+        } else if (id.pairing().state() == Pairing.State.LOST && silence.isBackWithItsHost(id)) {
+            change(id, id.pairing().expectedAgain());
         } else {
             giveUpIfAsked(id);
         }

@@ -10,7 +10,8 @@ import sensornet.logbook.LogbookEvent;
  * Whether a probe is one of a pair. It is part of the probe's {@link SensorMemo}, so it is the same on every host and outlasts a restart.
  * Only {@link PairChanges} changes it.
  *
- * @param lastTime for a probe that was given up, the time of its last reading on its own clock; a later one brings it back
+ * @param lastTime for a probe that was given up, the time of its last reading on its own clock; a later one brings it back. One
+ *     that is expected again keeps it, so that its old values stay out of the alarms
  */
 @Internal
 public record Pairing(State state, long lastTime) {
@@ -31,14 +32,14 @@ public record Pairing(State state, long lastTime) {
         if (!memo.field("gone").isEmpty()) {
             return new Pairing(State.GONE, Alarm.whole(memo, "gone"));
         }
-        return memo.field("twin").equals("true") ? PAIRED : NONE;
+        return memo.field("twin").equals("true") ? new Pairing(State.PAIRED, Alarm.whole(memo, "after")) : NONE;
     }
 
     /** Release 0.7.0 reads only {@code twin}. It takes a probe that was given up for a replaced one, and does not ring for it either. */
     Map<String, String> fields() {
         return switch (state) {
             case NONE -> Map.of("twin", "false");
-            case PAIRED -> Map.of("twin", "true");
+            case PAIRED -> Map.of("twin", "true", "after", Long.toString(lastTime));
             case LOST -> Map.of("twin", "false", "lost", Long.toString(lastTime));
             case GONE -> Map.of("twin", "false", "gone", Long.toString(lastTime));
         };
@@ -49,8 +50,17 @@ public record Pairing(State state, long lastTime) {
         return state != State.NONE;
     }
 
+    /** A probe that was given up, and has lost its sensor's name since, is shown nowhere until it reports again. */
+    public boolean isDiscarded(boolean hasName) {
+        return isGivenUp() && !hasName;
+    }
+
     boolean isGivenUp() {
         return state == State.LOST || state == State.GONE;
+    }
+
+    Pairing expectedAgain() {
+        return new Pairing(State.PAIRED, lastTime);
     }
 
     Pairing gone() {

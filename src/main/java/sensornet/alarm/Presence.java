@@ -20,6 +20,8 @@ final class Presence {
     /** After a start, the others get this long to come, however long they have been gone. */
     private static final long START_GRACE_MS = 30_000;
     private static final long MEETING_MS = 10_000;
+    /** Readings only wait during an election or a merge, so a shorter time without recording is no break. */
+    private static final long BREAK_MS = Spans.MINUTE;
 
     private final AlarmBook book;
     private final Predicate<String> hasChannel;
@@ -32,6 +34,7 @@ final class Presence {
     private boolean isRecording;
     private long recordingChanged;
     private long unrecordedMs;
+    private long lastBreakEnded;
     private long viewChanged;
     /** When this member last ceased to be {@linkplain #isAway away}. The other hosts and their rows may take a moment more. */
     private long returned = Now.LONG_AGO;
@@ -49,6 +52,7 @@ final class Presence {
             isRecording = roster.recording();
             unrecordedMs = isRecording ? now.steady() - recordingChanged : 0;
             recordingChanged = now.steady();
+            lastBreakEnded = unrecordedMs > BREAK_MS ? now.steady() : lastBreakEnded;
         }
         if (roster.members().isEmpty()) {
             viewChanged = now.steady();
@@ -82,6 +86,7 @@ final class Presence {
     /** This member has just started, or has been paused: that it heard nothing meanwhile proves nothing. */
     void restart(Now now) {
         started = now.steady();
+        lastBreakEnded = now.steady();
         recordingChanged = now.steady();
         viewChanged = now.steady();
         unrecordedMs = 0;
@@ -127,6 +132,11 @@ final class Presence {
     /** Since when the group records, or does not. */
     long recordingChanged() {
         return recordingChanged;
+    }
+
+    /** A start, a pause and a time below the quorum are breaks. */
+    long recordingWithoutBreakSince(Now now) {
+        return isRecording ? lastBreakEnded : now.steady();
     }
 
     boolean isMember(String host) {

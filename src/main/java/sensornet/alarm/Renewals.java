@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -11,11 +12,14 @@ import java.util.stream.Stream;
  * bad again, or if a second probe has gone bad.
  *
  * @param all the probes of its sensor that are bad now
+ * @param worst the one of them that speaks for the sensor
  */
-record Renewals(SeriesReader record, Assessment result, LogbookEntry<Alarm> open, List<Breach> all) {
+record Renewals(SeriesReader record, Assessment result, LogbookEntry<Alarm> open, List<Breach> all, Breach worst) {
     void review() {
         if (!result.isSnoozed(open.value())) {
-            all.stream().filter(probe -> probe.isDue() && !result.isEnding(open.value())).forEach(this::renewIfNew);
+            // The first that has news renews the alarm. With a milder value, the worst would ring again a moment later.
+            all.stream().sorted(Comparator.comparing(probe -> probe != worst))
+                    .filter(probe -> probe.isDue() && !result.isEnding(open.value())).forEach(this::renewIfNew);
         }
     }
 
@@ -37,7 +41,7 @@ record Renewals(SeriesReader record, Assessment result, LogbookEntry<Alarm> open
             // No all-clear gives the worst value of the old alarm, so the check of late rows has to look for an untold peak.
             probe.series().spans.add(before.newest().time(), probe.judge().beforeRelapse().time(), result.now.steady(), 0);
         } else if (ack != null && joinsAnother(probe, ack)) {
-            result.renew(probe.alarm(result.since(open), result), "another of its probes is bad too", 0);
+            result.renew(worst.alarm(result.since(open), result), "another of its probes is bad too", 0);
         } else if (probe.rule().isBad(probe.series().newest().value())) {
             Worsening course = probe.series().worsening(seen, probe.rule(), () -> fromRecord(seen, probe));
             result.whenDue(course.due(), () -> renewAsWorse(probe, seen, course));

@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import sensornet.base.Internal;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
@@ -18,6 +19,7 @@ import sensornet.internal.quantity.TemperatureScale;
 public final class Sentences {
     static final String MOSTLY = " for most of the time";
 
+    private static final Pattern PRESENT_VALUE = Pattern.compile(" is ((?:back )?at -?\\d.*?)(?=[,;]| after | \\(|$)");
     private static final int MOST_NAMED = 5;
     /** For the sensors of a missing host. The rest of {@link Notice#MAX_TEXT} is for the words around them, and those of a reminder. */
     private static final int SENSORS_BYTES = 700;
@@ -148,6 +150,11 @@ public final class Sentences {
     /** The sentence of an alarm whose value is not the newest any more. */
     static String inThePast(String text) {
         return text.replace(" is at ", " was at ");
+    }
+
+    /** The same with the time of its value, such as "was at 8 °C at 03:12". */
+    static String measuredAt(String text, String clock) {
+        return inThePast(PRESENT_VALUE.matcher(text.replace("; now it is ", "; it is ")).replaceFirst(" was $1 at " + clock));
     }
 
     /** What follows the sensor when its alarm clears. */

@@ -141,6 +141,12 @@ final class SilenceCheck {
         return id.heard() <= at + (ranOn ? SWITCHING_OFF_MS : 0);
     }
 
+    /** Whether a probe was given up while its host was gone, and that host has just returned. Nobody has seen the probe itself fail. */
+    boolean isBackWithItsHost(WatchedId id) {
+        LogbookEntry<Long> gone = result.book.gone.get(id.host());
+        return gone != null && presence.isMember(id.host()) && result.book.memos.get(id.id).event().clock() > gone.event().clock();
+    }
+
     /** Columns that stop together are one alarm. One that stops later is news. */
     private void foundWithoutRule(WatchedSeries series) {
         WatchedId id = series.owner;

@@ -40,7 +40,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
             judge = series.judges.put(known.settleDoubt(watched.record.judge(series, rule, Now.NEVER, now)));
         }
         Excursion present = judge.present();
-        if (present == null || result.isOutdated(key, series.owner.id, present.last())) {
+        if (present == null || !series.hasValueToJudge() || result.isOutdated(key, series.owner.id, present.last())) {
             return Optional.empty();
         }
         if (!isOpen && series.owner.arrivals.endsInBacklog() && newest.heard() < result.book.addedAt(rule, now)) {
@@ -67,7 +67,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
             long began = breaches.stream().mapToLong(one -> one.excursion().since()).min().orElseThrow();
             List<LogbookEntry<Alarm>> open = result.open(key);
             result.found(worst.alarm(open.isEmpty() ? began : result.since(open.get(0)), result));
-            open.stream().findFirst().ifPresent(first -> new Renewals(watched.record, result, first, breaches).review());
+            open.stream().findFirst().ifPresent(first -> new Renewals(watched.record, result, first, breaches, worst).review());
         }
     }
 
@@ -75,7 +75,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
     private void noteUnsettled(LogbookEntry<Alarm> open, Rule rule) {
         Alarm alarm = open.value();
         Optional<WatchedSeries> worst = watched.series(alarm.source().sensor()).stream()
-                .filter(series -> series.isUnder(rule) && !series.isCovered(now))
+                .filter(series -> series.isUnder(rule) && series.hasValueToJudge() && !series.isCovered(now))
                 .max(Comparator.comparingDouble(series -> rule.excess(series.newest().value())));
         worst.filter(series -> open.compare(series.newest(), alarm.evidence().newest()) > 0).ifPresent(series -> {
             Sample newest = series.newest();

@@ -120,6 +120,7 @@ final class WatchList {
 
     /** Gives an id the series and judges that its rules need. The record is read up to the number {@code upTo}. */
     private void equip(WatchedId id, long upTo, int depth, Now now) {
+        id.dropSeriesOfMovedColumns();
         List<WatchedSeries> known = id.series();
         id.cover(List.of());
         List<CommittedReading> rows = known.containsAll(id.series()) ? List.of() : record.lately(id.id, depth, now);
@@ -150,7 +151,7 @@ final class WatchList {
         }
         if (id == null) {
             arrivals(reading.sensor()).take(reading.origin(), WatchedId.time(reading.millis(), arrival), arrival, false, now);
-            return Now.NEVER;
+            return book.memos.has(reading.sensor()) ? now.steady() : Now.NEVER; // a discarded probe is back
         }
         boolean needsMemo = id.series().isEmpty() && book.memos.keys().size() < SensorMemo.MOST;
         return Math.min(id.take(reading, arrival, isCatchingUp, now), needsMemo ? now.steady() : Now.NEVER);
@@ -159,7 +160,8 @@ final class WatchList {
     /** Brings the memos up to date. */
     List<Edit> memoEdits(Predicate<String> isMember, Now now) {
         List<Edit> edits = new ArrayList<>();
-        book.memos.keys().stream().filter(id -> !byId.containsKey(id)).forEach(id -> edits.add(book.memos.forget(id)));
+        book.memos.keys().stream().filter(id -> !byId.containsKey(id) && !staysDiscarded(id, now))
+                .forEach(id -> edits.add(book.memos.forget(id)));
         int room = SensorMemo.MOST - book.memos.keys().size();
         for (WatchedId id : ids()) {
             if (id.hasMemo() ? id.isMemoOutdated(isMember.and(host -> !book.retired.has(host)), now) : id.wasHeard() && room-- > 0) {
@@ -167,6 +169,12 @@ final class WatchList {
             }
         }
         return edits;
+    }
+
+    /** Only its memo keeps such a probe off the page, although no rule names it. */
+    private boolean staysDiscarded(String id, Now now) {
+        long lastTime = book.memos.get(id).value().pairing().lastTime();
+        return book.isDiscarded(id, names) && record.lately(id, 1, now).stream().noneMatch(row -> row.millis() > lastTime);
     }
 
     Collection<WatchedSensor> sensors() {

@@ -217,9 +217,15 @@ final class WatchedId {
 
     /** Whether the probe was given up, and that series of it has had no value since. */
     boolean hasGivenUp(WatchedSeries own) {
-        if (!pairing().isGivenUp()) {
-            return false;
-        }
+        return pairing().isGivenUp() && hasNoValueSinceGivenUp(own);
+    }
+
+    /** Whether the probe is awaited with its host, and that series has had no value since the probe was given up. */
+    boolean isExpectedAgain(WatchedSeries own) {
+        return isPaired() && pairing().lastTime() != 0 && hasNoValueSinceGivenUp(own);
+    }
+
+    private boolean hasNoValueSinceGivenUp(WatchedSeries own) {
         return own.newest() == null || memo.compare(own.newest(), new Alarm.Mark(pairing().lastTime(), Long.MAX_VALUE)) <= 0;
     }
 
@@ -275,12 +281,17 @@ final class WatchedId {
             for (String column : watched.isEmpty() ? List.of(set.quantity()) : watched.subList(0, Math.min(MOST_SERIES, watched.size()))) {
                 WatchedSeries own = series.stream()
                         .filter(old -> old.column.equals(column) && old.rules().quantity().equals(set.quantity())).findAny()
-                        .orElseGet(() -> new WatchedSeries(this, column, new SeriesJudges(allJudges)));
+                        .orElseGet(() -> new WatchedSeries(this, column, lookback.names().column(id, column), new SeriesJudges(allJudges)));
                 own.putUnder(set);
                 next.add(own);
             }
         }
         series = List.copyOf(next);
+    }
+
+    /** After a merge, rows can come before the logbook says which column has a quantity. A series that took them has to begin anew. */
+    void dropSeriesOfMovedColumns() {
+        series = series.stream().filter(own -> own.recordedIn.equals(lookback.names().column(id, own.column))).toList();
     }
 
     /** Whether each set of rules has found its own column, so that no reading can change the series. */

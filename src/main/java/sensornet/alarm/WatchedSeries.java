@@ -23,6 +23,8 @@ final class WatchedSeries {
     final WatchedId owner;
     /** The quantity of its rules, or one that stands in for it. */
     final String column;
+    /** The column of the record that had these values when the series began. It differs if {@link #column} is only another name. */
+    final String recordedIn;
     final SeriesJudges judges;
     final SpansToRecheck spans = new SpansToRecheck();
     private final Trend trend = new Trend();
@@ -45,9 +47,10 @@ final class WatchedSeries {
     /** The last rows of an upload each pass for live, but lag. */
     private long uploadEnds = Now.LONG_AGO;
 
-    WatchedSeries(WatchedId owner, String column, SeriesJudges judges) {
+    WatchedSeries(WatchedId owner, String column, String recordedIn, SeriesJudges judges) {
         this.owner = owner;
         this.column = column;
+        this.recordedIn = recordedIn;
         this.judges = judges;
         state = new HeldState(ColumnMeaning.of(column));
     }
@@ -67,6 +70,11 @@ final class WatchedSeries {
 
     boolean isUnder(Rule rule) {
         return newest != null && rules.onValues().contains(rule);
+    }
+
+    /** The value with which a probe was given up does not count again when its host returns. */
+    boolean hasValueToJudge() {
+        return newest != null && !owner.isExpectedAgain(this);
     }
 
     /** The time on the sensor's clock at that steady time. It needs a value, as does {@link #toSteady}. */
@@ -307,7 +315,7 @@ final class WatchedSeries {
 
     /** The rules that apply now, and whose limit the newest value has passed. */
     Stream<Rule> brokenLimits(Now now) {
-        return newest == null || rules.isCalm(newest.value()) ? Stream.empty()
+        return !hasValueToJudge() || rules.isCalm(newest.value()) ? Stream.empty()
                 : rules.onValues().stream().filter(rule -> rule.isBad(newest.value()) && rule.appliesAt(now.wall()));
     }
 }

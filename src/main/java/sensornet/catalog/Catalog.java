@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.DoubleBinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.alarm.Pairing;
 import sensornet.base.text.SensorPattern;
 import sensornet.base.text.UserText;
 import sensornet.internal.choice.ChosenTitle;
@@ -180,9 +181,10 @@ public final class Catalog {
     /**
      * The sensors as people see them: of several ids with one name only the one that was heard last, in the order of their names.
      *
-     * @param withHidden whether hidden ones are among them
+     * @param withHidden whether hidden ones, and probes that were given up and separated, are among them
      */
-    public List<Last> listed(List<Last> all, boolean withHidden) {
+    public List<Last> listed(List<Last> recorded, boolean withHidden) {
+        List<Last> all = withHidden ? recorded : recorded.stream().filter(last -> !isDiscarded(last.id())).toList();
         if (names.isEmpty() && hidings.isEmpty()) {
             return all;
         }
@@ -195,6 +197,10 @@ public final class Catalog {
         return all.stream().filter(last -> newest.getOrDefault(name(last.id()), last).id().equals(last.id()))
                 .filter(last -> withHidden || !isHidden(last.id()))
                 .sorted(Comparator.comparing(last -> name(last.id()), NaturalOrder::compare)).toList();
+    }
+
+    private boolean isDiscarded(String id) {
+        return logbook != null && Pairing.of(logbook, id).isDiscarded(idsByName.containsKey(name(id)));
     }
 
     /** Those of its notes that leave readings out. They may overlap. */

@@ -142,6 +142,7 @@ final class AlarmJson {
 
     static String history(List<AlarmRecords.PastAlarm> alarms, Map<String, String> names, TemperatureScale scale) {
         JsonWriter json = new JsonWriter().beginObject().member("show_in", scale.name()).name("alarms").beginArray();
+        List<AlarmRecords.PastAlarm> outages = AlarmRecords.outages(alarms);
         for (AlarmRecords.PastAlarm past : alarms) {
             Alarm end = past.ending();
             begin(json, past.alarm()).member("state", state(past))
@@ -149,6 +150,7 @@ final class AlarmJson {
                     .member("until", end == null ? null : time(end.since() + end.lastedMs()))
                     .member("worst", (end == null ? past.alarm() : end).evidence().worst())
                     .member("ending", end == null ? null : end.text())
+                    .member("cut_off", !past.outage().isEmpty()).member("outage", outages.contains(past) ? past.outage() : null)
                     .name("acknowledgements").beginArray();
             past.acknowledgements().forEach(ack -> acknowledgement(json, ack));
             json.endArray().endObject();

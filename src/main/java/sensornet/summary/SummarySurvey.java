@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import sensornet.alarm.Alarm;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.AlarmRecords.PastAlarm;
+import sensornet.alarm.Pairing;
 import sensornet.alarm.Rule;
 import sensornet.export.table.NamedSensor;
 import sensornet.export.table.SensorChoice;
@@ -41,6 +42,9 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         Map<NamedSensor, Set<String>> watched = new LinkedHashMap<>();
         List<String> unwatched = new ArrayList<>();
         for (NamedSensor sensor : source.record().sensors(new SensorChoice(List.of(), List.of(), true))) {
+            if (Pairing.of(source.logbook(), sensor.name()).isDiscarded(source.names().isName(sensor.name()))) {
+                continue;
+            }
             Set<String> quantities = watchedQuantities(sensor);
             if (quantities.isEmpty()
                     && (sensor.life().isHidden(SensorTimeline.TODAY) || sensor.life().idsAt(SensorTimeline.TODAY).isEmpty())) {

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import sensornet.alarm.AlarmBoard;
+import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.Notice;
 import sensornet.base.Internal;
 import sensornet.base.text.DurationText;
@@ -82,10 +83,13 @@ public record SummaryText(String title, String text) {
 
     private static void alarms(SummaryFacts facts, ZoneId zone, Lines lines) {
         lines.trouble("open alarm", facts.findings().of(Finding.Severity.ALARM).stream().map(open -> "Open: " + open.text()).toList());
-        lines.trouble("past alarm", facts.ended().stream().sorted(Comparator.comparing(past -> !past.acknowledgements().isEmpty()))
+        lines.trouble("past alarm", facts.ended().stream().filter(past -> past.outage().isEmpty())
+                .sorted(Comparator.comparing(past -> !past.acknowledgements().isEmpty()))
                 .map(past -> moment(past.alarm().since(), zone) + ", " + (past.acknowledgements().isEmpty() ? "nobody has looked at it"
                         : acknowledged(past.acknowledgements().get(past.acknowledgements().size() - 1))) + ": " + past.ending().text())
                 .toList());
+        lines.trouble("network outage", AlarmRecords.outages(facts.ended()).stream()
+                .map(past -> moment(past.alarm().since(), zone) + ": " + past.outage()).toList());
     }
 
     private static String acknowledged(AlarmBoard.Acknowledgement ack) {

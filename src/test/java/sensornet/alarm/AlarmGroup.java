@@ -8,10 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.ImportedRows;
 import sensornet.http.AlarmService;
 import sensornet.internal.message.Errand;
+import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Delivery;
@@ -30,6 +32,12 @@ final class AlarmGroup {
     final Map<String, Long> clockErrors = new HashMap<>();
     final Map<String, String> diskWarnings = new HashMap<>();
     final Set<String> withoutKeepData = new HashSet<>();
+    /** The hosts whose requests get no answer. */
+    final Set<String> offline = new HashSet<>();
+    /** What an ntfy server says of its daily quota. */
+    double quotaLeft = 1;
+    /** Is told of each request that arrives. */
+    Consumer<Delivery.Send> onArrival = send -> { };
     final List<Notice> received = new ArrayList<>();
     final List<Delivery.Send> sends = new ArrayList<>();
     List<ChannelSpec> channels = List.of(ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0));
@@ -177,16 +185,25 @@ final class AlarmGroup {
             }
             for (String id : due) {
                 acting = id;
-                member(id).run().forEach(send -> {
-                    received.addAll(send.notices());
-                    sends.add(send);
-                    if (!(send.errand() instanceof Errand.Listen)) { // a stream stays open
-                        member(id).finished(send, SendResult.SENT);
-                    }
-                });
+                member(id).run().forEach(send -> answer(id, send));
             }
         }
         throw new AssertionError("the members never come to rest");
+    }
+
+    private void answer(String host, Delivery.Send send) {
+        if (offline.contains(host)) {
+            member(host).finished(send, SendResult.failed("the server cannot be reached"));
+            return;
+        }
+        received.addAll(send.notices());
+        sends.add(send);
+        onArrival.accept(send);
+        if (send.errand() instanceof Errand.AskQuota) {
+            member(host).finished(send, new SendResult(new ServiceAnswer.Quota(quotaLeft)));
+        } else if (!(send.errand() instanceof Errand.Listen)) { // a stream stays open
+            member(host).finished(send, SendResult.SENT);
+        }
     }
 
     String ask(String host, AlarmService.Request request) throws RuleException {

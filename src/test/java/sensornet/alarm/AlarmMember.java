@@ -43,8 +43,9 @@ public final class AlarmMember implements Logbook.Listener {
         this.clock = clock;
         watcher = new AlarmWatcher(logbook, lookback, () -> channelNames, own, ZoneOffset.UTC);
         // Only a channel with traits gets errands, such as the quiet lines.
-        Map<String, ChannelTraits> traits = channels.stream().filter(channel -> channel.kind() == ChannelSpec.Kind.TELEGRAM)
-                .collect(Collectors.toMap(ChannelSpec::id, channel -> new ChannelTraits("telegram", channel.id(), false, 0)));
+        Map<String, ChannelTraits> traits = channels.stream()
+                .filter(channel -> channel.kind() == ChannelSpec.Kind.TELEGRAM || channel.kind() == ChannelSpec.Kind.NTFY)
+                .collect(Collectors.toMap(ChannelSpec::id, channel -> new ChannelTraits(channel.kind().word(), channel.id(), false, 0)));
         delivery = new Delivery(logbook, channels, traits, watcher::isHushed,
                 () -> watcher.hearsSensors(clock.get()) && canJudge.getAsBoolean());
         delivery.sendOnlyIf(watcher::isInformed);

@@ -89,6 +89,18 @@ class ManualMessagesTest {
         isShownIn("alarms.md");
     }
 
+    @Test
+    void theRouterIsOff() throws Exception {
+        watch(MARIA);
+        group.offline.addAll(List.of("lab1", "lab2"));
+        group.cut(List.of("lab1"), List.of("lab2"));
+        pass(5);
+        group.offline.clear();
+        group.merge("lab1", "lab2");
+        pass(5);
+        isShownIn("alarms.md");
+    }
+
     /** Ends at 03:10, when all is still well. */
     private void watch(ChannelSpec... channels) throws RuleException {
         group.channels = List.of(channels);

@@ -98,7 +98,7 @@ class PairAlarmTest extends FreezerScenario {
         reads("p2", -13);
         g.run(5 * MINUTE);
         hears("cleared: The alarm for freezer has ended after 12 min without an all-clear: another of its probes is bad too, "
-                + "so a new alarm follows", "raised: freezer (p2) is at -13 °C, above -15 °C since 03:01; its probe p1 is at -11 °C");
+                + "so a new alarm follows", "raised: freezer (p1) is at -11 °C, above -15 °C since 03:01; its probe p2 is at -13 °C");
         reads("p1", -20);
         g.run(MINUTE);
         reads("p2", -21);
@@ -182,6 +182,19 @@ class PairAlarmTest extends FreezerScenario {
         rolesAre("[GONE, LIVING]");
         reads("p1", -20);
         dies("p1");
+    }
+
+    @Test
+    void aSeparatedProbeThatNoRuleNamesIsOnlyListedOnceItReportsAgain() throws RuleException {
+        g.ask((desk, now) -> desk.put("1", "freezer above -15 for 5m", null, now));
+        loseP1();
+        names.give("p1", null);
+        g.run(MINUTE);
+        restartAll();
+        g.run(MINUTE);
+        assertEquals(List.of(), g.board("a").unwatched());
+        reads("p1", -20);
+        assertEquals(List.of("p1"), g.board("a").unwatched());
     }
 
     @Test

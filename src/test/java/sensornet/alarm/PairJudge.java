@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Knows only the six rules for pairs in the manual. It is told what happens to the probes, and says which messages and roles must follow.
@@ -37,6 +39,11 @@ final class PairJudge {
 
     boolean anyLives() {
         return roles.containsValue("living");
+    }
+
+    /** Empty if no probe that counts is warm. */
+    OptionalLong thawBegan() {
+        return isThawing() ? OptionalLong.of(thawBegan) : OptionalLong.empty();
     }
 
     private boolean isThawing() {
@@ -93,6 +100,22 @@ final class PairJudge {
         }
     }
 
+    /**
+     * Each side of a cut has judged by what it knew, so the rules do not say which messages came. Once the hosts have met, the right alarms
+     * must be open again, and the week goes on from there. Call it after the next reminder.
+     */
+    void sidesHaveMet(List<AlarmBoard.Open> shown) {
+        if (isThawing()) {
+            open.add(THAW);
+        } else if (anyLives()) {
+            open.remove(THAW);
+        }
+        acknowledged.remove(THAW);
+        shown.stream().filter(one -> one.acknowledgement() != null).forEach(one -> acknowledged.add(alarm(one.alarm().source())));
+        assertEquals(open, shown.stream().map(one -> alarm(one.alarm().source())).collect(Collectors.toSet()), shown::toString);
+        isSecondUntold = false;
+    }
+
     /** Call it when all delays have passed. */
     void check(List<Notice> received, Map<String, String> shownRoles, String story) {
         ringsThrough.forEach((probe, alarm) -> {
@@ -132,7 +155,11 @@ final class PairJudge {
         }
     }
 
-    static String alarm(String rule, String sensor, String host) {
+    static String alarm(Alarm.Source source) {
+        return alarm(source.rule(), source.sensor(), source.host());
+    }
+
+    private static String alarm(String rule, String sensor, String host) {
         return rule.contains(" above ") ? THAW : sensor + host;
     }
 

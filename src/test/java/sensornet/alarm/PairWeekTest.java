@@ -19,13 +19,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A seeded week of a freezer with a probe on each of the hosts b and c, for the {@link PairJudge}. Again and again something happens to a
- * probe, and hosts may restart before that is told. {@code -Dweek.first=N -Dweek.seeds=M} chooses other seeds.
+ * probe, and before that is told, hosts may restart or lose their network. On some days ntfy's quota is low. The {@link PhoneJudge} reads
+ * what the owner and her deputy get. {@code -Dweek.first=N -Dweek.seeds=M} chooses other seeds.
  */
 @Tag("long")
-class PairWeekTest extends FreezerScenario {
+class PairWeekTest {
     private static final int MOST_IDS = 12;
 
+    private final AlarmGroup g = new AlarmGroup();
+    private final GivenNames names = new GivenNames();
+    private final Phones phones = new Phones(g);
     private final PairJudge judge = new PairJudge();
+    private final PhoneJudge phoneJudge = new PhoneJudge(phones);
     /** By host. */
     private final Map<String, String> probes = new TreeMap<>();
     private final List<String> story = new ArrayList<>();
@@ -40,6 +45,8 @@ class PairWeekTest extends FreezerScenario {
     @MethodSource("seeds")
     void aPairKeepsItsSixRules(long seed) throws RuleException {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
+        g.names = names;
+        g.start("a", "b", "c");
         g.reports("a", "room", Rule.TEMPERATURE, 20);
         List.of("b", "c").forEach(this::install);
         g.add("freezer above -15 for 5m");
@@ -52,15 +59,54 @@ class PairWeekTest extends FreezerScenario {
             // With so many deaths, a probe learns a long silence limit.
             g.run(Collections.max(g.board("a").silenceLimits().values()));
             check(seed);
+            if (random.nextInt(3) == 0) {
+                loseNetwork(seed);
+            }
+            if (random.nextInt(20) == 0) {
+                g.quotaLeft = List.of(1.0, 1.0, 0.4, 0.1).get(random.nextInt(4));
+                note("the quota is " + g.quotaLeft);
+            }
         }
     }
 
     private void check(long seed) {
         Map<String, String> roles = new TreeMap<>();
         g.member("a").watcher.roles(g.member("a").now()).forEach((id, role) -> roles.put(id, role.word()));
-        judge.check(g.received, roles,
-                "seed " + seed + "\n" + String.join("\n", story.subList(Math.max(0, story.size() - 12), story.size())));
-        g.received.clear();
+        String context = "seed " + seed + "\n" + String.join("\n", story.subList(Math.max(0, story.size() - 12), story.size()));
+        List<Notice> ofWebhook = phones.read(Phones.WEBHOOK).stream().flatMap(message -> message.notices().stream()).toList();
+        judge.check(ofWebhook, roles, context);
+        phoneJudge.check(judge.thawBegan(), g.quotaLeft < 1 || !judge.anyLives(), running(), context);
+    }
+
+    /** One host or all of them reach neither the others nor a channel. Meanwhile a living probe may get warm or cold. */
+    private void loseNetwork(long seed) {
+        List<String> running = running();
+        List<String> alone = random.nextBoolean() ? running : List.of(running.get(random.nextInt(running.size())));
+        note(alone + " lose their network");
+        g.offline.addAll(alone);
+        g.logbooks.view(running.stream().filter(host -> !alone.contains(host)).toArray(String[]::new));
+        alone.forEach(g.logbooks::view);
+        g.run(random.nextInt(1, 30) * MINUTE);
+        String host = random.nextBoolean() ? "b" : "c";
+        if (judge.role(probes.get(host)).equals("living")) {
+            report(host, random.nextBoolean());
+        }
+        g.run(random.nextInt(1, 300) * 10 * SECOND);
+        note("the network is back");
+        phoneJudge.networkReturns(g.wall(""));
+        g.offline.clear();
+        g.run(random.nextInt(10) * SECOND);
+        List<String> order = new ArrayList<>(running);
+        Collections.shuffle(order, random);
+        g.merge(order.toArray(String[]::new));
+        g.run(HOUR + 20 * MINUTE);
+        judge.sidesHaveMet(g.board("a").alarms());
+        phones.read(Phones.WEBHOOK);
+        check(seed);
+    }
+
+    private List<String> running() {
+        return Stream.of("a", "b", "c").filter(host -> g.member(host) != null).toList();
     }
 
     private void happen(String host) throws RuleException {
@@ -130,7 +176,7 @@ class PairWeekTest extends FreezerScenario {
         if (!open.isEmpty()) {
             Alarm alarm = open.get(random.nextInt(open.size())).alarm();
             note(g.ask((desk, now) -> desk.acknowledge(alarm.id(), "", now)));
-            judge.acknowledges(PairJudge.alarm(alarm.source().rule(), alarm.source().sensor(), alarm.source().host()));
+            judge.acknowledges(PairJudge.alarm(alarm.source()));
         }
     }
 
@@ -138,7 +184,7 @@ class PairWeekTest extends FreezerScenario {
         int what = random.nextInt(4);
         if (what == 0) {
             note("all restart");
-            String[] running = Stream.of("a", "b", "c").filter(host -> g.member(host) != null).toArray(String[]::new);
+            String[] running = running().toArray(String[]::new);
             g.freeze(running);
             g.start(running);
         } else if (what == 1) {

@@ -28,6 +28,20 @@ class RenamedAlarmTest {
     }
 
     @Test
+    void aRowThatCameBeforeTheNoteOnItsColumnIsReadAgain() throws RuleException {
+        AlarmGroup g = group(names);
+        g.reports("c", "other", "freezer_temp", -20);
+        g.add("* freezer_temp above -15");
+        g.record("c", "freezer", g.wall("c"), Rule.TEMPERATURE, -3.5);
+        g.run(SECOND);
+        assertEquals(List.of(), g.news());
+        names.chooseAsTemperature("freezer_temp");
+        g.member("c").wake();
+        g.run(5 * SECOND);
+        assertEquals(List.of("freezer"), g.received.stream().map(Notice::sensor).toList());
+    }
+
+    @Test
     void anIdThatLeavesASensorTakesItsValuesAlong() throws RuleException {
         AlarmGroup g = group(names);
         g.reports("old", -20);

@@ -52,6 +52,7 @@ class TwoProbesIT {
             besideAnotherSensor();
             theWarmOneDies();
             itIsGivenUp();
+            itIsSeparated();
             assertEquals(List.of(), browser.errors());
         }
     }
@@ -130,6 +131,15 @@ class TwoProbesIT {
         String metrics = HttpIT.get(hosts.get(1), "/metrics");
         assertTrue(metrics.contains("sensor_quiet{sensor_id=\"top\"} 0") && !metrics.contains("celsius{sensor_id=\"top\"}"), metrics);
         assertFalse(peers.ask(hosts.get(1), "status").out().contains("(top)"));
+    }
+
+    private void itIsSeparated() {
+        ask("name", "top", "--undo");
+        browser.awaitText(".tile[data-sensor=bottom]", "Freezer 1");
+        assertEquals(null, browser.evaluate("document.querySelector('" + TILE + "')"));
+        assertFalse(HttpIT.get(hosts.get(1), "/findings").contains("top"));
+        measure(1, "top", 4);
+        browser.awaitText(TILE + " .big b", "^4.0$");
     }
 
     private void theWarmOneDies() throws IOException {

@@ -8,7 +8,10 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import sensornet.alarm.Alarm;
+import sensornet.alarm.AlarmRecords.PastAlarm;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 import sensornet.internal.message.Memo;
@@ -44,6 +47,16 @@ class SummaryTextTest {
         assertEquals("Day: 1 sensor with gaps", text(List.of(freezer("F", 60_000, 0))).title());
         assertEquals("Day: 1 sensor out of range", text(List.of(freezer("F", 0, 3_600_000))).title());
         assertEquals("Day: no sensor is watched", text(List.of()).title());
+    }
+
+    @Test
+    void anOutageOfTheNetworkIsToldOnceAndNeedsNobodyToLookAtIt() {
+        List<PastAlarm> ended = Stream.of("a", "b").map(host -> new Alarm(host, new Alarm.Source(Alarm.Kind.HOST, "", "", "", host, ""),
+                NOW - 3_600_000, 180_000, null, "Host " + host + " is back"))
+                .map(alarm -> new PastAlarm(alarm, NOW, List.of(), alarm, "a and b could not reach each other")).toList();
+        SummaryFacts facts = new SummaryFacts(NOW - DAY, NOW, List.of(), List.of(), ended, new FindingList(List.of()));
+        String text = SummaryText.of("Day", facts, ZoneId.of("UTC"), TemperatureScale.C).text();
+        assertTrue(text.matches("Day: 1 network outage.\n[^\n]*\\d: a and b could not reach each other"), text);
     }
 
     @Test

@@ -184,7 +184,7 @@ final class NtfySender extends ReadableSender {
             case RAISED, PAST, REMINDER, TEST -> "rotating_light";
             case UNRESOLVED -> "warning";
             case CLEARED -> "white_check_mark";
-            case MEMO, SUMMARY -> "";
+            case OUTAGE, MEMO, SUMMARY -> "";
         };
     }
 

@@ -8,12 +8,14 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.alarm.NetworkOutage;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 import sensornet.base.text.MessageText;
@@ -45,6 +47,8 @@ final class ReadableMessage {
         TEST("Test", "test"),
         UNRESOLVED("Alarm ended, not resolved", "ended, not resolved"),
         CLEARED("All clear", "cleared"),
+        /** Beside other news it only explains, so the title does not count it. */
+        OUTAGE("Network outage", ""),
         MEMO("", ""),
         SUMMARY("", "");
 
@@ -77,7 +81,7 @@ final class ReadableMessage {
     ReadableMessage(List<Notice> notices, Function<Notice, SensorLabel> labels, Supplier<Map<String, SensorLabel>> ringing) {
         this.ringing = ringing;
         Map<String, Map<String, List<Notice>>> bySubject = new LinkedHashMap<>();
-        notices.forEach(notice -> bySubject.computeIfAbsent(notice.subject(), subject -> new LinkedHashMap<>())
+        withoutAlarmsOfOutages(notices).forEach(notice -> bySubject.computeIfAbsent(notice.subject(), subject -> new LinkedHashMap<>())
                 .computeIfAbsent(notice.alarm(), alarm -> new ArrayList<>()).add(notice));
         Map<List<Object>, Line> distinct = new LinkedHashMap<>();
         for (Map<String, List<Notice>> alarms : bySubject.values()) {
@@ -89,7 +93,14 @@ final class ReadableMessage {
         lines.sort(Comparator.comparing(Line::news));
         key = notices.size() == 1 ? notices.get(0).key()
                 : Notice.digest(notices.stream().map(Notice::key).sorted().collect(Collectors.joining()));
-        heading = lines.size() == 1 ? List.of(news().title) : counts();
+        heading = switch (lines.size()) {
+            case 0 -> List.of(News.OUTAGE.title);
+            case 1 -> List.of(news().title);
+            default -> counts();
+        };
+        List<Notice> byTime = notices.stream().sorted(Comparator.comparingLong(notice -> notice.details().measured())).toList();
+        NetworkOutage.oneOfEach(byTime, notice -> new NetworkOutage(notice.since(), notice.details().outage()))
+                .forEach(end -> lines.add(new Line(News.OUTAGE, end.details().outage(), List.of(), SensorLabel.NONE)));
     }
 
     /**
@@ -106,6 +117,15 @@ final class ReadableMessage {
         }
         key = memo.key();
         heading = List.of(memo.title());
+    }
+
+    /** Whoever has not heard that a running host was missing reads only of the outage. The others get their all-clear. */
+    private static List<Notice> withoutAlarmsOfOutages(List<Notice> notices) {
+        Set<String> untold = notices.stream().filter(notice -> notice.state() == State.RAISED).map(Notice::alarm)
+                .collect(Collectors.toSet());
+        Set<String> needless = notices.stream().filter(notice -> !notice.details().outage().isEmpty()).map(Notice::alarm)
+                .filter(untold::contains).collect(Collectors.toSet());
+        return notices.stream().filter(notice -> !needless.contains(notice.alarm())).toList();
     }
 
     /** Every excursion gets its line, but the end of an alarm is left out while another of its subject is open. */

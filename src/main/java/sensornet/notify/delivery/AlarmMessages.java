@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 
@@ -12,25 +13,28 @@ import sensornet.alarm.Notice.State;
  * The messages of one alarm or test: raised, the reminders, cleared.
  *
  * @param replaces the messages of the alarm that ended only because this worse one began, or none
+ * @param isForgotten it has ended so long ago that its messages are gone. All that is left are reminders of a host that was cut off then
  */
-record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces) {
+record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, boolean isForgotten) {
     /** The end of the one and the beginning of the other are written together. */
     private static final long TOGETHER_MS = 5_000;
     private static final Comparator<Seen<Notice>> ORDER = Comparator.<Seen<Notice>, State>comparing(m -> m.value().state())
             .thenComparingLong(m -> m.value().number());
 
     /** Oldest first, but of one subject the open alarms last: after a merge an older alarm can be the one that is still true. */
-    static List<AlarmMessages> group(List<Seen<Notice>> all) {
+    static List<AlarmMessages> group(List<Seen<Notice>> all, Predicate<String> isOpen) {
         Map<String, List<Seen<Notice>>> byAlarm = new LinkedHashMap<>();
         all.forEach(message -> byAlarm.computeIfAbsent(message.value().alarm(), id -> new ArrayList<>()).add(message));
         Map<String, List<AlarmMessages>> bySubject = new LinkedHashMap<>();
         for (List<Seen<Notice>> messages : byAlarm.values()) {
             messages.sort(ORDER);
             Seen<Notice> first = messages.get(0);
-            List<AlarmMessages> ofSubject = bySubject.computeIfAbsent(first.value().subject(), subject -> new ArrayList<>());
+            Notice last = messages.get(messages.size() - 1).value();
+            boolean hasOnlyReminders = first.value().state() == State.REMINDER && last.state() == State.REMINDER;
+            List<AlarmMessages> ofSubject = bySubject.computeIfAbsent(last.subject(), subject -> new ArrayList<>());
             ofSubject.add(new AlarmMessages(messages, ofSubject.stream()
                     .filter(old -> old.last().value().unresolved() && Math.abs(first.since() - old.last().since()) < TOGETHER_MS)
-                    .flatMap(old -> old.messages.stream()).toList()));
+                    .flatMap(old -> old.messages.stream()).toList(), hasOnlyReminders && !isOpen.test(last.alarm())));
         }
         List<AlarmMessages> alarms = new ArrayList<>();
         for (List<AlarmMessages> ofSubject : bySubject.values()) {
@@ -63,11 +67,11 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces) {
     }
 
     boolean isOver() {
-        return isTest() || last().value().state() == State.CLEARED;
+        return isTest() || isForgotten || last().value().state() == State.CLEARED;
     }
 
-    /** A reminder that a later message has made pointless. */
+    /** A reminder that a later message, or the end of its alarm, has made pointless. */
     boolean isStale(Seen<Notice> message) {
-        return message.value().state() == State.REMINDER && message != last();
+        return message.value().state() == State.REMINDER && (message != last() || isForgotten);
     }
 }

@@ -105,7 +105,7 @@ final class ConnectionCheck {
         asking = tests.stream().filter(test -> !served.contains(test)
                 && !state.marks.containsKey(key(test, local.spec.id(), state.roster.self()))).toList();
         served = tests;
-        long checkAt = asking.isEmpty() ? dueAt : StepTimer.AT_ONCE;
+        long checkAt = asking.isEmpty() ? Math.min(dueAt, local.meeting.checkAt()) : StepTimer.AT_ONCE;
         timer.lookAgainAt(checkAt);
         isRunning = timer.isDue(checkAt);
         return isRunning ? Optional.of(new Send(local.spec, List.of(), List.of(), new Errand.Prove())) : Optional.empty();
@@ -136,6 +136,7 @@ final class ConnectionCheck {
             dueAt = now + Math.max(pauseMs, Turn.holdMs(result));
         }
         isRunning = false;
+        local.meeting.checkEnded(result, now);
         String answer = !result.isSent() ? found.problem()
                 : own.filter(known -> !known.isFoundByCheck()).map(known -> "at its last message: " + known.problem()).orElse("");
         asking.forEach(test -> edits.add(new DoneMark(test, answer).edit(key(test, local.spec.id(), self()))));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.message.ChannelTraits;
@@ -139,7 +140,7 @@ public final class Delivery {
             if (maySend.getAsBoolean()) {
                 sendsSince = Math.min(sendsSince, now);
                 reachability.observe(state, hushed, timer);
-                localChannels.forEach(local -> next(local, timer).ifPresent(sends::add));
+                localChannels.forEach(local -> next(local, timer).map(send -> local.worded(send, wallMs)).ifPresent(sends::add));
                 sends.addAll(errands.step(state, offer.clock(), timer));
             }
         }
@@ -167,8 +168,9 @@ public final class Delivery {
         // People come last, so that no message is seen without the changes that were made before it.
         List<PersonChannel> ofPeople = PersonChannel.of(people.read(logbook, now, wallMs, catchingUp), hosts);
         localChannels.follow(ofPeople);
+        List<AlarmMessages> alarms = AlarmMessages.group(notices, alarm -> AlarmRecords.isOpen(logbook, alarm));
         DeliveryState before = state;
-        state = new DeliveryState(roster, PersonChannel.layOver(hosts, ofPeople, roster), ofPeople, senders, notices, sent);
+        state = new DeliveryState(roster, PersonChannel.layOver(hosts, ofPeople, roster), ofPeople, senders, alarms, sent);
         errands.read(state, new BackgroundTask.Reading(logbook, now, wallMs, catchingUp));
         state.dateFailures(before, now);
     }
@@ -176,6 +178,7 @@ public final class Delivery {
     private Optional<Send> next(LocalChannel local, StepTimer timer) {
         ChannelState channel = state.channels.get(local.spec.id());
         Seen<ChannelOffer> sender = channel == null ? null : channel.rotation.sender();
+        local.meeting.observe(state, timer.now);
         if (local.sending != null || sender == null) {
             return Optional.empty();
         }
@@ -228,7 +231,7 @@ public final class Delivery {
 
     /** Returns the messages that the channel should get now, and asks for a step for the rest. */
     private List<Due> takeDueMessages(LocalChannel local, ChannelState channel, StepTimer timer) {
-        List<Due> due = timer.takeDue(channel.unsent(state, hushed, timer.now), Due::at);
+        List<Due> due = local.meeting.admit(timer.takeDue(channel.unsent(state, hushed, timer.now), Due::at), timer);
         boolean hasButtons = state.channels.values().stream().anyMatch(any -> any.traits.hasButtons());
         if (hasButtons && !timer.isDue(sendsSince + REPLAY_MS)) {
             timer.lookAgainAt(sendsSince + REPLAY_MS);
@@ -303,6 +306,7 @@ public final class Delivery {
         }
         LocalChannel local = localChannels.get(send.channel().id());
         local.sending = null;
+        local.meeting.messageEnded(result, now);
         if (!result.isSent() || local.following.isEmpty()) {
             nextReadAt = Long.MIN_VALUE;
         }

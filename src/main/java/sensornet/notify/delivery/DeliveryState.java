@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
@@ -31,6 +32,8 @@ public final class DeliveryState {
     final Map<String, ChannelState> channels = new TreeMap<>();
     /** By the id of their channel. */
     private final Map<String, Person> people = new HashMap<>();
+    /** The hosts whose absence is the cause of an open alarm. */
+    private final Set<String> missing;
     final Routing routing;
     /** For each {@code to} of the messages. */
     private final Map<String, Routing.Route> routes = new HashMap<>();
@@ -44,12 +47,14 @@ public final class DeliveryState {
     private final Map<String, Long> checkedUntil = new HashMap<>();
 
     DeliveryState(Roster roster, List<Seen<ChannelOffer>> offers, List<PersonChannel> ofPeople, List<Seen<Turn>> turns,
-            List<Seen<Notice>> messages, List<Seen<SendRecord>> records) {
+            List<AlarmMessages> alarms, List<Seen<SendRecord>> records) {
         this.roster = roster;
         this.offers = offers;
         this.turns = turns;
         this.records = records;
-        alarms = AlarmMessages.group(messages);
+        this.alarms = alarms;
+        missing = alarms.stream().filter(alarm -> !alarm.isOver()).map(alarm -> alarm.last().value().details().missing())
+                .filter(host -> !host.isEmpty()).collect(Collectors.toSet());
         // A person whose base no host offers still has a channel, so that it shows as gone.
         for (PersonChannel channel : ofPeople) {
             people.put(channel.id(), channel.person());
@@ -123,6 +128,16 @@ public final class DeliveryState {
 
     boolean isRunning(String host) {
         return host.equals(roster.self()) || roster.keepers().contains(host);
+    }
+
+    /** Whether some host is away that may know more. Without an alarm, only a host with a channel is known here. */
+    boolean missesHosts() {
+        return !missing.isEmpty() || offers.stream().anyMatch(offer -> !isRunning(offer.host()));
+    }
+
+    /** True from the return of a host until the watcher has ended its alarms. */
+    boolean callsAMemberMissing() {
+        return roster.members().stream().anyMatch(missing::contains);
     }
 
     /** What a rule may say after {@code to}, also for hosts that are away. */

@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
@@ -37,6 +38,7 @@ final class LocalChannel {
     ChannelSpec spec;
     final ChannelTraits traits;
     final Pacing pacing = new Pacing();
+    final MeetingWait meeting = new MeetingWait();
     final Takeover takeover = new Takeover();
     /** How many requests of this channel have used its quota. */
     long requests;
@@ -182,6 +184,12 @@ final class LocalChannel {
         return Optional.of(send);
     }
 
+    /** The request as it goes out at that time of day. Programs get the text of the logbook. */
+    Delivery.Send worded(Delivery.Send send, long wallMs) {
+        UnaryOperator<List<Notice>> asRead = notices -> notices.stream().map(notice -> notice.asReadAt(wallMs)).toList();
+        return traits.isReadByPeople() ? new Delivery.Send(spec, asRead.apply(send.notices()), asRead.apply(send.stillOpen()), null) : send;
+    }
+
     /** People get the messages of a burst as one, so the first waits a moment for more. */
     private static long burstEndsAt(List<Due> burst) {
         long oldest = burst.stream().mapToLong(Due::at).min().orElseThrow();
@@ -204,7 +212,8 @@ final class LocalChannel {
         long number = Long.parseUnsignedLong(batch.get(0).key(), 16); // gives a key that no other reminder has
         return open.get().filter(n -> !included.contains(n.alarm()) && (isRound || ended.contains(n.subject())))
                 .map(n -> new Notice(n.alarm(), State.REMINDER, number, n.rule(), n.sensor(), n.host(), n.value(), n.since(),
-                        n.state() == State.RAISED ? "Still open: " + n.text() : n.text(), n.to())).toList();
+                        n.state() == State.RAISED ? "Still open: " + n.text() : n.text(), n.to(), false, false, 0, 0, n.details()))
+                .toList();
     }
 
     /** Begins the next of {@link #following}, unless a request is under way. */

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -41,12 +42,17 @@ final class Pacing {
     /** When people last heard of each subject. */
     private final Map<String, Long> toldAt = BoundedMap.of(MAX_SUBJECTS);
 
+    /** The last bad value that people heard of each subject. The logbook forgets a reminder when its alarm ends. */
+    private final Map<String, Notice> lastHeard = BoundedMap.of(MAX_SUBJECTS);
+    private Set<String> subjectsInAlarm = Set.of();
+
     /** Every host follows what was sent, since the turn may come to it. */
     void observe(DeliveryState state, ChannelState channel, Predicate<String> hushed, long now) {
         Map<String, Long> stillHushed = new HashMap<>();
         for (AlarmMessages alarm : state.alarms) {
             long sentAt = channel.sentAt(alarm.last());
-            toldAt.merge(alarm.first().value().subject(), sentAt, Math::max);
+            alarm.messages().stream().filter(message -> channel.sentAt(message) != Long.MIN_VALUE)
+                    .forEach(message -> noteHeard(message.value(), channel.sentAt(message)));
             if (alarm.last().value().state() == State.REMINDER) {
                 lastRound = Math.max(lastRound, sentAt);
             }
@@ -56,6 +62,15 @@ final class Pacing {
             }
         }
         hushedAt = stillHushed;
+        subjectsInAlarm = state.alarms.stream().filter(alarm -> !alarm.isOver()).map(alarm -> alarm.last().value().subject())
+                .collect(Collectors.toSet());
+    }
+
+    private void noteHeard(Notice notice, long sentAt) {
+        boolean isNewest = toldAt.merge(notice.subject(), sentAt, Math::max) == sentAt;
+        if (isNewest && notice.state() != State.CLEARED) {
+            lastHeard.put(notice.subject(), notice);
+        }
     }
 
     /** Those that may go now. The messages of one subject go together, so that the last word is its present state. */
@@ -78,6 +93,12 @@ final class Pacing {
         if (notices.stream().anyMatch(notice -> notice.unresolved() || hushedAt.containsKey(notice.alarm()))) {
             return Long.MIN_VALUE;
         }
+        if (notices.stream().allMatch(this::isOvertakenAllClear)) {
+            return Long.MAX_VALUE;
+        }
+        if (quotaLeft < SCARCE && notices.stream().anyMatch(this::cannotWaitForQuota)) {
+            return Long.MIN_VALUE;
+        }
         if (notices.stream().allMatch(notice -> notice.state() == State.REMINDER)) {
             return ofSubject.stream().anyMatch(this::beginsRound) ? lastRound + pause : Long.MAX_VALUE;
         }
@@ -91,6 +112,19 @@ final class Pacing {
             return isOver ? last.at() + pause : Math.max(again, lastRound + pause);
         }
         return isOver ? again : Long.MIN_VALUE;
+    }
+
+    /** A deputy hears of the next alarm only after her delay, or never. Until that has ended too, "All clear" would be untrue. */
+    private boolean isOvertakenAllClear(Notice notice) {
+        return notice.state() == State.CLEARED && subjectsInAlarm.contains(notice.subject());
+    }
+
+    /** The ends of an outage do not wait, since they have to be one message. */
+    private boolean cannotWaitForQuota(Notice notice) {
+        if (notice.state() == State.CLEARED) {
+            return !notice.details().outage().isEmpty();
+        }
+        return lastHeard.containsKey(notice.subject()) && notice.isStepWorseThan(lastHeard.get(notice.subject()));
     }
 
     /**

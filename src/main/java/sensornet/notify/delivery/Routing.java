@@ -34,8 +34,7 @@ final class Routing {
         /** The message as a stand-in gets it. */
         Notice explained(Notice n) {
             String note = Notice.line(" (The rule has lost its channel " + String.join(", ", lost) + ": no running host has it.)", 300);
-            return new Notice(n.alarm(), n.state(), n.number(), n.rule(), n.sensor(), n.host(), n.value(), n.since(),
-                    Notice.line(n.text(), Notice.MAX_TEXT - note.length()) + note, n.to(), n.late(), n.unresolved(), n.waitMs());
+            return n.withText(Notice.line(n.text(), Notice.MAX_TEXT - note.length()) + note);
         }
     }
 

@@ -22,6 +22,11 @@ public final class PhoneScreen {
         return notices.isEmpty() ? List.of() : linesOf(new ReadableMessage(notices, notice -> label, Map::of));
     }
 
+    /** Whether the request wakes its reader. */
+    public static boolean isLoud(Delivery.Send send) {
+        return !send.notices().isEmpty() && new ReadableMessage(send.notices()).isUrgent();
+    }
+
     private static List<String> linesOf(ReadableMessage message) {
         return (message.title() + "\n" + message.text(Memo.MAX_BYTES)).lines().toList();
     }

@@ -1,0 +1,277 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.AlarmGroup.SECOND;
+import static sensornet.alarm.Phones.DEPUTY;
+import static sensornet.alarm.Phones.OWNER;
+import static sensornet.alarm.Phones.WEBHOOK;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.notify.delivery.ChannelSpec;
+
+/** What people read when running hosts lose each other. The hosts a, b and c have one freezer each, and each test begins at 03:10. */
+@Tag("long")
+class NetworkOutageTest {
+    private static final List<String> HOSTS = List.of("a", "b", "c");
+    private static final String C_IS_MISSING = "03:12:01 loud Alarm | Host c has been missing since 03:10. "
+            + "That leaves 1 sensor unwatched: freezer-c";
+
+    private final AlarmGroup g = new AlarmGroup();
+    private final Phones phones = new Phones(g);
+
+    @BeforeEach
+    void start() throws RuleException {
+        g.start("a", "b", "c");
+        HOSTS.forEach(host -> reads(host, -20));
+        g.add("freezer* above -15 for 1m");
+        g.run(10 * MINUTE);
+    }
+
+    private void reads(String host, double value) {
+        g.reports(host, "freezer-" + host, Rule.TEMPERATURE, value);
+    }
+
+    private void dropWifiOfC() {
+        g.offline.add("c");
+        g.cut(List.of("a", "b"), List.of("c"));
+    }
+
+    private void switchRouterOff() {
+        g.offline.addAll(HOSTS);
+        HOSTS.forEach(host -> g.logbooks.view(host));
+        g.settle();
+    }
+
+    /** The channels answer that long before the hosts meet. */
+    private void heal(long meetingMs, String order) {
+        g.offline.clear();
+        g.run(meetingMs);
+        g.merge(order.split(""));
+        g.run(MINUTE);
+    }
+
+    private void reads(String channel, String... messages) {
+        assertEquals(List.of(messages), phones.texts(channel));
+    }
+
+    /** Without their times. */
+    private List<String> words(String channel) {
+        return phones.texts(channel).stream().map(text -> text.substring("03:00:00 ".length())).toList();
+    }
+
+    private List<AlarmRecords.PastAlarm> history() {
+        return AlarmRecords.history(g.member("a").logbook, alarm -> true, 100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, abc", "0, cab", "7, abc", "19, cab"})
+    void whoWasToldOfAHostGetsItsAllClearAndNoSecondStory(int seconds, String order) {
+        dropWifiOfC();
+        g.run(5 * MINUTE);
+        reads(OWNER, C_IS_MISSING);
+        heal(seconds * SECOND, order);
+        List<String> read = words(OWNER);
+        assertEquals(1, read.size(), read::toString);
+        assertTrue(read.get(0).matches("All clear \\| Host c is back after 5 min.* \\| c and the other hosts could not reach each other"
+                + " from 03:10 to 03:15. They kept measuring"), read::toString);
+        g.run(HOUR);
+        reads(OWNER);
+        reads(DEPUTY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {1, 0.1})
+    void aRouterThatWasOffIsOneMessageAndProgramsKeepTheirs(double quotaLeft) {
+        g.quotaLeft = quotaLeft;
+        g.member("a").logbook.append("", Notice.test("makes the sender ask for the quota", 0, "A test").edit());
+        g.run(SECOND);
+        Stream.of(OWNER, DEPUTY, WEBHOOK).forEach(phones::read);
+        switchRouterOff();
+        g.run(45 * MINUTE);
+        g.offline.clear();
+        g.run(5 * SECOND);
+        g.cut(List.of("b", "a"), List.of("c"));
+        heal(3 * SECOND, "cba");
+        g.run(5 * HOUR);
+        String outage = "a, b and c could not reach each other from 03:10 to 03:55. They kept measuring";
+        assertEquals(List.of("Network outage | " + outage), words(OWNER));
+        reads(DEPUTY);
+        List<Notice> ofPrograms = phones.read(WEBHOOK).stream().flatMap(message -> message.notices().stream()).toList();
+        assertEquals(6, ofPrograms.stream().filter(notice -> notice.state() == Notice.State.RAISED).count());
+        assertEquals(6, ofPrograms.stream().filter(notice -> notice.state() == Notice.State.CLEARED).count());
+        assertEquals(6, history().size());
+        assertEquals(List.of(outage), AlarmRecords.outages(history()).stream().map(AlarmRecords.PastAlarm::outage).toList());
+    }
+
+    @Test
+    void hostsThatReturnOneByOneBeforeTheUplinkAreOneOutageAndTheNextIsAnother() {
+        switchRouterOff();
+        g.run(5 * MINUTE);
+        g.cut(List.of("a", "b"), List.of("c"));
+        g.run(2 * MINUTE);
+        g.merge("a", "b", "c");
+        g.run(MINUTE);
+        switchRouterOff();
+        g.run(3 * MINUTE);
+        heal(SECOND, "abc");
+        g.run(2 * MINUTE);
+        assertEquals(List.of("Network outage | c and the other hosts could not reach each other from 03:10 to 03:17. They kept measuring"
+                + " | a, b and c could not reach each other from 03:18 to 03:21. They kept measuring"), words(OWNER));
+        assertEquals(2, AlarmRecords.outages(history()).size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "c"})
+    void aRealDeathAMinuteLaterRingsOnTime(String host) {
+        dropWifiOfC();
+        g.run(3 * MINUTE);
+        heal(0, "abc");
+        phones.read(OWNER);
+        g.kill(host);
+        g.run(3 * MINUTE);
+        reads(OWNER, "03:16:01 loud Alarm | Host " + host + " has been missing since 03:14. "
+                + "That leaves 1 sensor unwatched: freezer-" + host);
+    }
+
+    @Test
+    void aHostThatReallyWasOffIsNoOutage() {
+        g.offline.addAll(HOSTS);
+        g.kill("c");
+        g.run(5 * MINUTE);
+        g.start("c");
+        heal(0, "abc");
+        List<String> read = words(OWNER);
+        assertEquals(List.of("loud Past alarm | Host c has been missing since 03:10. That leaves 1 sensor unwatched: freezer-c."
+                + " Then: Host c is back after 5 min"), read);
+        assertEquals(List.of(), AlarmRecords.outages(history()));
+    }
+
+    @Test
+    void aHostThatLostItsPowerWhileCutOffDidNotKeepMeasuring() {
+        dropWifiOfC();
+        g.run(3 * MINUTE);
+        g.freeze("c");
+        g.run(5 * MINUTE);
+        g.restartAlone("c");
+        g.run(20 * SECOND);
+        phones.read(OWNER);
+        heal(0, "abc");
+        String read = String.join("\n", words(OWNER));
+        assertTrue(read.contains("Host c is back after 8 min"), read);
+        assertFalse(read.contains("kept measuring") || read.contains("Host a"), read);
+    }
+
+    @Test
+    void aHostBelowItsQuorumHasNotRecorded() {
+        dropWifiOfC();
+        g.belowQuorum("c");
+        g.run(5 * MINUTE);
+        heal(0, "abc");
+        assertEquals(List.of(""), history().stream().filter(past -> past.alarm().source().host().equals("c"))
+                .map(AlarmRecords.PastAlarm::outage).toList());
+    }
+
+    @Test
+    void aLoneHostThatReachesAChannelRingsAtOnce() {
+        g.kill("a", "b");
+        g.run(3 * MINUTE);
+        assertEquals(List.of("03:12:01 loud 2 alarms"), phones.texts(OWNER).stream().map(text -> text.split(" \\| ")[0]).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3, 9})
+    void aLoneHostWaitsHalfAMinuteAtMostForOthersThatAreDead(int seconds) {
+        g.offline.add("c");
+        g.kill("a", "b");
+        g.run(10 * MINUTE + seconds * SECOND);
+        g.offline.clear();
+        long back = g.wall("");
+        g.run(2 * MINUTE);
+        List<Phones.Message> read = phones.read(OWNER);
+        assertTrue(read.get(0).text().contains("Host a has been missing") && read.get(0).at() <= back + 30 * SECOND, read::toString);
+    }
+
+    @Test
+    void aThawOnTheLoneHostGoesFirst() {
+        dropWifiOfC();
+        g.run(5 * MINUTE);
+        reads("c", -5);
+        g.run(55 * SECOND);
+        phones.read(OWNER);
+        g.offline.clear();
+        g.run(10 * SECOND);
+        reads(OWNER, "03:16:01 loud Alarm | freezer-c is at -5 °C, above -15 °C since 03:15");
+    }
+
+    @Test
+    void theSilenceOfTheOtherSidesSensorsIsPartOfTheOutage() throws RuleException {
+        g.add("freezer* silent for 1m");
+        switchRouterOff();
+        g.run(5 * MINUTE);
+        heal(5 * SECOND, "abc");
+        assertEquals(List.of("Network outage | a, b and c could not reach each other from 03:10 to 03:15. They kept measuring"),
+                words(OWNER));
+    }
+
+    @Test
+    void aProbeThatDiedDuringTheOutageRings() throws RuleException {
+        g.add("freezer* silent for 1m");
+        switchRouterOff();
+        g.run(MINUTE);
+        g.stops("freezer-b");
+        g.run(5 * MINUTE);
+        heal(5 * SECOND, "abc");
+        g.run(5 * MINUTE);
+        assertTrue(words(OWNER).stream().anyMatch(text -> text.matches("loud .*freezer-b has been silent.*")));
+        reads("b", -20);
+        g.run(MINUTE);
+        String read = String.join("\n", words(OWNER));
+        assertTrue(read.matches("All clear \\| freezer-b reports again [^|]*"), read);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, abc", "50, abc", "50, cab"})
+    void theReminderOfAnAlarmThatEndedMeanwhileIsNeverSent(int minutesSinceItsEnd, String order) {
+        reads("a", -5);
+        g.run(5 * MINUTE);
+        dropWifiOfC();
+        g.run((55 - minutesSinceItsEnd) * MINUTE);
+        reads("a", -20);
+        g.run((minutesSinceItsEnd + 3) * MINUTE);
+        phones.read(OWNER);
+        phones.read(WEBHOOK);
+        heal(8 * SECOND, order);
+        reads("b", -5);
+        g.run(2 * HOUR);
+        for (String channel : List.of(OWNER, WEBHOOK)) {
+            List<Phones.Message> read = phones.read(channel);
+            assertTrue(read.stream().flatMap(message -> message.notices().stream())
+                    .noneMatch(notice -> notice.sensor().equals("freezer-a")), read::toString);
+        }
+        assertTrue(g.member("a").logbook.all(Notice.KIND).stream().noneMatch(event -> event.field("sensor").equals("freezer-a")));
+    }
+
+    @Test
+    void aPersonWhoComesLaterReadsAnOldValueInThePast() throws RuleException {
+        reads("a", -5);
+        g.run(2 * MINUTE);
+        g.ask((desk, now) -> desk.acknowledge("freezer-a", "", now));
+        g.run(24 * HOUR);
+        g.channels = List.of(ChannelSpec.of("new", ChannelSpec.Kind.NTFY, 0), ChannelSpec.of("hook", ChannelSpec.Kind.WEBHOOK, 0));
+        g.start("d");
+        g.run(MINUTE);
+        assertEquals(List.of("loud Alarm | freezer-a was at -5 °C at 2 Nov 03:11, above -15 °C since 03:10"), words("new"));
+        assertEquals("freezer-a is at -5 °C, above -15 °C since 03:10", phones.read("hook").get(0).notices().get(0).text());
+    }
+}

@@ -1,0 +1,151 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.Phones.DEPUTY;
+import static sensornet.alarm.Phones.OWNER;
+import static sensornet.alarm.Phones.WEBHOOK;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** To those who are told, a freezer with the probe p1 on host b and p2 on host c is one sensor. Each test begins at 03:01. */
+@Tag("long")
+class PairMessagesTest {
+    private final AlarmGroup g = new AlarmGroup();
+    private final Phones phones = new Phones(g);
+
+    @BeforeEach
+    void install() throws RuleException {
+        GivenNames names = new GivenNames();
+        List.of("p1", "p2").forEach(id -> names.give(id, "freezer"));
+        g.names = names;
+        g.start("a", "b", "c");
+        stays("p1", -20, 0);
+        stays("p2", -21, 0);
+        g.add("freezer above -15 for 5m");
+        g.run(MINUTE);
+    }
+
+    private void stays(String probe, double value, int minutes) {
+        g.reports(probe.equals("p2") ? "c" : "b", probe, Rule.TEMPERATURE, value);
+        g.run(minutes * MINUTE);
+    }
+
+    private void acknowledge(String subject) throws RuleException {
+        g.ask((desk, now) -> desk.acknowledge(subject, "", now));
+    }
+
+    private void reads(String channel, String... patterns) {
+        List<String> texts = phones.texts(channel);
+        assertEquals(patterns.length, texts.size(), texts::toString);
+        for (int i = 0; i < patterns.length; i++) {
+            assertTrue(texts.get(i).matches(patterns[i]), texts::toString);
+        }
+    }
+
+    @Test
+    void aDeputyWhoHasAcknowledgedHearsAtOnceOfTheOtherProbe() throws RuleException {
+        stays("p1", -14, 40);
+        reads(DEPUTY, "03:36.* loud Alarm . freezer .p1. was at -14 °C at 03:06, above -15 °C since 03:01; its probe p2 was at -21 °C");
+        acknowledge("freezer");
+        phones.read(WEBHOOK);
+        stays("p2", -2, 7);
+        reads(DEPUTY, "03:46.* loud Alarm . freezer .p2. is at -2 °C.*");
+        assertEquals(List.of("p1", "p2"), phones.read(WEBHOOK).stream().map(message -> message.notices().get(0).sensor()).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"p1", "p2"})
+    void aWorseAlarmPassesTheAllClearThatWaitsForTheQuota(String probe) {
+        g.quotaLeft = 0.4;
+        stays("p1", -14, 10);
+        stays("p1", -20, 15);
+        reads(OWNER, ".* loud Alarm .*-14 °C.*");
+        stays(probe, -2, 6);
+        reads(OWNER, "03:31:0. loud Alarm . freezer ." + probe + ". is at -2 °C.*");
+        g.run(HOUR + 10 * MINUTE);
+        reads(OWNER, ".* loud Alarm continues .*-2 °C.*");
+    }
+
+    @Test
+    void anAlarmThatIsNoWorseStillSparesTheQuota() {
+        g.quotaLeft = 0.4;
+        stays("p1", -14, 10);
+        stays("p1", -20, 15);
+        phones.read(OWNER);
+        stays("p2", -13, 20);
+        reads(OWNER);
+    }
+
+    @Test
+    void aDeputyGetsNoHeldAllClearWhileTheNextAlarmIsOpen() throws RuleException {
+        g.quotaLeft = 0.4;
+        stays("p1", -14, 40);
+        stays("p1", -20, 15);
+        stays("p2", -2, 10);
+        acknowledge("freezer");
+        phones.read(DEPUTY);
+        g.run(2 * HOUR);
+        reads(DEPUTY);
+        stays("p2", -20, 6);
+        reads(DEPUTY, ".*All clear.*");
+    }
+
+    @Test
+    void aMilderProbeThatFollowsRingsOnceAndWithTheWorstValue() throws RuleException {
+        stays("p1", -2, 10);
+        acknowledge("freezer");
+        phones.read(OWNER);
+        phones.read(WEBHOOK);
+        stays("p2", -13, 30);
+        reads(OWNER, ".* loud Alarm . freezer .p1. is at -2 °C, above -15 °C since 03:01; its probe p2 is at -13 °C");
+        assertEquals(2, phones.read(WEBHOOK).size(), "the end of the old alarm, and the new one");
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {-20, -12})
+    void aProbeThatWasGivenUpWithItsHostIsExpectedWhenThatReturns(double lastValue) throws RuleException {
+        stays("p1", lastValue, 10);
+        g.kill("b");
+        g.stops("p1");
+        g.run(5 * MINUTE);
+        acknowledge("b");
+        g.run(HOUR);
+        phones.read(OWNER);
+        g.start("b");
+        g.run(20 * MINUTE);
+        reads(OWNER, ".* Alarm ended, not resolved . Host b is back after .*; but freezer .p1. has given no value since 03:11",
+                ".* loud Alarm . freezer .p1. has been silent since 03:11.*The other probe still watches");
+
+        acknowledge("freezer");
+        g.run(MINUTE);
+        phones.read(OWNER);
+        g.kill("b");
+        g.run(5 * MINUTE);
+        g.start("b");
+        g.run(20 * MINUTE);
+        reads(OWNER, ".*Host b has been missing since [0-9:]*", ".* All clear . Host b is back after 5 min");
+    }
+
+    @Test
+    void theOldWarmValueOfAReturningProbeRingsNobody() throws RuleException {
+        stays("p1", -12, 10);
+        g.kill("b");
+        g.run(5 * MINUTE);
+        acknowledge("b");
+        g.run(HOUR);
+        phones.read(OWNER);
+        g.stops("p1");
+        g.start("b");
+        g.run(MINUTE / 10);
+        stays("p1", -20, 20);
+        reads(OWNER, ".* All clear . Host b is back after [^;]*");
+    }
+}
