@@ -98,9 +98,8 @@ public final class AlarmRecords {
     /** Of these alarms, one for each outage of the network. */
     @Internal
     public static List<PastAlarm> outages(List<PastAlarm> all) {
-        List<PastAlarm> byEnd = all.stream().filter(past -> past.ending() != null)
-                .sorted(Comparator.comparingLong(past -> past.ending().since() + past.ending().lastedMs())).toList();
-        return NetworkOutage.oneOfEach(byEnd, past -> new NetworkOutage(past.alarm().since(), past.outage()));
+        return NetworkOutage.oneOfEach(all.stream().filter(past -> past.ending() != null).toList(),
+                past -> new NetworkOutage(past.alarm().since(), past.alarm().since() + past.ending().lastedMs(), past.outage()));
     }
 
     /** Whether the logbook has that alarm as raised and not ended. */

@@ -103,7 +103,7 @@ class NetworkOutageIT extends WalkSite {
         String page = "http://" + host.httpAddress() + "/";
         try (Browser browser = new Browser(390, 844)) {
             browser.open(page + "#view=alarms");
-            browser.awaitText("#past", "could not reach each other");
+            browser.awaitText("#past", "^[^a-z]*lab3 and the other hosts" + OUTAGE + "[^a-z]*lab1, lab2 and lab3" + OUTAGE + "$");
             browser.evaluate("document.getElementById('past').parentNode.open = true");
             browser.evaluate("document.getElementById('past').scrollIntoView()");
             browser.screenshot(Path.of("target", "screenshots", "outage.png"));

@@ -98,8 +98,7 @@ final class ReadableMessage {
             case 1 -> List.of(news().title);
             default -> counts();
         };
-        List<Notice> byTime = notices.stream().sorted(Comparator.comparingLong(notice -> notice.details().measured())).toList();
-        NetworkOutage.oneOfEach(byTime, notice -> new NetworkOutage(notice.since(), notice.details().outage()))
+        NetworkOutage.oneOfEach(notices, notice -> new NetworkOutage(notice.since(), notice.details().measured(), notice.details().outage()))
                 .forEach(end -> lines.add(new Line(News.OUTAGE, end.details().outage(), List.of(), SensorLabel.NONE)));
     }
 
