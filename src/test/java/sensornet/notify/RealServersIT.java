@@ -145,6 +145,7 @@ class RealServersIT {
         try (NtfyServer ntfy = new NtfyServer(directory, "")) {
             Sender phone = sender("ntfy://" + ntfy.address() + "/lab?reply=yes&priority=5");
             ErrandContext context = new ErrandContext();
+            context.link = "http://sensors-k7mp.local:8080/";
             for (int count : List.of(25, 900)) {
                 phone.tell(IntStream.rangeClosed(1, count).mapToObj(i -> saying("%016d".formatted(i), TEXT + " <&>")).toList(), context);
             }
@@ -166,6 +167,39 @@ class RealServersIT {
             assertTrue(shown.contains("and " + (501 - shown.lines().count()) + " more"), shown);
             assertEquals("1 alarm: Freezer 1 (Kühlraum); 1 cleared", got.get(4).get("title"));
         }
+    }
+
+    @Test
+    void aMessageThatWaitsForAnAnswerHasThePageAsAButtonAndNotAsItsClick() throws IOException {
+        try (NtfyServer ntfy = new NtfyServer(directory, "")) {
+            String url = "ntfy://" + ntfy.address() + "/lab";
+            Sender phone = sender(url + "?reply=yes");
+            ErrandContext context = new ErrandContext();
+            context.link = "http://lab.invalid/";
+            phone.tell(ONE, context);
+            phone.send(ONE, "");
+            sender(url + "?reply=yes&click=https://wiki.invalid/").tell(ONE, context);
+            sender(url).tell(ONE, context);
+            phone.tell(List.of(Notices.cleared("f")), context);
+            Errand summary = new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", "Open: Freezer 1 is at -5 °C", "", true, ""));
+            phone.perform(summary, context);
+            context.ringing.put("a1", context.label("1", ""));
+            phone.perform(summary, context);
+            assertEquals(List.of(
+                    "null: [Acknowledge, Status, Open page http://lab.invalid/#sensor=f]",
+                    "null: [Acknowledge, Status]",
+                    "https://wiki.invalid/: [Acknowledge, Status, Open page http://lab.invalid/#sensor=f]",
+                    "http://lab.invalid/#sensor=f: []",
+                    "http://lab.invalid/#sensor=f: [Status]",
+                    "http://lab.invalid/: [Checked, Status]",
+                    "null: [Acknowledge, Checked, Status]"), ntfy.poll("").stream().map(RealServersIT::clickAndButtons).toList());
+        }
+    }
+
+    private static String clickAndButtons(Map<?, ?> message) {
+        List<?> buttons = message.get("actions") instanceof List<?> actions ? actions : List.of();
+        return message.get("click") + ": " + buttons.stream().<Map<?, ?>>map(button -> (Map<?, ?>) button)
+                .map(button -> button.get("label") + (button.get("action").equals("view") ? " " + button.get("url") : "")).toList();
     }
 
     @Test

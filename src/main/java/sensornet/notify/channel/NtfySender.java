@@ -139,22 +139,38 @@ final class NtfySender extends ReadableSender {
     private WebCall request(ReadableMessage message, String link) {
         String title = message.title();
         boolean isPlain = title.matches("[ -~]*") && !title.contains("=?");
-        String beside = title + tags + (click.isEmpty() ? link : click);
         boolean isAnyRinging = traits.hasButtons() && message.isAnyRinging();
         ReadableMessage.Excerpt shown = message.excerpt(MAX_BYTES);
         if (message.news() != ReadableMessage.News.SUMMARY || !shown.alarms().isEmpty()) { // a calm summary is a record, and so stays whole
-            shown = message.excerpt(excerpt -> jsonBytes(beside + excerpt.text() + buttons(message, excerpt, isAnyRinging))
-                    <= PUSH_BYTES - (traits.hasButtons() ? BUTTON_IDS_BYTES : 0));
+            int room = PUSH_BYTES - jsonBytes(title + tags) - (traits.hasButtons() ? BUTTON_IDS_BYTES : 0);
+            shown = message.excerpt(
+                    excerpt -> jsonBytes(excerpt.text() + click(excerpt, link) + buttons(message, excerpt, link, isAnyRinging)) <= room);
         }
         String asciiTitle = isPlain ? title : "=?UTF-8?B?" + Base64.getEncoder().encodeToString(title.getBytes(UTF_8)) + "?=";
         return topic.call(topic.uri, shown.text())
                 .header("X-Title", asciiTitle)
                 .header("X-Priority", priorityOf(message))
                 .header("X-Tags", tags.isEmpty() ? icon(message) : tags)
-                .header("X-Click", click.isEmpty() ? link : click)
-                .header("X-Actions", buttons(message, shown, isAnyRinging))
+                .header("X-Click", click(shown, link))
+                .header("X-Actions", buttons(message, shown, link, isAnyRinging))
                 // A copy replaces the first on the phone. With the id of the alarm, the all-clear would erase the alarm.
                 .header("X-Sequence-ID", message.key());
+    }
+
+    /** Whether the message has a button by which its reader is to answer it. */
+    private boolean hasAnsweringButton(ReadableMessage.Excerpt shown) {
+        return traits.hasButtons() && !shown.alarms().isEmpty();
+    }
+
+    /**
+     * What a tap on the message itself opens. The page does not answer at home, and Android removes the tapped notification with its
+     * buttons. Without a link, the tap opens the app, which has the buttons too.
+     */
+    private String click(ReadableMessage.Excerpt shown, String link) {
+        if (!click.isEmpty()) {
+            return click;
+        }
+        return hasAnsweringButton(shown) ? "" : link;
     }
 
     /** Only an alarm gets the priority of the URL. Other messages get less, but never more than the URL gives. */
@@ -192,7 +208,7 @@ final class NtfySender extends ReadableSender {
      * They carry no login, since everybody who reads the topic would see it. iOS gives all notifications the buttons of the last message
      * that had any: so while an alarm waits, a message that cannot acknowledge has none.
      */
-    private String buttons(ReadableMessage message, ReadableMessage.Excerpt shown, boolean isAnyRinging) {
+    private String buttons(ReadableMessage message, ReadableMessage.Excerpt shown, String link, boolean isAnyRinging) {
         List<String> alarms = shown.alarms();
         if (!traits.hasButtons() || (alarms.isEmpty() && isAnyRinging)) {
             return "";
@@ -201,10 +217,15 @@ final class NtfySender extends ReadableSender {
         if (!alarms.isEmpty()) {
             button(json, "Acknowledge", ButtonTap.Button.ACKNOWLEDGE.body(alarms));
         }
-        if (message.news() == ReadableMessage.News.SUMMARY) {
+        boolean isSummary = message.news() == ReadableMessage.News.SUMMARY;
+        if (isSummary) {
             button(json, "Checked", ButtonTap.Button.CHECKED.body(List.of(message.key())));
         }
         button(json, "Status", ButtonTap.Button.STATUS.body(List.of()));
+        // ntfy refuses a message with more than three buttons, and such a summary has three already.
+        if (hasAnsweringButton(shown) && !isSummary && !link.isEmpty()) {
+            json.beginObject().member("action", "view").member("label", "Open page").member("url", link).endObject();
+        }
         return json.endArray().toString();
     }
 
