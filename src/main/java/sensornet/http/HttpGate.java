@@ -19,7 +19,7 @@ import sensornet.tls.Tls;
 
 /**
  * Admits clients that have a certificate from the group's CA, or the token. The token comes as {@code Bearer}, or as the
- * password of {@code Basic} with any user name, which every browser asks for. A link has it as the parameter {@code token},
+ * password of {@code Basic} with any user name, which a browser can ask for. A link has it as the parameter {@code token},
  * and the browser then keeps it as a cookie. Nobody changes anything without the change token. Any thread.
  */
 final class HttpGate {
@@ -31,6 +31,8 @@ final class HttpGate {
     private final List<HttpToken> tokens = new ArrayList<>();
     /** Those that allow changes too. */
     private final List<HttpToken> changeTokens = new CopyOnWriteArrayList<>();
+    /** People may have been given the token of {@code --http-token-file} as a password. That of a key comes only as a link. */
+    private final boolean hasOnlyLinks;
     private final Function<HttpExchange, InetAddress> client;
     private final Counters counters;
     private final WrongTokens wrongTokens = new WrongTokens(System::nanoTime);
@@ -51,6 +53,7 @@ final class HttpGate {
             tokens.add(HttpToken.of(key.viewToken()));
             changeTokens.add(HttpToken.of(key.changeToken()));
         }
+        hasOnlyLinks = token == null && !tokens.isEmpty();
     }
 
     /** From now on, this token allows changes, and viewing too. */
@@ -134,6 +137,10 @@ final class HttpGate {
             limitedLog.warn("unauthorized", "HTTP: refused " + client.apply(exchange) + ", which has " + (!overTls
                     ? "a wrong token" : "no certificate from this group's CA" + (given == null ? ""
                     : noToken ? " (and there is no --http-token-file)" : " and a wrong token")));
+        }
+        if (hasOnlyLinks && LockedPage.suits(exchange)) {
+            LockedPage.answer(exchange);
+            return false;
         }
         if (!noToken) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"sensornet peer\", charset=\"UTF-8\"");

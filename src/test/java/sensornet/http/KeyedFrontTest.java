@@ -24,6 +24,8 @@ import sensornet.tls.Tls;
 class KeyedFrontTest {
     private static final GroupKey OLD = GroupKey.random();
     private static final GroupKey NEW = GroupKey.random();
+    private static final String BROWSER = "Accept: text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8";
+    private static final String CHALLENGE = "Basic realm=";
 
     private HttpFront front;
 
@@ -72,6 +74,26 @@ class KeyedFrontTest {
         String opened = plain("GET /?token=" + NEW.viewToken(), "X: y");
         assertTrue(opened.startsWith("200") && opened.contains("sensornet-80=" + NEW.viewToken() + ";"), opened);
         assertTrue(plain("GET /status", "Cookie: a=b; sensornet-80=" + NEW.viewToken()).endsWith("readings"));
+    }
+
+    @Test
+    void aBrowserThatAsksForThePageIsToldWhomToAskAndAllElseKeepsTheChallenge() throws IOException {
+        for (String request : List.of("GET /", "GET /index.html?wall", "GET /?token=" + GroupKey.random().viewToken())) {
+            String answer = plain(request, BROWSER);
+            assertTrue(answer.startsWith("401") && answer.contains("Ask whoever") && !answer.contains(CHALLENGE), answer);
+        }
+        assertTrue(plain("GET /report", BROWSER).contains(CHALLENGE));
+        assertTrue(plain("GET /", "Accept: */*").contains(CHALLENGE));
+        assertTrue(plain("GET /", "Accept: text/html, image/gif, image/jpeg\r\nUser-Agent: Java/17").contains(CHALLENGE));
+    }
+
+    @Test
+    void withATokenFileABrowserStillAsksForThePassword() throws IOException {
+        front.close();
+        HttpToken token = HttpToken.of("0123456789abcdef");
+        front = new HttpFront(InetAddress.getLoopbackAddress(), 0, Tls.of(List.of(NEW), "attic"), token, new Counters());
+        front.start();
+        assertTrue(plain("GET /", BROWSER).contains(CHALLENGE));
     }
 
     @Test

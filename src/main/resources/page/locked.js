@@ -1,0 +1,26 @@
+// The script of the page that a browser without a token gets. That browser can fetch no file, so the peer writes this one into the page.
+
+const input = /** @type {HTMLInputElement} */ (document.getElementById('link'));
+const problem = document.getElementById('problem');
+const query = new URLSearchParams(location.search);
+
+/** Takes only the tokens of the pasted link, so the browser stays on this host, and at the sensor that a message has led it to. */
+function openPage() {
+  const text = input.value.trim();
+  const token = /(?:^|[?&]token=)([\w-]+)(?:[&#\s]|$)/.exec(text)?.[1];
+  if (!token) {
+    problem.textContent = 'That link has no token. Paste all of it, with the part after “?token=”.';
+    return;
+  }
+  const hash = new URLSearchParams(location.hash.slice(1));
+  const change = /[#&]change=(\w+)/.exec(text)?.[1];
+  if (change) hash.set('change', change);
+  query.set('token', token);
+  location.replace(`?${query}#${hash}`);
+}
+
+if (query.has('token')) problem.textContent = 'That link does not work here. The group may have a new key, so ask for a new link.';
+input.form.addEventListener('submit', event => {
+  event.preventDefault();
+  openPage();
+});
