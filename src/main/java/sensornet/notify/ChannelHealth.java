@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
+import sensornet.notify.channel.Problems;
 
 /**
  * One channel of the group, for the page and {@code status}. Holds no secret.
@@ -24,6 +25,8 @@ import sensornet.internal.health.Finding;
 public record ChannelHealth(String name, String kind, long afterMs, List<String> hosts, int waiting, String problem, boolean broken,
         long darkMs, @Internal Map<String, String> faults, @Internal boolean isBeingChecked, @Internal boolean hasButtons,
         @Internal String person) {
+    /** A proxy that buffers passes messages on, but holds back the stream of taps, which never ends. */
+    private static final String NO_STREAM = "listening for buttons: " + Problems.TIMEOUT;
 
     @Internal
     public ChannelHealth {
@@ -58,13 +61,17 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
                     person.isEmpty() ? "give its --" + option() + " to more hosts" : newCode(person)));
         }
         if (!problem.isEmpty()) {
-            String remedy = person.isEmpty() ? "check the service and its --" + option() + ", and then try it with peer alarm test"
-                    : "check the ntfy server, and then try it with peer person test " + person;
-            return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem, remedy));
+            return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem, remedy()));
         }
         boolean needsNoAdvice = hosts.size() > 1 || !person.isEmpty(); // her base gets it
         return needsNoAdvice ? Optional.empty() : Optional.of(Finding.advice(Finding.CHANNEL_ON_ONE_HOST, name,
                 "only " + hosts.get(0) + " has " + what, "give its --" + option() + " to a second host"));
+    }
+
+    private String remedy() {
+        String usual = person.isEmpty() ? "check the service and its --" + option() + ", and then try it with peer alarm test"
+                : "check the ntfy server, and then try it with peer person test " + person;
+        return problem.contains(NO_STREAM) ? "if ntfy is behind nginx, set proxy_buffering off there; otherwise " + usual : usual;
     }
 
     /** What helps a person whose base no running host has. */

@@ -14,7 +14,7 @@ import sensornet.base.Internal;
 /** Words for what went wrong. They go into the logbook, so they hold no message of an exception: those quote URLs. */
 @Internal
 public final class Problems {
-    static final String TIMEOUT = "the server did not answer in time";
+    public static final String TIMEOUT = "the server did not answer in time";
     private static final String NO_NAME = "the name of the server cannot be resolved";
     private static final String NO_WAY = "the server cannot be reached";
     private static final String BROKE = "the connection broke, or the server speaks another protocol";

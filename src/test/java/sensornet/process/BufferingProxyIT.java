@@ -1,0 +1,63 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.notify.NtfyServer;
+
+/** A real ntfy behind a relay that passes an answer on only when it is complete, as nginx does with a short one. */
+class BufferingProxyIT {
+    @RegisterExtension
+    final Peers peers = new Peers();
+    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    @Test
+    void messagesArriveAndTheFindingAboutTheButtonsNamesTheSetting() throws IOException {
+        try (NtfyServer ntfy = new NtfyServer(peers.dir(), "")) {
+            HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            proxy.createContext("/", exchange -> relay(exchange, ntfy));
+            proxy.start();
+            try {
+                String channel = "maria=ntfy://127.0.0.1:" + proxy.getAddress().getPort() + "/lab?reply=yes";
+                PeerProcess peer = peers.start("attic", "--notify", channel);
+                Peers.awaitOneGroup(List.of(peer));
+                peers.ask(peer, "alarm", "test");
+                Await.until("the message arrives", () -> !ntfy.titled("Test").isEmpty());
+                Await.until("the buttons fail", () -> HttpIT.get(peer, "/findings").contains("channel_failing"));
+                String findings = HttpIT.get(peer, "/findings");
+                assertTrue(findings.contains("proxy_buffering off"), findings);
+            } finally {
+                proxy.stop(0);
+            }
+        }
+    }
+
+    private void relay(HttpExchange exchange, NtfyServer ntfy) throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + ntfy.address() + exchange.getRequestURI()))
+                .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()));
+        exchange.getRequestHeaders().forEach((name, values) -> {
+            if (name.startsWith("X-")) {
+                request.header(name, values.get(0));
+            }
+        });
+        client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray()).thenAccept(answer -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(answer.statusCode(), answer.body().length);
+                exchange.getResponseBody().write(answer.body());
+            } catch (IOException e) {
+                // The peer has stopped waiting.
+            }
+        });
+    }
+}
