@@ -321,7 +321,7 @@ public final class Delivery {
             String receiver = state.nameInRecords(local.spec.id());
             for (int i = 0; i < keys.size(); i += SendRecord.MAX_KEYS) {
                 List<String> some = keys.subList(i, Math.min(keys.size(), i + SendRecord.MAX_KEYS));
-                SendRecord record = new SendRecord(receiver, some, verdict, problem, offer.clock());
+                SendRecord record = new SendRecord(receiver, local.spec.id(), some, verdict, problem, offer.clock());
                 String key = record.edit(self).key();
                 unrecorded.put(key, new Seen<>(key, self, 0, record, now, now));
             }
