@@ -32,10 +32,10 @@ export function menu(title, about, choices) {
     make('p', {class: 'buttons'}, button('Close', close)));
 }
 
-/** Shows the elements that `load` gets from the peer, or why there are none. */
-export async function inform(title, load) {
+/** Shows the elements that `load` gets from the peer, or why there are none. `further` are buttons beside Close. */
+export async function inform(title, load, ...further) {
   const box = make('div', {class: 'told', role: 'status'}, 'Looking …');
-  open(title, box, make('p', {class: 'buttons'}, button('Close', close)));
+  open(title, box, make('p', {class: 'buttons'}, button('Close', close), ...further));
   box.replaceChildren(...await load().catch(error => [error instanceof Refusal ? error.message : 'This host did not answer in time.']));
 }
 

@@ -5,49 +5,64 @@ import {commit, field, form, inform, menu, select} from './dialog.js';
 import {button, make, say} from './dom.js';
 import {delayText} from './ruleform.js';
 import {ask, attempt, tell} from './server.js';
-import {qrCode} from './settings.js';
+import {invitation, qrCode} from './settings.js';
 
 /** @typedef {Record<string, string>} Values */
-/** @typedef {{name: string, text: string, topic: string, server: string, link: string, rows: string[]}} Code */
+/** @typedef {{name: string, text: string, topic: string, server: string, advice: string[], link: string, rows: string[]}} Code */
+/** @typedef {{bases: string[], obstacle: string, public_server: boolean}} Group */
 
 const USUAL_DELAY = '30m';
+const NO_ANSWER = 'this host did not answer';
 const QUOTA = 'On ntfy.sh all topics share 250 messages a day, and a message counts once for each. With two people who are told at once, '
   + 'one power cut can use them up.';
 
-/** @param {string} value */
-function delayFields(value) {
+/** @type {() => Promise<Group>} */
+const askGroup = () => ask('people').catch(() => /** @type {Group} */ ({bases: [], obstacle: NO_ANSWER, public_server: false}));
+
+/** @type {(value: string, group: Group) => Element[]} */
+function delayFields(value, group) {
   const input = make('input', {name: 'after', value, required: true, autocomplete: 'off', autocapitalize: 'off'});
   const hint = 'An alarm comes only if nobody has acknowledged it by then. Type “none” to have it come at once.';
-  return [field('Delay', input, hint), make('small', {}, QUOTA)];
+  return [field('Delay', input, hint), ...group.public_server ? [make('small', {}, QUOTA)] : []];
 }
 
 /**
  * Opens a form whose answer has a new topic. It asks for the owner's channel if several could be hers.
  *
+ * @param {Group} group
  * @param {{title: string, about: string, action: string, fields: Element[]}} look
- * @param {(values: Values) => Promise<Code>} change
+ * @param {(values: Values) => Promise<void>} send
  */
-async function askForTopic(look, change) {
-  /** @type {{bases: string[], obstacle: string}} */
-  const {bases, obstacle} = await ask('people').catch(() => ({bases: /** @type {string[]} */ ([]), obstacle: 'this host did not answer'}));
+function askForTopic({bases, obstacle}, look, send) {
   if (obstacle) return inform(look.title, async () => [make('p', {}, `That is not possible now, since ${obstacle}.`)]);
   const choice = select('base', [['', 'Choose …'], ...bases.map(base => [base, base])]);
   choice.required = true;
   const question = bases.length > 1 ? [field('Which channel is your own?', choice, 'The new topic is made from it.')] : [];
-  return form({...look, fields: [...look.fields, ...question], send: async (/** @type {Values} */ values) => {
-    const code = await change(values);
-    await inform(titleOf(code.name), async () => instructions(code, true));
-  }});
+  return form({...look, fields: [...look.fields, ...question], send});
 }
 
 /** @type {(name: string) => string} */
 const titleOf = name => `The code for ${name}`;
 
+/** @type {(code: Code, ...further: Element[]) => Promise<void>} */
+const showNewCode = (code, ...further) => inform(titleOf(code.name), async () => instructions(code, true), ...further);
+
+/** @param {string} topic */
+function topicToCopy(topic) {
+  const shown = make('b', {}, topic); // a field would hide its end from whoever types it into another phone
+  const copyButton = button('Copy', () => {
+    getSelection().selectAllChildren(shown);
+    // Over plain HTTP there is no navigator.clipboard. If this fails too, the topic is selected for the browser's own menu.
+    if (document.execCommand('copy')) say(copyButton, 'Copied');
+  });
+  return make('p', {class: 'copy'}, shown, copyButton);
+}
+
 /**
  * @param {Code} code
  * @param {boolean} isNew a new topic is tested at once, so that the owner sees it if the server refuses
  */
-function instructions({name, text, topic, server, link, rows}, isNew) {
+function instructions({name, text, topic, server, advice, link, rows}, isNew) {
   const outcome = make('p', {class: 'lines outcome'});
   const ringButton = button('Ring the phone', ring, {class: 'main'});
   async function ring() {
@@ -59,23 +74,30 @@ function instructions({name, text, topic, server, link, rows}, isNew) {
     ringButton.disabled = false;
   }
   if (isNew) ring();
-  const steps = make('p', {}, 'Install the app ntfy. On Android, scan this code. On an iPhone, subscribe in the app to ',
-    make('a', {href: link}, topic), ` on ${server}. Then ring the phone.`);
-  return [qrCode(rows), steps, ringButton, outcome, make('small', {class: 'lines'}, text)];
+  const steps = make('p', {}, 'Install the app ntfy. On Android, scan this code or ', make('a', {href: link}, 'open it'),
+    `. On an iPhone, subscribe in the app to this topic on ${server}. Then ring the phone.`);
+  return [qrCode(rows), steps, topicToCopy(topic), ringButton, outcome, ...advice.map(paragraph => make('p', {}, paragraph)),
+    make('small', {class: 'lines'}, text)];
 }
 
-export function add() {
+export async function add() {
   const input = make('input', {name: 'name', required: true, maxlength: 32, autocomplete: 'off'});
   const about = 'A colleague gets alarms in the app ntfy, but not the message “The site is dark”.';
-  askForTopic({title: 'Add a person', about, action: 'Add', fields: [field('The colleague’s name', input), ...delayFields(USUAL_DELAY)]},
-    ({name, after, base}) => tell('people/add', {name, after, base}));
+  const group = await askGroup();
+  const fields = [field('The colleague’s name', input), ...delayFields(USUAL_DELAY, group)];
+  askForTopic(group, {title: 'Add a person', about, action: 'Add', fields}, async ({name, after, base}) => {
+    const code = await tell('people/add', {name, after, base});
+    // The links in her messages have no token, so her browser has to get it once.
+    const next = button('Next: the page', () => inform(`The page for ${code.name}`, invitation), {class: 'main'});
+    await showNewCode(code, next);
+  });
 }
 
 /** @param {string} name */
-export function newCode(name) {
+export async function newCode(name) {
   const about = `The old code stops working, and ${name} gets no alarm until the phone has subscribed anew.`;
-  askForTopic({title: `A new code for ${name}`, about, action: 'New code', fields: []},
-    ({base}) => tell('people/set', {name, base, new_code: true}));
+  askForTopic(await askGroup(), {title: `A new code for ${name}`, about, action: 'New code', fields: []},
+    async ({base}) => showNewCode(await tell('people/set', {name, base, new_code: true})));
 }
 
 /** @param {string} name */
@@ -85,9 +107,10 @@ function showCode(name) {
   else form({title: titleOf(name), about: 'Whoever has it can acknowledge alarms.', action: 'Show', send: show});
 }
 
-/** @type {(name: string, seconds: number) => void} */
-function changeDelay(name, seconds) {
-  form({title: `When ${name} is told`, about: '', action: 'Save', fields: delayFields(seconds ? delayText(seconds) : 'none'),
+/** @type {(name: string, seconds: number) => Promise<void>} */
+async function changeDelay(name, seconds) {
+  const fields = delayFields(seconds ? delayText(seconds) : 'none', await askGroup());
+  form({title: `When ${name} is told`, about: '', action: 'Save', fields,
     send: (/** @type {Values} */ {after}) => commit('people/set', {name, after})});
 }
 

@@ -54,7 +54,8 @@ export function qrCode(rows) {
   return canvas;
 }
 
-async function invitation() {
+/** The read-only link, with its QR code. */
+export async function invitation() {
   const {name, url} = await ask('address'), page = new URL(location.origin);
   // The group's name outlives this host, but does not reach who comes through a VPN or a proxy.
   if (name && new URL(url).origin === page.origin) page.hostname = name;

@@ -68,7 +68,7 @@ final class PeopleRoutes {
         }
         json.endArray().name("bases").beginArray();
         desk.bases().forEach(json::value);
-        return json.endArray().member("obstacle", desk.obstacle()).endObject().toString();
+        return json.endArray().member("obstacle", desk.obstacle()).member("public_server", desk.usesPublicServer()).endObject().toString();
     }
 
     private static Optional<Duration> delay(ChangeRequest request) throws ChangeRefused {
@@ -96,7 +96,9 @@ final class PeopleRoutes {
     private static String json(PeopleDesk.Decision decision) {
         JsonWriter json = new JsonWriter().beginObject().member("name", decision.name()).member("text", decision.text());
         decision.topic().ifPresent(topic -> {
-            json.member("topic", topic.name()).member("server", topic.server());
+            json.member("topic", topic.name()).member("server", topic.server()).name("advice").beginArray();
+            topic.advice().forEach(json::value);
+            json.endArray();
             ShareRoutes.withCode(json, topic.appLink());
         });
         return json.endObject().toString();

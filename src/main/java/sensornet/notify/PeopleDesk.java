@@ -62,6 +62,11 @@ public final class PeopleDesk {
         return PersonBases.ids(bases.candidates());
     }
 
+    /** Whether a person's topic may be on ntfy.sh, and so share its daily quota. */
+    public boolean usesPublicServer() {
+        return bases.candidates().stream().anyMatch(base -> base.sender().server().equals(NtfyTopic.PUBLIC_SERVER));
+    }
+
     /** Why {@link #add} would refuse everybody, or empty. */
     public String obstacle() {
         try {

@@ -65,6 +65,7 @@ public final class PersonText {
             return Optional.empty();
         }
         return Optional.of("Warning: " + after + " topics on ntfy.sh are told at once. They share its quota of 250 messages a day,"
-                + " and a message counts once for each.\nLet further people be told only later, or use a server of your own.");
+                + " and a message counts once for each.\nLet further people be told only later, or use a server of your own."
+                + " With upstream-base-url, which iPhones need, that has the same quota.");
     }
 }

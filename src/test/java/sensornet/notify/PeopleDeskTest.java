@@ -147,6 +147,15 @@ class PeopleDeskTest {
     }
 
     @Test
+    void whatIsSaidOfTheServerDependsOnTheBase() {
+        assertFalse(desk.usesPublicServer());
+        assertTrue(desk.add("Anna", AT_ONCE, "").topic().orElseThrow().advice().toString().contains("upstream-base-url"));
+        desk = deskWith("ntfy://lab");
+        assertTrue(desk.usesPublicServer());
+        assertFalse(add("Anna").advice().toString().contains("upstream-base-url"));
+    }
+
+    @Test
     void theQuotaWarningCountsNobodyTwiceAndNoEscalation() {
         desk = deskWith("ntfy://lab", "ben=ntfy://other?after=30m");
         apply(desk.add("Anna", AT_ONCE, ""));

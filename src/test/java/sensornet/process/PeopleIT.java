@@ -82,19 +82,42 @@ class PeopleIT {
         browser.evaluate("document.getElementById('add-person').click()");
         browser.fill("name", name);
         picture("add");
+        assertEquals(false, browser.evaluate("document.querySelector('dialog').textContent.includes('250')"), "it is not ntfy.sh");
         browser.press("dialog", "Add");
-        return scan();
+        String topic = scan();
+        copyForAnIphone(topic);
+        browser.press("dialog", "Next");
+        browser.awaitText("dialog", "^The page for " + name + "http");
+        assertEquals("http://" + host().httpAddress() + "/", codeIn(picture("page")));
+        browser.press("dialog", "Close");
+        return topic;
+    }
+
+    private void copyForAnIphone(String topic) throws IOException {
+        browser.awaitText("dialog", "Keep alerting[^]*iPhone stays silent[^]*Pushover");
+        browser.evaluate("delete Navigator.prototype.clipboard"); // as over plain HTTP, on any address but loopback
+        browser.evaluate("addEventListener('copy', () => window.copied = String(getSelection()))");
+        browser.tap("dialog .copy button");
+        browser.awaitText("dialog .copy button", "Copied");
+        assertEquals(topic, browser.evaluate("window.copied"));
+        picture("copied");
+        browser.size(1180, 1000, false);
+        picture("code-wide");
+        browser.size(390, 844, true);
+    }
+
+    private static String codeIn(Path picture) throws IOException {
+        return Commands.output("zbarimg", "--nodbus", "-q", "--raw", picture.toString()).strip();
     }
 
     /** Returns the topic in the picture of the dialog. */
     private String scan() throws IOException {
         browser.awaitText("dialog .outcome", "^A test message was sent to [^ ]*$");
-        String link = Commands.output("zbarimg", "--nodbus", "-q", "--raw", picture("code").toString()).strip();
+        String link = codeIn(picture("code"));
         String topic = topicIn(link);
         assertEquals("ntfy://" + ntfy.address() + "/" + topic + "?secure=false", link);
         assertEquals(5.0, awaitMessage(topic, "This is a test").get("priority"));
         assertEquals(List.of(), messages(base, "This is a test"));
-        browser.press("dialog", "Close");
         for (String path : List.of("/people", "/people/show?name=Ben", "/logbook", "/alarms", "/findings", "/status")) {
             assertFalse(HttpIT.get(host(), path).contains(topic), path);
         }
@@ -111,6 +134,7 @@ class PeopleIT {
         browser.press("dialog", "Save");
         ntfy.tap(awaitMessage(topic, "f1 is at"), "Acknowledge");
         awaitMessage(base, "acknowledged by " + PRIYA);
+        Await.until("the logbook has her plain name", () -> ask("logbook", "--kind", "delivery").contains(" to " + PRIYA + "\n"));
     }
 
     /** Returns the topic of her successor. */
@@ -186,7 +210,8 @@ class PeopleIT {
         ntfy.administer("access", "hosts", "lab*", "rw");
         login = "hosts:pw@";
         start("a");
-        assertTrue(ask("person", "add", "Anna").contains("Warning: on a, HTTP 403"));
+        String added = ask("person", "add", "Anna");
+        assertTrue(added.matches("(?s).*Keep alerting.*muted iPhone.*from home.*Warning: on a, HTTP 403.*peer link\n"), added);
         assertEquals(1, peers.ask(host(), "person", "test", "Anna").code());
         ntfy.administer("access", "hosts", "sensornet-*", "rw");
         String said = ask("person", "test", "Anna");

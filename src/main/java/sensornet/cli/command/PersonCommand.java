@@ -78,6 +78,9 @@ final class PersonCommand implements Subcommand {
             post(line, "test", out); // She is added whatever the server says, so a refusal is only a warning.
             out.println("When the phone has subscribed, this rings it: peer person test " + Table.printable(answer.text("name")));
         }
+        if (word.equals("add")) {
+            out.println("To let that phone open the page too, show it the read-only code: peer link");
+        }
         return OK;
     }
 

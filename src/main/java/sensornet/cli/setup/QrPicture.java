@@ -19,10 +19,11 @@ public final class QrPicture {
     private QrPicture() {
     }
 
-    /** Says how a phone subscribes. */
+    /** Says how a phone subscribes, and what makes it ring. */
     public static void printTopic(NtfyTopic topic, PrintStream out) {
-        out.println("\nInstall the app ntfy. On Android, scan this code; or subscribe in the app to the topic\n  " + topic.name()
-                + "\non the server " + topic.server());
+        out.println("\nInstall the app ntfy. On Android, scan the code below. On an iPhone, subscribe in the app to the topic\n  "
+                + topic.name() + "\non the server " + topic.server());
+        topic.advice().forEach(paragraph -> out.println("\n" + paragraph));
         print(topic.appLink(), out);
     }
 

@@ -341,6 +341,8 @@ final class SetupQuestions {
         if (prompter.decides("Send alarms through ntfy.sh?")) {
             return addChannel("ntfy://" + newTopic(), completed);
         }
+        prompter.say("A server that is only on this network reaches no phone at home. For iPhones, a server needs"
+                + "\nupstream-base-url, and its messages then count against the daily quota of ntfy.sh.");
         return prompter.ask("Your own ntfy server (http://HOST:PORT), a URL of notify.md, or none", "none",
                 answer -> answer.equals("none") ? "" : addChannel(answer, completed));
     }

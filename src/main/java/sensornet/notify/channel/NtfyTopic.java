@@ -21,6 +21,14 @@ public record NtfyTopic(URI address) {
     private static final int DERIVED_BYTES = 12;
     private static final Pattern LOGIN = Pattern.compile("(?<=://)[^/?]*@");
     private static final Pattern LOGIN_PARAMETER = Pattern.compile("(?i)(?<=[?&])(token|auth)=[^&]*");
+    private static final String ANDROID = """
+            On Android, an alarm sounds only once by default. To make it ring until you react, turn on
+            "Keep alerting for highest priority" in the app's settings. Also let the app override Do Not Disturb.""";
+    private static final String IPHONE = """
+            A muted iPhone stays silent. "Critical Alerts" changes that, but needs version 1.8 of the app, which was
+            not released in November 2026. For the night, add Pushover or a voice call.""";
+    private static final String OWN_SERVER = """
+            The phone must reach this server from home too. For an iPhone, the server needs upstream-base-url.""";
 
     /** Those of a value of {@code --notify}; none for another service, or an empty text. */
     public static List<NtfyTopic> in(String channel) {
@@ -60,7 +68,13 @@ public record NtfyTopic(URI address) {
         return address.getScheme() + "://" + address.getRawAuthority();
     }
 
-    /** Opens the Android app, which then subscribes. */
+    /** What its owner has to know before she relies on a phone at night, in paragraphs. Terminal and page show them with the code. */
+    public List<String> advice() {
+        boolean isPublic = address.getRawAuthority().equals(PUBLIC_SERVER);
+        return isPublic ? List.of(ANDROID, IPHONE) : List.of(ANDROID, IPHONE, OWN_SERVER);
+    }
+
+    /** Opens the Android app, which then subscribes. The app for iOS does not take such a link. */
     public String appLink() {
         return "ntfy://" + address.getRawAuthority() + address.getPath() + (address.getScheme().equals("http") ? "?secure=false" : "");
     }
