@@ -19,7 +19,6 @@ import sensornet.logbook.Edit;
  * watcher raises the same alarm again. Its message has the same key, and so is sent only once.
  */
 final class Decisions {
-    static final long REMINDER_MS = Spans.HOUR;
     /** Longer than a message is kept for a channel that fails. */
     private static final long SPENT_MS = 8 * Spans.DAY;
     private static final int MAX_SPENT = 500;
@@ -166,7 +165,7 @@ final class Decisions {
         // The end of an older excursion, whose rows came late, has just switched a siren off.
         boolean wasSirenStopped = result.cleared(result.key(open.value()))
                 .anyMatch(other -> !other.event().field("late").isEmpty() && other.event().clock() > told.event().clock());
-        return wasSirenStopped ? told.at(now) : told.at(now) + REMINDER_MS;
+        return wasSirenStopped ? told.at(now) : told.at(now) + Reminders.EVERY_MS;
     }
 
     private void remind(LogbookEntry<Alarm> open) {
@@ -182,7 +181,7 @@ final class Decisions {
         Alarm before = book.lastTold(open).value();
         boolean isBetter = book.ruleOf(alarm.source())
                 .filter(rule -> rule.excess(present.evidence().value()) < rule.excess(before.evidence().value())).isPresent();
-        boolean isKnownNow = result.isFound(alarm) && (number <= Notice.HOURLY_REMINDERS || isBetter);
+        boolean isKnownNow = result.isFound(alarm) && (Reminders.oneIn(number) == 1 || isBetter);
         Map<String, String> fields = (isKnownNow ? present : before).withText(text).fields();
         fields.put("number", Long.toString(number));
         edits.add(book.reminders.put(alarm.id(), fields));

@@ -38,9 +38,6 @@ public record Notice(String alarm, State state, long number, String rule, String
     public static final String KIND = "message";
     /** Longer sentences are cut, so that no message is too large for the logbook. */
     public static final int MAX_TEXT = 900;
-    /** People get so many reminders of an alarm, and then only some. */
-    @Internal
-    public static final long HOURLY_REMINDERS = 12;
     static final String UNANSWERED = "unanswered";
     /** People read an older value in the past tense. */
     private static final long PRESENT_MS = 5 * Spans.MINUTE;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -107,32 +108,26 @@ final class ChannelState {
     List<Due> unsent(DeliveryState state, Predicate<String> hushed, long now) {
         List<Due> unsent = new ArrayList<>();
         for (AlarmMessages alarm : state.alarms) {
-            Routing.Route route = state.route(alarm);
-            boolean isOldTest = alarm.isTest() && now - alarm.last().at() >= TEST_MS;
-            boolean isTestOfRemoved = alarm.isTest() && route.named().isEmpty() && !route.lost().isEmpty();
-            if (!isOldTest && !isTestOfRemoved && concerns(alarm, route)) {
-                addUnsent(alarm, route, hushed, now, unsent);
-            }
+            addUnsent(alarm, state.route(alarm), hushed.test(alarm.id()), now, unsent);
         }
         return traits.isReadByPeople() ? gathered(unsent) : unsent;
     }
 
-    private void addUnsent(AlarmMessages alarm, Routing.Route route, Predicate<String> hushed, long now, List<Due> unsent) {
-        boolean escalates = escalates(alarm, route);
-        if (escalates && (alarm.isOver() || hushed.test(alarm.id()))) {
-            return;
-        }
-        boolean standsIn = route.standIns().contains(this);
+    private void addUnsent(AlarmMessages alarm, Routing.Route route, boolean isHushed, long now, List<Due> unsent) {
+        Telling telling = Telling.of(this, alarm, route, isHushed, now);
         for (Seen<Notice> message : alarm.messages()) {
             Notice notice = message.value();
-            if (!lacks(alarm, message) || (notice.state() == State.REMINDER && hushed.test(notice.alarm()))) {
+            if (!lacks(alarm, message) || (notice.state() == State.REMINDER && isHushed)) {
                 continue;
             }
-            if (!standsIn) {
-                unsent.add(new Due(notice, escalates ? alarm.unansweredSince() + spec.delayMs() : Math.min(now, message.since())));
-            } else if (!route.taken().contains(message.key())) {
-                unsent.add(new Due(route.explained(notice), alarm.first().at() + route.graceMs()));
-            }
+            Optional<Due> due = switch (telling.reason()) {
+                case NOT_CONCERNED, SPARED -> Optional.empty();
+                case AT_ONCE -> Optional.of(new Due(notice, Math.min(now, message.since())));
+                case AFTER_DELAY -> Optional.of(new Due(notice, telling.from()));
+                case AS_STAND_IN -> route.taken().contains(message.key()) ? Optional.empty()
+                        : Optional.of(new Due(route.explained(notice), telling.from()));
+            };
+            due.ifPresent(unsent::add);
         }
     }
 
@@ -161,20 +156,7 @@ final class ChannelState {
         return !(needless && wasTold(alarm));
     }
 
-    /** Whether the channel hears of the alarm only after its {@code after=}, and only if nobody has acknowledged by then. */
-    private boolean escalates(AlarmMessages alarm, Routing.Route route) {
-        if (spec.delayMs() == 0 || alarm.isTest() || route.standIns().contains(this)) {
-            return false;
-        }
-        // One who was told hears at once that it got worse, or a siren would pause.
-        if (wasTold(alarm) || alarm.replaces().stream().anyMatch(this::isSent)) {
-            return false;
-        }
-        // Nobody can acknowledge a late alarm, and somebody has to hear of it.
-        return !alarm.first().value().late() || route.named().stream().anyMatch(channel -> channel.spec.delayMs() == 0);
-    }
-
-    private boolean isSent(Seen<Notice> message) {
+    boolean isSent(Seen<Notice> message) {
         return sent.containsKey(message.key());
     }
 

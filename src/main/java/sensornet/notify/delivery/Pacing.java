@@ -8,13 +8,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
+import sensornet.alarm.Reminders;
 import sensornet.base.BoundedMap;
 import sensornet.notify.delivery.ChannelState.Due;
 
@@ -26,12 +25,8 @@ import sensornet.notify.delivery.ChannelState.Due;
  */
 final class Pacing {
     /** Just under an hour, so that the hourly reminder of a single alarm does not wait. */
-    private static final long ROUND_MS = 3_570_000;
+    private static final long ROUND_MS = Reminders.EVERY_MS - 30_000;
     private static final int SLOWER_IN_RESERVE = 4;
-    private static final long HOUR_MS = 3_600_000;
-    /** From the reminder with that number on, which is about the alarm's age in hours: the hours between two rounds. */
-    private static final NavigableMap<Long, Long> HOURS = new TreeMap<>(
-            Map.of(Long.MIN_VALUE, 1L, Notice.HOURLY_REMINDERS + 1, 4L, 49L, 24L));
     private static final int MAX_SUBJECTS = 1_000;
 
     /** The share of today's quota that is left; 1 for a service without one. */
@@ -133,9 +128,11 @@ final class Pacing {
      */
     private boolean beginsRound(Due reminder) {
         long number = reminder.notice().number();
-        long hours = HOURS.floorEntry(number).getValue();
-        return hours == 1
-                || (lastRound == Long.MIN_VALUE ? number % hours == 0 : reminder.at() >= lastRound + (hours - 1) * HOUR_MS + ROUND_MS);
+        long oneIn = Reminders.oneIn(number);
+        if (oneIn == 1 || lastRound == Long.MIN_VALUE) {
+            return number % oneIn == 0;
+        }
+        return reminder.at() >= lastRound + (oneIn - 1) * Reminders.EVERY_MS + ROUND_MS;
     }
 
     /** The news of hovering sensors counts as a round too. */

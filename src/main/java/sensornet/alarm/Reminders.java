@@ -1,0 +1,23 @@
+package sensornet.alarm;
+
+import sensornet.base.Internal;
+
+/** How often an alarm that nobody has acknowledged is repeated. Programs get every reminder. People get fewer as the alarm gets older. */
+@Internal
+public final class Reminders {
+    public static final long EVERY_MS = Spans.HOUR;
+    private static final long ALL_UP_TO = 12;
+    private static final long EACH_FOURTH_UP_TO = 48;
+    private static final long EACH_DAY = 24;
+
+    private Reminders() {
+    }
+
+    /** Of so many reminders people get one, when the alarm is as old as the reminder with that number. */
+    public static long oneIn(long number) {
+        if (number <= ALL_UP_TO) {
+            return 1;
+        }
+        return number <= EACH_FOURTH_UP_TO ? 4 : EACH_DAY;
+    }
+}

@@ -1,0 +1,54 @@
+package sensornet.notify.delivery;
+
+/**
+ * Whether a channel hears of an alarm, from when, and why. The sender and the page both ask this, so the page says what will happen.
+ *
+ * @param from the time before which the channel gets nothing
+ */
+record Telling(Reason reason, long from) {
+    enum Reason {
+        /** The alarm is for other channels, or it ended before the group had this one. */
+        NOT_CONCERNED,
+        /** It would have heard after its delay, but the alarm was acknowledged, snoozed or over before. */
+        SPARED,
+        AT_ONCE,
+        AFTER_DELAY,
+        /** The rule names a channel that no running host has. */
+        AS_STAND_IN
+    }
+
+    /** @param isHushed whether the alarm is acknowledged or snoozed */
+    static Telling of(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isHushed, long now) {
+        if (!channel.concerns(alarm, route) || isNeedlessTest(alarm, route, now)) {
+            return new Telling(Reason.NOT_CONCERNED, StepTimer.NEVER);
+        }
+        if (route.standIns().contains(channel)) {
+            return new Telling(Reason.AS_STAND_IN, alarm.first().at() + route.graceMs());
+        }
+        if (!waitsForDelay(channel, alarm, route)) {
+            return new Telling(Reason.AT_ONCE, alarm.first().since());
+        }
+        if (alarm.isOver() || isHushed) {
+            return new Telling(Reason.SPARED, StepTimer.NEVER);
+        }
+        return new Telling(Reason.AFTER_DELAY, alarm.unansweredSince() + channel.spec.delayMs());
+    }
+
+    private static boolean isNeedlessTest(AlarmMessages alarm, Routing.Route route, long now) {
+        boolean isOld = now - alarm.last().at() >= ChannelState.TEST_MS;
+        boolean isOfRemovedChannel = route.named().isEmpty() && !route.lost().isEmpty();
+        return alarm.isTest() && (isOld || isOfRemovedChannel);
+    }
+
+    private static boolean waitsForDelay(ChannelState channel, AlarmMessages alarm, Routing.Route route) {
+        if (channel.spec.delayMs() == 0 || alarm.isTest()) {
+            return false;
+        }
+        // One who was told hears at once that it got worse, or a siren would pause.
+        if (channel.wasTold(alarm) || alarm.replaces().stream().anyMatch(channel::isSent)) {
+            return false;
+        }
+        // Nobody can acknowledge a late alarm, and somebody has to hear of it.
+        return !alarm.first().value().late() || route.named().stream().anyMatch(named -> named.spec.delayMs() == 0);
+    }
+}
