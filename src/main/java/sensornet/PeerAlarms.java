@@ -55,6 +55,7 @@ import sensornet.notify.ChannelHealth;
 import sensornet.notify.Notifier;
 import sensornet.notify.NotifySettings;
 import sensornet.notify.Receipt;
+import sensornet.notify.Told;
 
 /** Joins a peer's watcher to its logbook, its feed, its channels and its routes. */
 final class PeerAlarms implements AlarmService, AutoCloseable {
@@ -78,6 +79,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         this.lookback = lookback;
         watcher = new AlarmWatcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());
         notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::vouches, site);
+        watcher.askForDelays(notifier::firstDelayMs);
         // A watcher that hangs from the start must not hold back the messages of the others.
         notifier.sendOnlyIf(() -> watcher.isInformed() || selfCheck.stalled().contains(Part.ALARM));
         thread = new AlarmThread(watcher, notifier::wake);
@@ -220,6 +222,11 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     @Override
     public List<ChannelHealth> channels() {
         return notifier.channels();
+    }
+
+    @Override
+    public Map<String, List<Told>> told() {
+        return notifier.told();
     }
 
     @Override

@@ -9,6 +9,7 @@ import {isPair, livingProbes, lostProbe} from './probes.js';
 import {canonical, nameOf, sensorOf} from './sensors.js';
 import {ask, attempt, now, tell} from './server.js';
 import {focusOn, onChange, state as view} from './state.js';
+import {toldText} from './told.js';
 import {amount, converted, degrees, described, moment, rawValuesOf} from './units.js';
 
 const SNOOZES = [['30m', '30 minutes'], ['1h', '1 hour'], ['2h', '2 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['7d', '1 week']];
@@ -141,19 +142,20 @@ export function showAlarms() {
     const item = $('alarms').children[i];
     say(item.querySelector('.what'), isOneOfMany ? sentence(alarm) : '');
     say(item.querySelector('.handling'), handling(alarm) || (isOneOfMany ? '' : 'Nobody has acknowledged it yet.'));
+    say(item.querySelector('.told'), toldText(alarm.told, now()));
   });
 }
 
 function row(alarm, isFolded, isOpen) {
   const target = alarm.sensor || alarm.host || 'group';
   const snoozed = board.snoozes.find(one => [alarm.alarm, target, alarm.name].includes(one.sensor));
-  const what = make('span', {class: 'what'}), state = make('span', {class: 'handling'}), buttons = make('span', {class: 'buttons'},
+  const what = make('span', {class: 'what'}), state = [make('span', {class: 'handling'}), make('span', {class: 'told'})], buttons = make('span', {class: 'buttons'},
     alarm.state === 'raised' ? button('Acknowledge', () => acknowledge(alarm), {class: isFolded ? null : 'main'}) : null,
     alarm.snoozed && snoozed ? button('End snooze', () => endSnooze(snoozed.sensor)) : button('Snooze', () => snooze(alarm.alarm, 'this alarm', sentence(alarm) + ' Other alarms still ring.')),
     alarm.sensor && !view.sensor ? button('Chart', () => focusOn(canonical(alarm.sensor), alarm.quantity, Date.parse(alarm.since))) : null);
   const tag = isRinging(alarm) ? null : make('span', {class: 'tag warn'}, alarm.snoozed ? 'snoozed' : 'seen');
   return make('li', {'data-alarm': alarm.alarm, class: isRinging(alarm) ? 'ringing' : null}, isFolded
-    ? make('details', {open: isOpen}, make('summary', {}, what, tag), make('div', {}, make('p', {}, state), buttons)) : make('div', {}, make('p', {}, what, state), buttons));
+    ? make('details', {open: isOpen}, make('summary', {}, what, tag), make('div', {}, make('p', {}, ...state), buttons)) : make('div', {}, make('p', {}, what, ...state), buttons));
 }
 
 const commentField = () => field('Comment (optional)', make('input', {name: 'comment', maxlength: 500, autocomplete: 'off', placeholder: 'What did you find, or do?'}));

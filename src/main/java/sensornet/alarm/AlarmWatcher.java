@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import sensornet.base.Internal;
 import sensornet.feed.Arrival;
@@ -46,6 +47,7 @@ public final class AlarmWatcher {
     private final OutageCheck outage;
     private final RecordingCheck recording;
     private final StandbyWatcher standby;
+    private ToLongFunction<String> firstDelayMs = to -> 0;
     private Roster roster;
     private long expected = Now.NEVER;
     private volatile boolean isInformed;
@@ -70,6 +72,17 @@ public final class AlarmWatcher {
         this.outage = new OutageCheck(watched, presence, book);
         this.standby = new StandbyWatcher(new DegradedHosts(logbook));
         this.recording = new RecordingCheck(presence, lookback, watched);
+    }
+
+    /** Lets the answer to a new rule say if nobody would be told at once. Call it before any thread starts. */
+    @Internal
+    public void askForDelays(ToLongFunction<String> ofFirstChannel) {
+        firstDelayMs = ofFirstChannel;
+    }
+
+    /** After how long the first channel of that rule is told. */
+    long firstDelayMs(Rule rule) {
+        return firstDelayMs.applyAsLong(String.join(",", rule.channels()));
     }
 
     /**

@@ -38,6 +38,9 @@ public record Notice(String alarm, State state, long number, String rule, String
     public static final String KIND = "message";
     /** Longer sentences are cut, so that no message is too large for the logbook. */
     public static final int MAX_TEXT = 900;
+    /** Kept for programs of earlier releases. {@link Reminders} decides. */
+    @Internal
+    public static final long HOURLY_REMINDERS = Reminders.ALL_UP_TO;
     static final String UNANSWERED = "unanswered";
     /** People read an older value in the past tense. */
     private static final long PRESENT_MS = 5 * Spans.MINUTE;

@@ -6,7 +6,7 @@ import sensornet.base.Internal;
 @Internal
 public final class Reminders {
     public static final long EVERY_MS = Spans.HOUR;
-    private static final long ALL_UP_TO = 12;
+    static final long ALL_UP_TO = 12;
     private static final long EACH_FOURTH_UP_TO = 48;
     private static final long EACH_DAY = 24;
 

@@ -123,8 +123,15 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
                         ? "\nWatched sensors that go with the host still ring at their own time, which a rule \"silent for\" sets." : "")
                 + listed("\nWarning: upgrade ", watcher.logbook.roster().older(), ". An older release ignores rules in newer spellings.")
                 + (hasChannel ? "" : "\nNo host has --notify, so an alarm shows only on the page and in status.")
+                + delay(rule)
                 + (watcher.own.keepsData || !watcher.book.permanent.keys().isEmpty() ? ""
                         : "\nWarning: " + who + " a power cut erases this rule.");
+    }
+
+    private String delay(Rule rule) {
+        long ms = watcher.firstDelayMs(rule);
+        return ms == 0 ? "" : "\nWarning: nobody is told at once, since each of its channels has after=. An alarm that ends within "
+                + Spans.words(ms) + " reaches nobody.";
     }
 
     /**

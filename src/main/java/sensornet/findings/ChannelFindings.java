@@ -16,8 +16,6 @@ import sensornet.notify.delivery.ChannelSpec;
 /** What keeps the group's messages from reaching somebody. */
 @Internal
 public final class ChannelFindings {
-    public static final String DIFFER = "channels_differ";
-
     private ChannelFindings() {
     }
 
@@ -139,7 +137,7 @@ public final class ChannelFindings {
         String text = "channel " + name + " is on " + String.join(", ", channel.hosts()) + ", but not on " + String.join(", ", without);
         String remedy = "take the join line of the host where you added or removed it, and give it to peer setup --join on the others";
         return channel.hosts().size() == 1 ? Finding.advice(Finding.CHANNEL_ON_ONE_HOST, name, text, remedy)
-                : Finding.advice(DIFFER, name, text, remedy);
+                : Finding.advice(Finding.CHANNELS_DIFFER, name, text, remedy);
     }
 
     /** A group without rules only records, and needs no channel. */

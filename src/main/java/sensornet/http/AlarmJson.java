@@ -19,6 +19,7 @@ import sensornet.internal.rules.RuleSuggestion;
 import sensornet.json.JsonWriter;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
+import sensornet.notify.Told;
 
 /** The answers of {@link AlarmRoutes}. Times are ISO-8601 UTC, durations seconds. See docs/routes.md. */
 final class AlarmJson {
@@ -26,13 +27,14 @@ final class AlarmJson {
     }
 
     /** @param mostQuiet how many quiet sensors to list */
-    static String board(AlarmBoard board, List<ChannelHealth> channels, long mostQuiet, TemperatureScale scale) {
+    static String board(AlarmBoard board, List<ChannelHealth> channels, Map<String, List<Told>> told, long mostQuiet,
+            TemperatureScale scale) {
         JsonWriter json = new JsonWriter().beginObject().name("rules").beginArray();
         for (int i = 0; i < board.rules().size(); i++) {
             rule(json, i + 1, board.rules().get(i), scale);
         }
         json.endArray().name("alarms").beginArray();
-        board.alarms().forEach(open -> open(json, open));
+        board.alarms().forEach(open -> open(json, open, told.getOrDefault(open.alarm().id(), List.of())));
         json.endArray().name("snoozes").beginArray();
         board.snoozes().forEach(snooze -> json.beginObject().member("sensor", snooze.subject()).member("until", time(snooze.until()))
                 .member("by", snooze.author()).member("name", snooze.name()).endObject());
@@ -95,7 +97,7 @@ final class AlarmJson {
         return json.endArray().endObject().toString();
     }
 
-    private static void open(JsonWriter json, AlarmBoard.Open open) {
+    private static void open(JsonWriter json, AlarmBoard.Open open, List<Told> told) {
         begin(json, open.alarm()).member("name", orNull(open.name()))
                 .member("state", open.acknowledgement() == null ? "raised" : "acknowledged").member("snoozed", open.isSnoozed())
                 .member("held_until", open.heldUntil() == 0 ? null : time(open.heldUntil())).name("acknowledgement");
@@ -104,7 +106,11 @@ final class AlarmJson {
         } else {
             acknowledgement(json, open.acknowledgement());
         }
-        json.endObject();
+        json.name("told").beginArray();
+        // These times come from a monotonic clock, and their last digits would differ with each answer.
+        told.forEach(one -> json.beginObject().member("channel", one.channel()).member("state", one.state().word())
+                .member("at", one.at() == 0 ? null : time(one.at() / 1_000 * 1_000)).endObject());
+        json.endArray().endObject();
     }
 
     private static JsonWriter begin(JsonWriter json, Alarm alarm) {

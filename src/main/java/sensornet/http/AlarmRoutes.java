@@ -85,7 +85,7 @@ public final class AlarmRoutes {
     private void board(HttpExchange exchange) throws IOException {
         Query query = new Query(exchange, "quiet", "unit");
         long quiet = query.number("quiet", MOST_SENSORS, 0);
-        Answers.json(exchange, AlarmJson.board(alarms.board(), alarms.channels(), quiet, scale(query, alarms.scale())));
+        Answers.json(exchange, AlarmJson.board(alarms.board(), alarms.channels(), alarms.told(), quiet, scale(query, alarms.scale())));
     }
 
     private void limits(HttpExchange exchange) throws IOException {

@@ -17,6 +17,7 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
+import sensornet.notify.Told;
 
 /** A running peer's alarms, as {@link AlarmRoutes} needs them. Any thread; each call may block for a bounded time. */
 public interface AlarmService {
@@ -66,6 +67,12 @@ public interface AlarmService {
     /** @param sensor an id, a name or a pattern */
     default List<RuleSuggestion> suggest(String sensor, TemperatureScale scale) throws RuleException {
         throw new RuleException("this peer suggests no rules: ask another");
+    }
+
+    /** By the id of each open alarm that has a message. */
+    @Internal
+    default Map<String, List<Told>> told() {
+        return Map.of();
     }
 
     /** By name, of the watched sensors; empty while this host cannot judge. */

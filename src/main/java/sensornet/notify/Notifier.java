@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.alarm.Notice;
+import sensornet.base.Internal;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.internal.health.Finding;
@@ -155,6 +156,18 @@ public final class Notifier implements AutoCloseable {
     /** The channels and pings of the whole group. */
     public List<ChannelHealth> channels() {
         return state.health(hushed, now());
+    }
+
+    /** See {@link DeliveryState#told}. */
+    @Internal
+    public Map<String, List<Told>> told() {
+        return state.told(hushed, now(), System.currentTimeMillis());
+    }
+
+    /** See {@link DeliveryState#firstDelayMs}. */
+    @Internal
+    public long firstDelayMs(String to) {
+        return state.firstDelayMs(to);
     }
 
     /** What is wrong with the channels of this host. It does not block, and a text stays the same while its fault lasts. */

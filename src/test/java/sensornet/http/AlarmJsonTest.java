@@ -3,6 +3,7 @@ package sensornet.http;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +26,7 @@ class AlarmJsonTest {
     void aRuleTellsAllThatTheFormNeeds(String rule, String members) throws RuleException {
         AlarmBoard board = new AlarmBoard(List.of(new AlarmBoard.Listed(RuleParser.parse(rule), "anna", 1, 1, "a")), List.of(), List.of(),
                 List.of(), Set.of(), List.of(), List.of(), 0);
-        String json = AlarmJson.board(board, List.of(), 0, TemperatureScale.F);
+        String json = AlarmJson.board(board, List.of(), Map.of(), 0, TemperatureScale.F);
         assertTrue(json.contains(members), json);
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import sensornet.alarm.Spans;
 import sensornet.base.text.DurationText;
@@ -32,7 +33,8 @@ final class AlarmTables {
 
     /** The lines for {@code status}; empty if there is nothing to say. */
     static String status(Map<?, ?> board) {
-        return state(board, MOST_IN_STATUS) + (board.get("coverage") instanceof String sentence ? Table.printable(sentence) + "\n" : "");
+        return state(board, MOST_IN_STATUS, alarm -> "")
+                + (board.get("coverage") instanceof String sentence ? Table.printable(sentence) + "\n" : "");
     }
 
     static String list(Map<?, ?> board) {
@@ -41,8 +43,8 @@ final class AlarmTables {
                 rule.get(rule.containsKey("editable") ? "editable" : "rule"), rule.get("sensor_count"), rule.get("by")));
         return (objects(board, "rules").isEmpty() ? "The group has no rules. Add one, such as: alarm add 'freezer above -15 for 20m'\n"
                 : rules)
-                + "\n" + (objects(board, "alarms").isEmpty() ? "No alarm is open.\n" : "") + state(board, Integer.MAX_VALUE)
-                + troubles(board) + silenceLimits(board) + coverage(board);
+                + "\n" + (objects(board, "alarms").isEmpty() ? "No alarm is open.\n" : "")
+                + state(board, Integer.MAX_VALUE, AlarmTables::told) + troubles(board) + silenceLimits(board) + coverage(board);
     }
 
     /** One line for each limit, the longest first. */
@@ -78,7 +80,26 @@ final class AlarmTables {
                 (String) one.get("rule"), (String) one.get("text"))).toList();
     }
 
-    private static String state(Map<?, ?> board, int most) {
+    /** The lines under an open alarm, one for each channel. The page has the same sentences. */
+    private static String told(Map<?, ?> alarm) {
+        return objects(alarm, "told").stream().map(one -> "    " + Table.printable(toldSentence(one)) + "\n").collect(Collectors.joining());
+    }
+
+    private static String toldSentence(Map<?, ?> told) {
+        Object who = told.get("channel");
+        Object at = told.get("at");
+        return switch (String.valueOf(told.get("state"))) {
+            case "sent" -> "Sent to " + who + " at " + time(at) + ".";
+            case "failing" -> "A message to " + who + " waits, because sending fails.";
+            case "due" -> Instant.parse((String) at).isAfter(Instant.now())
+                    ? who + " is told at " + time(at) + " unless somebody acknowledges."
+                    : "A message to " + who + " is waiting to be sent.";
+            default -> "Not sent to " + who + ".";
+        };
+    }
+
+    /** @param below the lines under an alarm */
+    private static String state(Map<?, ?> board, int most, Function<Map<?, ?>, String> below) {
         StringBuilder text = new StringBuilder();
         List<Map<?, ?>> alarms = objects(board, "alarms").stream()
                 .sorted(Comparator.comparing(alarm -> alarm.get("acknowledgement") != null)).toList();
@@ -89,6 +110,7 @@ final class AlarmTables {
             } else {
                 line(text, "ALARM: " + alarm.get("text") + held, true);
             }
+            text.append(below.apply(alarm));
         }
         if (alarms.size() > most) {
             line(text, "and " + (alarms.size() - most) + " more alarms: see alarm list", false);

@@ -10,7 +10,6 @@ import sensornet.base.Internal;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
-import sensornet.findings.ChannelFindings;
 import sensornet.internal.health.Finding;
 
 /** {@code doctor}: would the owner be told tonight? It changes nothing, and sends no message. */
@@ -56,6 +55,6 @@ public final class DoctorCommand implements Subcommand {
 
     /** A channel may be on only some of the hosts on purpose, and a thermometer the neighbour's. A script must not fail for that. */
     static int exitCode(List<Finding> found) {
-        return found.stream().allMatch(finding -> List.of(ChannelFindings.DIFFER, Finding.UNNAMED).contains(finding.kind())) ? OK : FOUND;
+        return found.stream().allMatch(finding -> List.of(Finding.CHANNELS_DIFFER, Finding.UNNAMED).contains(finding.kind())) ? OK : FOUND;
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  */
 public record Finding(String kind, Severity severity, String subject, String text, String remedy) {
     // The kinds that more than one class names.
+    public static final String CHANNELS_DIFFER = "channels_differ";
     public static final String CHANNEL_ON_ONE_HOST = "channel_on_one_host";
     public static final String BUTTONS_REFUSED = "buttons_refused";
     public static final String DARK_LOCAL = "dark_local";

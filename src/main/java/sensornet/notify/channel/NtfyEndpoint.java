@@ -11,7 +11,7 @@ import sensornet.notify.delivery.SendResult;
 final class NtfyEndpoint {
     static final String HOSTED = "ntfy.sh";
     private static final int MAX_NAME = 64;
-    /** Its 429 names no time; by default it allows another request every 5 seconds. */
+    /** Its 429 names no time, or 5 seconds at most. But each 429 counts towards a ban, and it forgets only one in 6 seconds. */
     private static final long RATE_LIMIT_MS = 10_000;
     private static final Double DAILY_QUOTA = 42_908.0;
     /** The quota is back only the next day, and ntfy.sh bans an address that keeps trying. */
@@ -73,6 +73,6 @@ final class NtfyEndpoint {
         if (DAILY_QUOTA.equals(json.get("code"))) {
             return SendResult.failed(result.problem(), Math.max(QUOTA_MS, reply.retryAfterMs()));
         }
-        return reply.status() == 429 && reply.retryAfterMs() == 0 ? SendResult.failed(result.problem(), RATE_LIMIT_MS) : result;
+        return reply.status() == 429 ? SendResult.failed(result.problem(), Math.max(RATE_LIMIT_MS, reply.retryAfterMs())) : result;
     }
 }

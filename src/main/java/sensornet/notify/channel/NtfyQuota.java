@@ -15,7 +15,8 @@ final class NtfyQuota {
     private final NtfyEndpoint topic;
     private double limit = HOSTED_LIMIT;
     private double used;
-    private long day;
+    /** When the quota is filled again, on the server's clock. That is at midnight UTC, unless the server names another time. */
+    private long dayEndsMs;
     /** The server's clock less our monotonic one. */
     private long offsetMs = System.currentTimeMillis() - steadyMs();
     private boolean isKnownServer;
@@ -52,9 +53,12 @@ final class NtfyQuota {
         Map<?, ?> json = reply.json();
         if (member(json, "limits", "messages") instanceof Double most && most > 0
                 && member(json, "stats", "messages_remaining") instanceof Double remaining) {
+            if (member(json, "stats", "reset_at") instanceof Double seconds && Math.abs(seconds * 1_000 - serverMs()) < 2 * DAY_MS) {
+                dayEndsMs = (long) (seconds * 1_000);
+            }
+            beginNewDayIfDue();
             limit = most;
             used = most - remaining;
-            day = serverMs() / DAY_MS;
         }
         return SendResult.SENT;
     }
@@ -68,13 +72,16 @@ final class NtfyQuota {
         return steadyMs() + offsetMs;
     }
 
-    /** ntfy begins a new day at midnight UTC. */
     private double usedToday() {
-        if (serverMs() / DAY_MS != day) {
-            day = serverMs() / DAY_MS;
-            used = 0;
-        }
+        beginNewDayIfDue();
         return used;
+    }
+
+    /** It also follows a clock that was set back, as when the first answer corrects that of this host. */
+    private void beginNewDayIfDue() {
+        long next = serverMs() + DAY_MS - Math.floorMod(serverMs() - dayEndsMs, DAY_MS);
+        used = Math.abs(next - dayEndsMs) < DAY_MS / 2 ? used : 0;
+        dayEndsMs = next;
     }
 
     synchronized ServiceAnswer.Quota left() {
@@ -85,6 +92,6 @@ final class NtfyQuota {
     synchronized long affordableMs() {
         double left = left().left();
         double spare = Math.max(1, (left - ServiceAnswer.Quota.RESERVE) * limit);
-        return left >= ServiceAnswer.Quota.SCARCE ? 0 : (long) ((DAY_MS - serverMs() % DAY_MS) / spare);
+        return left >= ServiceAnswer.Quota.SCARCE ? 0 : (long) ((dayEndsMs - serverMs()) / spare);
     }
 }

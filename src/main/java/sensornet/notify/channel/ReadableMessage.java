@@ -98,7 +98,7 @@ final class ReadableMessage {
             case 1 -> List.of(news().title);
             default -> counts();
         };
-        NetworkOutage.oneOfEach(notices, notice -> new NetworkOutage(notice.since(), notice.details().measured(), notice.details().outage()))
+        NetworkOutage.oneOfEach(notices, each -> new NetworkOutage(each.since(), each.details().measured(), each.details().outage()))
                 .forEach(end -> lines.add(new Line(News.OUTAGE, end.details().outage(), List.of(), SensorLabel.NONE)));
     }
 

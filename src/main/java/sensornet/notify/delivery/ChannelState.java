@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
+import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
@@ -30,7 +32,8 @@ final class ChannelState {
     final ChannelTraits traits;
     final HostRotation rotation = new HostRotation();
     long firstClock;
-    /** Until then a person leaves the server's requests to her base. */
+    boolean isPerson;
+    /** Until then a person leaves the server's requests to others; see {@link SharedPause}. */
     long yieldsUntil = StepTimer.AT_ONCE;
     private final Map<String, Seen<SendRecord>> sent = new HashMap<>();
     private final Map<String, Seen<SendRecord>> refusals = new HashMap<>();
@@ -86,6 +89,10 @@ final class ChannelState {
             }
         }
         return faults;
+    }
+
+    boolean failsToSend(AlarmMessages alarm) {
+        return rotation.isFailing() || rotation.hosts.stream().allMatch(host -> refusal(alarm.first().value(), host) != null);
     }
 
     /** Whether no running host is without such a fault. */
@@ -187,7 +194,7 @@ final class ChannelState {
     }
 
     /** @param errand the failure of an errand, which is shown unless alarms fail too; or null */
-    ChannelHealth health(int waiting, Turn errand, boolean isBeingChecked, boolean isPerson) {
+    ChannelHealth health(int waiting, Turn errand, boolean isBeingChecked) {
         Map<String, String> faults = new TreeMap<>();
         faults().forEach((host, fault) -> faults.put(host, fault.problem()));
         List<String> hosts = rotation.hosts.stream().map(Seen::host).sorted().toList();
@@ -205,6 +212,20 @@ final class ChannelState {
         }
         return new ChannelHealth(spec.id(), traits.service(), spec.kind() == Kind.PING ? 0 : spec.delayMs(), hosts, waiting, problem,
                 broken, traits.darkMs(), faults, isBeingChecked, traits.hasButtons(), isPerson ? spec.name() : "");
+    }
+
+    /** Advice if the hosts send to different ntfy topics under this one name, as when a join line was pasted on only some. */
+    Optional<Finding> differentTopics() {
+        Map<String, List<String>> byTopic = rotation.hosts.stream().filter(host -> !on(host).isOfEarlierRelease())
+                .collect(Collectors.groupingBy(host -> on(host).traits().target(), Collectors.mapping(Seen::host, Collectors.toList())));
+        if (spec.kind() != Kind.NTFY || byTopic.size() < 2) {
+            return Optional.empty();
+        }
+        String sides = byTopic.values().stream().map(hosts -> String.join(", ", new TreeSet<>(hosts))).sorted()
+                .collect(Collectors.joining(" and another on "));
+        return Optional.of(Finding.advice(Finding.CHANNELS_DIFFER, spec.id(), "channel " + spec.id() + " has one topic or server on "
+                + sides + ", so alarms may go where no phone listens",
+                "take the join line of a host that has the right one, and give it to peer setup --join on the others"));
     }
 
     Receipt receipt(Notice notice) {

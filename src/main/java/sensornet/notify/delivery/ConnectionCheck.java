@@ -2,9 +2,11 @@ package sensornet.notify.delivery;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import sensornet.alarm.Notice;
+import sensornet.base.BoundedMap;
 import sensornet.internal.message.Errand;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
@@ -26,20 +28,24 @@ final class ConnectionCheck {
     /** Servers lock out an address that keeps giving a wrong password, and all hosts may share that address. */
     private static final long MAX_REFUSED_MS = 3_600_000;
     private static final int REFUSED_GROWTH = 6;
+    private static final int MAX_TESTS = 1_000;
 
     private final Logbook logbook;
     private final LocalChannel local;
-    /** Null before the first step. */
-    private Long dueAt;
+    /** {@link StepTimer#NEVER} before the first step. */
+    private long dueAt = StepTimer.NEVER;
     private final long staggerMs;
     private boolean isRunning;
     /** The pause after the last failure; 0 while the way works. */
     private long pauseMs;
     /** The logical clock of the newest fault of the group that a check has seen. */
     private long newestFault;
-    /** The ids of the tests that wait for the check under way, and of all that have had one. */
-    private List<String> asking = List.of();
-    private List<String> served = List.of();
+    /** The tests that wait for the check under way. */
+    private List<AlarmMessages> asking = List.of();
+    /** By id. A full logbook may not have taken the answer. */
+    private final Map<String, Boolean> answered = BoundedMap.of(MAX_TESTS);
+    private SendResult lastResult = SendResult.SENT;
+    private long lastResultAt = StepTimer.AT_ONCE;
 
     /** @param staggerMs puts off the first check and the daily ones */
     ConnectionCheck(Logbook logbook, LocalChannel local, long staggerMs) {
@@ -82,33 +88,75 @@ final class ConnectionCheck {
     }
 
     Optional<Send> next(DeliveryState state, StepTimer timer) {
-        if (dueAt == null) {
-            dueAt = timer.now + FIRST_MS + staggerMs;
-        }
         // The cause may be the uplink, which all hosts and channels share: so look now, not tomorrow.
         long newest = state.faults.stream().filter(fault -> fault.value().isFoundByCheck()).mapToLong(Seen::clock).max().orElse(0);
-        if (newest > newestFault && pauseMs == 0) {
-            dueAt = Math.min(dueAt, timer.now + FIRST_MS + staggerMs);
+        if (dueAt == StepTimer.NEVER || (newest > newestFault && pauseMs == 0)) {
+            checkBy(firstAt(timer.now));
         }
         newestFault = Math.max(newestFault, newest);
         ChannelState channel = state.channels.get(local.spec.id());
-        if (isRunning || channel == null) {
-            return Optional.empty();
-        }
-        long holdEndsAt = local.holdEndsAt(channel);
-        if (!timer.isDue(holdEndsAt)) {
-            timer.lookAgainAt(holdEndsAt);
-            return Optional.empty();
-        }
-        List<String> tests = state.alarms.stream().filter(alarm -> alarm.isTest() && timer.now - alarm.last().at() < ChannelState.TEST_MS
-                && owesCheck(channel, channel.receipt(alarm.last().value()), state.roster.self())).map(AlarmMessages::id).toList();
-        asking = tests.stream().filter(test -> !served.contains(test)
-                && !state.marks.containsKey(key(test, local.spec.id(), state.roster.self()))).toList();
-        served = tests;
-        long checkAt = asking.isEmpty() ? Math.min(dueAt, local.meeting.checkAt()) : StepTimer.AT_ONCE;
+        return channel == null ? Optional.empty()
+                : begin(channel, unansweredTests(state, timer.now), Math.min(dueAt, local.meeting.checkAt()), timer);
+    }
+
+    long firstAt(long now) {
+        return now + FIRST_MS + staggerMs;
+    }
+
+    long dailyAt(long now) {
+        return now + DAY_MS + staggerMs;
+    }
+
+    void checkBy(long time) {
+        dueAt = Math.min(dueAt, time);
+    }
+
+    /** Begins a check if that time has come, or if tests wait for it. */
+    Optional<Send> begin(ChannelState channel, List<AlarmMessages> tests, long at, StepTimer timer) {
+        long checkAt = Math.max(local.holdEndsAt(channel), tests.isEmpty() ? at : StepTimer.AT_ONCE);
         timer.lookAgainAt(checkAt);
-        isRunning = timer.isDue(checkAt);
-        return isRunning ? Optional.of(new Send(local.spec, List.of(), List.of(), new Errand.Prove())) : Optional.empty();
+        if (isRunning || !timer.isDue(checkAt)) {
+            return Optional.empty();
+        }
+        isRunning = true;
+        asking = tests;
+        return Optional.of(new Send(local.spec, List.of(), List.of(), new Errand.Prove()));
+    }
+
+    boolean isRunning() {
+        return isRunning;
+    }
+
+    /** Those that wait for this host's word on this channel. */
+    List<AlarmMessages> unansweredTests(DeliveryState state, long now) {
+        ChannelState channel = state.channels.get(local.spec.id());
+        String self = state.roster.self();
+        return state.alarms.stream().filter(alarm -> alarm.isTest() && now - alarm.last().at() < ChannelState.TEST_MS)
+                .filter(test -> !answered.containsKey(test.id()) && !state.marks.containsKey(key(test.id(), local.spec.id(), self)))
+                .filter(test -> channel != null && owesCheck(channel, channel.receipt(test.last().value()), self)).toList();
+    }
+
+    /** Returns the marks that tell those tests of that result. */
+    List<Edit> answer(List<AlarmMessages> tests, SendResult result, long offer) {
+        tests.forEach(test -> answered.put(test.id(), true));
+        return tests.stream().map(test -> new DoneMark(test.id(), problem(result, offer)).edit(key(test.id(), local.spec.id(), self())))
+                .toList();
+    }
+
+    private String problem(SendResult result, long offer) {
+        if (!result.isSent()) {
+            return Notice.line(result.problem(), Turn.MAX_PROBLEM);
+        }
+        return own(offer).filter(known -> !known.isFoundByCheck()).map(known -> "at its last message: " + known.problem()).orElse("");
+    }
+
+    /** Of the last check or test message. */
+    SendResult lastResult() {
+        return lastResult;
+    }
+
+    boolean hasResultSince(long time) {
+        return lastResultAt >= time;
     }
 
     /** Returns what the check changes, and the answers to the tests that have asked for it. */
@@ -119,7 +167,7 @@ final class ConnectionCheck {
         if (result.isSent()) {
             edits.addAll(ended(own.filter(SendFault::isFoundByCheck), other -> false));
             pauseMs = 0;
-            dueAt = now + (result.retryAfterMs() > 0 ? result.retryAfterMs() : DAY_MS + staggerMs);
+            dueAt = result.retryAfterMs() > 0 ? now + result.retryAfterMs() : dailyAt(now);
         } else {
             // One failure may be a blip, unless the service has said no. And what a test has shown, all views must show.
             boolean counts = pauseMs > 0 || !asking.isEmpty() || found.isRefusal();
@@ -137,9 +185,10 @@ final class ConnectionCheck {
         }
         isRunning = false;
         local.meeting.checkEnded(result, now);
-        String answer = !result.isSent() ? found.problem()
-                : own.filter(known -> !known.isFoundByCheck()).map(known -> "at its last message: " + known.problem()).orElse("");
-        asking.forEach(test -> edits.add(new DoneMark(test, answer).edit(key(test, local.spec.id(), self()))));
+        lastResult = result;
+        lastResultAt = now;
+        edits.addAll(answer(asking, result, offer));
+        asking = List.of();
         return edits;
     }
 
@@ -153,20 +202,27 @@ final class ConnectionCheck {
         return !known.isRefusal() || found.problem().equals(known.problem());
     }
 
+    /** After a failure the next host takes over, and the channel looks well: so check now. After a pause, alarms need the requests. */
+    void checkSoonAfter(SendResult result, long now) {
+        boolean isFirstFailure = !result.isSent() && pauseMs == 0;
+        boolean mayAskSoon = result.verdict() != Verdict.FORBIDDEN && !result.isTooMany() && Turn.holdMs(result) < RETRY_MS;
+        if (isFirstFailure && mayAskSoon) {
+            checkBy(now + SOON_MS);
+        }
+    }
+
     /** Any other request has ended. Returns what it changes: only a message or a ping says how an alarm would fare. */
     List<Edit> observe(Send send, SendResult result, long offer, long now) {
-        // After a failure the next host takes over, and the channel looks well: so check now.
-        boolean isFirstFailure = !result.isSent() && pauseMs == 0;
-        // But after a long pause, alarms need the first request.
-        boolean mayAskSoon = result.verdict() != Verdict.FORBIDDEN && Turn.holdMs(result) < RETRY_MS;
-        if (isFirstFailure && mayAskSoon && dueAt != null) {
-            dueAt = Math.min(dueAt, now + SOON_MS);
-        }
-        if (send.errand() != null && !(send.errand() instanceof Errand.Tell)) {
+        checkSoonAfter(result, now);
+        if ((send.errand() != null && !(send.errand() instanceof Errand.Tell)) || Turn.isBriefPause(result)) {
             return List.of();
         }
         Optional<SendFault> own = own(offer);
         String test = send.notices().stream().filter(notice -> notice.state() == Notice.State.TEST).map(Notice::alarm).findAny().orElse("");
+        if (!test.isEmpty()) {
+            lastResult = result;
+            lastResultAt = now;
+        }
         if (result.isSent()) {
             pauseMs = 0;
             // The passing fault of a host that had the turn before was a blip, unless this very test has shown it.

@@ -52,6 +52,7 @@ public final class Delivery {
     private final KindReader<Turn> turns = new KindReader<>(Turn.KIND, Turn::of);
     private final KindReader<SendRecord> records = new KindReader<>(SendRecord.KIND, SendRecord::of);
     private final Sweeper sweeper = new Sweeper();
+    private final SharedPause sharedPause = new SharedPause();
     private final Reachability reachability = new Reachability();
     private final DegradedHosts degraded;
     private final LostChannels lost;
@@ -171,6 +172,7 @@ public final class Delivery {
         List<AlarmMessages> alarms = AlarmMessages.group(notices, alarm -> AlarmRecords.isOpen(logbook, alarm));
         DeliveryState before = state;
         state = new DeliveryState(roster, PersonChannel.layOver(hosts, ofPeople, roster), ofPeople, senders, alarms, sent);
+        sharedPause.holdBack(ofPeople, state);
         errands.read(state, new BackgroundTask.Reading(logbook, now, wallMs, catchingUp));
         state.dateFailures(before, now);
     }
@@ -312,9 +314,7 @@ public final class Delivery {
         }
         StepTimer timer = new StepTimer(now);
         String self = state.roster.self();
-        boolean test = send.notices().stream().anyMatch(notice -> notice.state() == Notice.State.TEST);
-        // Each host tries a test once, so that the person who waits for it gets an answer.
-        Verdict verdict = test && !result.isSent() ? Verdict.FORBIDDEN : result.verdict();
+        Verdict verdict = verdictOn(send, result);
         if (verdict != Verdict.FAILED && !send.notices().isEmpty()) {
             List<String> keys = result.isSent() ? local.covered : send.notices().stream().map(Notice::key).toList();
             String problem = Notice.line(result.problem(), Turn.MAX_PROBLEM);
@@ -337,6 +337,12 @@ public final class Delivery {
                 && !channel.rotation.turn.value().equals(Turn.working(self, offer.clock()))) {
             pass(local, Turn.working(self, offer.clock()), timer);
         }
+    }
+
+    /** Each host tries a test once, so that the person who waits for it gets an answer. A busy server is worth a short wait. */
+    private static Verdict verdictOn(Send send, SendResult result) {
+        boolean isTest = send.notices().stream().anyMatch(notice -> notice.state() == Notice.State.TEST);
+        return isTest && !result.isSent() && !Turn.isBriefPause(result) ? Verdict.FORBIDDEN : result.verdict();
     }
 
     private void failed(LocalChannel local, ChannelState channel, SendResult result, StepTimer timer) {

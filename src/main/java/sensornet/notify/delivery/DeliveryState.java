@@ -1,6 +1,7 @@
 package sensornet.notify.delivery;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import sensornet.internal.health.Finding;
 import sensornet.logbook.Roster;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
+import sensornet.notify.Told;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
 /** Channels, messages and their records at one moment. Nothing changes it once it is made, so any thread may read it. */
@@ -74,7 +76,7 @@ public final class DeliveryState {
             });
         }
         turns.stream().filter(turn -> channels.containsKey(turn.key())).forEach(turn -> channels.get(turn.key()).rotation.turn = turn);
-        ofPeople.forEach(channel -> channels.get(channel.id()).yieldsUntil = channel.yieldsUntil(turns));
+        ofPeople.forEach(channel -> channels.get(channel.id()).isPerson = true);
         Map<String, ChannelState> receivers = new HashMap<>();
         channels.forEach((id, channel) -> receivers.put(nameInRecords(id), channel));
         records.stream().filter(r -> receivers.containsKey(r.value().channel())).forEach(r -> receivers.get(r.value().channel()).add(r));
@@ -157,7 +159,7 @@ public final class DeliveryState {
         return channels.values().stream().map(channel -> {
             int waiting = waiting(channel, hushed, now);
             boolean isBeingChecked = waiting == 0 && now < checkedUntil.getOrDefault(channel.spec.id(), now);
-            return channel.health(waiting, failedErrands.get(channel.spec.id()), isBeingChecked, people.containsKey(channel.spec.id()));
+            return channel.health(waiting, failedErrands.get(channel.spec.id()), isBeingChecked);
         }).toList();
     }
 
@@ -168,9 +170,26 @@ public final class DeliveryState {
                 .filter(due -> due.at() <= now && !(inRounds && due.notice().state() == State.REMINDER)).count();
     }
 
-    /** What this host has found wrong with the errands of its own channels. */
+    /** What this host has found wrong with the errands of its own channels, and where hosts differ on a channel. */
     public List<Finding> findings() {
-        return List.copyOf(findings);
+        return Stream.concat(findings.stream(), channels.values().stream().flatMap(channel -> channel.differentTopics().stream())).toList();
+    }
+
+    /** By the id of each open alarm: who has been told, and who is next. The earliest come first. */
+    @Internal
+    public Map<String, List<Told>> told(Predicate<String> hushed, long now, long wallMs) {
+        Map<String, List<Told>> told = new HashMap<>();
+        alarms.stream().filter(alarm -> !alarm.isOver()).forEach(alarm -> told.put(alarm.id(), channels.values().stream()
+                .flatMap(channel -> Telling.shown(channel, alarm, route(alarm), hushed.test(alarm.id()), now, wallMs - now).stream())
+                .sorted(Comparator.comparing(Told::state).thenComparingLong(Told::at)).toList()));
+        return told;
+    }
+
+    /** After how long the first channel hears of an alarm whose rule has that {@code to}; 0 also if there is no such channel. */
+    @Internal
+    public long firstDelayMs(String to) {
+        Routing.Route route = routing.route(to);
+        return route.named().stream().mapToLong(route::delayOf).min().orElse(0);
     }
 
     /** One for each channel that the message is for, and for a test one for each host that fails; none if there is no such message. */

@@ -4,6 +4,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import sensornet.internal.message.ChannelTraits;
 
@@ -42,28 +43,32 @@ final class LocalChannels {
 
     /** Adds and drops the channels of people. All others keep their timers, and so does a person whose delay has changed. */
     void follow(List<PersonChannel> ofGroup) {
-        Map<String, ChannelOffer.Entry> wanted = new LinkedHashMap<>();
-        ofGroup.stream().filter(this::canServe).forEach(channel -> wanted.put(channel.id(), channel.entry()));
+        Map<String, PersonChannel> wanted = new LinkedHashMap<>();
+        ofGroup.stream().filter(this::canServe).forEach(channel -> wanted.put(channel.id(), channel));
         for (LocalChannel local : List.copyOf(people.values())) {
-            ChannelOffer.Entry entry = wanted.get(local.spec.id());
-            if (entry != null && entry.traits().equals(local.traits)) {
-                local.spec = entry.spec();
+            PersonChannel channel = wanted.get(local.spec.id());
+            if (channel != null && channel.entry().traits().equals(local.traits)) {
+                local.spec = channel.entry().spec();
             } else {
                 people.remove(local.spec.id());
                 errands.remove(local);
             }
         }
         wanted.keySet().removeAll(people.keySet());
-        wanted.forEach((id, entry) -> {
-            LocalChannel local = new LocalChannel(entry.spec(), entry.traits());
+        wanted.forEach((id, channel) -> {
+            LocalChannel local = new LocalChannel(channel.entry().spec(), channel.entry().traits());
             people.put(id, local);
-            errands.add(local);
+            errands.addPerson(local, baseOf(channel).orElseThrow());
         });
     }
 
     /** Until the logbook has the offer of this start, a person may have the id of a new option. */
     private boolean canServe(PersonChannel channel) {
-        return !options.containsKey(channel.id()) && options.values().stream().anyMatch(option -> channel.hasBase(option.traits));
+        return !options.containsKey(channel.id()) && baseOf(channel).isPresent();
+    }
+
+    private Optional<LocalChannel> baseOf(PersonChannel channel) {
+        return options.values().stream().filter(option -> channel.hasBase(option.traits)).findFirst();
     }
 
     void begun(List<Delivery.Send> sends) {

@@ -36,7 +36,7 @@ final class MeetingWait {
     void messageEnded(SendResult result, long now) {
         boolean isAlone = state.roster.members().size() == 1 && state.missesHosts();
         checkAt = StepTimer.NEVER;
-        if (isAlone && result.verdict() == SendResult.Verdict.FAILED && result.retryAfterMs() == 0) {
+        if (isAlone && result.verdict() == SendResult.Verdict.FAILED && !result.isTooMany()) {
             cutOffUntil = now + AFTER_FAILURE_MS;
             checkAt = now + CHECK_MS;
         }

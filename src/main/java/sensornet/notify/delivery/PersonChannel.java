@@ -15,11 +15,6 @@ import sensornet.logbook.Roster;
  * a dead host would keep a removed person for seven days.
  */
 record PersonChannel(Person person, ChannelOffer.Entry entry) {
-    /** A little longer than the pause that follows ntfy's "too many requests". */
-    private static final long YIELD_MS = 11_000;
-    /** If her base fails more often than this, giving way does not help it. */
-    private static final int MAX_YIELDS = 3;
-
     /**
      * A channel begins anew with each change of its entry. So a deputy whose delay is taken away does not get last week's summaries.
      *
@@ -57,16 +52,6 @@ record PersonChannel(Person person, ChannelOffer.Entry entry) {
         }
         ChannelOffer withPeople = new ChannelOffer(channels, offer.checksConnections(), offer.tellsFaults());
         return new Seen<>(seen.key(), seen.host(), seen.clock(), withPeople, seen.at(), seen.since());
-    }
-
-    /**
-     * All topics share the requests that ntfy allows an address. So when the server has made her base wait, she waits too. Otherwise a
-     * dozen people would take each request that becomes free, and the owner's alarm would be minutes late.
-     */
-    long yieldsUntil(List<Seen<Turn>> turns) {
-        return turns.stream().filter(turn -> turn.value().target().equals(person.base()))
-                .filter(turn -> turn.value().holdMs() > 0 && turn.value().failures() <= MAX_YIELDS)
-                .mapToLong(turn -> turn.since() + YIELD_MS).max().orElse(StepTimer.AT_ONCE);
     }
 
     String id() {

@@ -31,6 +31,16 @@ final class Routing {
      */
     record Route(List<ChannelState> named, List<String> lost, List<ChannelState> standIns, long graceMs, Set<String> taken) {
 
+        /**
+         * How long that channel leaves the alarm to others. A person's delay is for the owner, so if the alarm goes only to people, the
+         * earliest is told at once. An option keeps its {@code after=}, since it may be a siren.
+         */
+        long delayOf(ChannelState channel) {
+            boolean isFirst = named.stream().allMatch(other -> other.isPerson
+                    && (other.spec.delayMs() >= channel.spec.delayMs() || !other.isRunning()));
+            return isFirst ? 0 : channel.spec.delayMs();
+        }
+
         /** The message as a stand-in gets it. */
         Notice explained(Notice n) {
             String note = Notice.line(" (The rule has lost its channel " + String.join(", ", lost) + ": no running host has it.)", 300);

@@ -48,6 +48,11 @@ public record SendResult(Verdict verdict, String problem, long retryAfterMs, Ser
         return new SendResult(Verdict.FORBIDDEN, problem, 0);
     }
 
+    /** Whether the server works, and only wants fewer requests. */
+    boolean isTooMany() {
+        return problem.startsWith("HTTP 429");
+    }
+
     public boolean isSent() {
         return verdict == Verdict.SENT;
     }

@@ -48,6 +48,8 @@ final class TaskScheduler {
     private final Map<String, LocalChannel> localChannels = new HashMap<>();
     private final Map<String, QuotaWatch> quotas = new LinkedHashMap<>();
     private final Map<String, ConnectionCheck> checks = new LinkedHashMap<>();
+    /** For the channels of people, these say when the entry in {@link #checks} runs. */
+    private final Map<String, PersonCheck> peopleChecks = new LinkedHashMap<>();
     private final Map<String, Job> jobs = new LinkedHashMap<>();
     private final KindReader<Turn> turnReader = new KindReader<>(TURN, Turn::of);
     private final KindReader<DoneMark> markReader = new KindReader<>(DoneMark.KIND, DoneMark::of);
@@ -105,10 +107,18 @@ final class TaskScheduler {
         }
     }
 
+    void addPerson(LocalChannel local, LocalChannel base) {
+        add(local);
+        if (checks.containsKey(base.spec.id())) {
+            peopleChecks.put(local.spec.id(), new PersonCheck(local, checks.get(local.spec.id()), checks.get(base.spec.id())));
+        }
+    }
+
     /** Do not call {@link #finished} for its requests afterwards. */
     void remove(LocalChannel local) {
         localChannels.remove(local.spec.id());
         checks.remove(local.spec.id());
+        peopleChecks.remove(local.spec.id());
         quotas.remove(local.spec.id());
         jobs.values().removeIf(job -> job.local == local);
     }
@@ -156,7 +166,11 @@ final class TaskScheduler {
     List<Send> step(DeliveryState state, long ownOffer, StepTimer timer) {
         offer = ownOffer;
         List<Send> sends = new ArrayList<>();
-        checks.values().forEach(check -> check.next(state, timer).ifPresent(sends::add));
+        checks.forEach((id, check) -> {
+            PersonCheck person = peopleChecks.get(id);
+            (person == null ? check.next(state, timer) : person.next(state, timer)).ifPresent(sends::add);
+        });
+        peopleChecks.values().forEach(person -> append(person.answerTests(state, offer, timer.now)));
         jobs.values().forEach(job -> next(job, state, timer).ifPresent(sends::add));
         quotas.values().forEach(quota -> quota.next(timer).ifPresent(sends::add)); // last, since a job may have asked for it
         if (degraded.sweeps(state.roster)) {
@@ -238,8 +252,12 @@ final class TaskScheduler {
     /** After a pause that the service has asked for, a waiting alarm gets the first request. */
     private static long keptForAlarmsUntil(LocalChannel local, DeliveryState state) {
         ChannelState channel = state.channels.get(local.spec.id()); // null while the logbook has not taken this host's offer
-        HostRotation alarms = channel == null ? new HostRotation() : channel.rotation;
-        return alarms.failure().holdMs() == 0 ? StepTimer.AT_ONCE : alarms.heldUntil(local.traits.target()) + FULL_MS;
+        if (channel == null) {
+            return StepTimer.AT_ONCE;
+        }
+        HostRotation alarms = channel.rotation;
+        long ownPauseEndsAt = alarms.failure().holdMs() == 0 ? StepTimer.AT_ONCE : alarms.heldUntil(local.traits.target());
+        return Math.max(ownPauseEndsAt, channel.yieldsUntil) + FULL_MS;
     }
 
     boolean isCalledOff(Send send) {
@@ -250,7 +268,12 @@ final class TaskScheduler {
     void finished(Send send, SendResult result, long now) {
         ConnectionCheck check = checks.get(send.channel().id());
         if (check != null) { // what a full logbook does not take, the next try writes
-            append(send.errand() instanceof Errand.Prove ? check.finished(result, offer, now) : check.observe(send, result, offer, now));
+            boolean isCheck = send.errand() instanceof Errand.Prove;
+            append(isCheck ? check.finished(result, offer, now) : check.observe(send, result, offer, now));
+            Optional.ofNullable(peopleChecks.get(send.channel().id())).ifPresent(person -> person.observe(result, isCheck, now));
+            if (isCheck) {
+                peopleChecks.values().forEach(person -> append(person.follow(check, offer, now)));
+            }
         }
         if (send.errand() instanceof Errand.AskQuota) {
             quotas.get(send.channel().id()).finished(result);

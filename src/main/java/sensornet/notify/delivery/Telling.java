@@ -1,5 +1,9 @@
 package sensornet.notify.delivery;
 
+import java.util.Optional;
+import java.util.OptionalLong;
+import sensornet.notify.Told;
+
 /**
  * Whether a channel hears of an alarm, from when, and why. The sender and the page both ask this, so the page says what will happen.
  *
@@ -7,7 +11,7 @@ package sensornet.notify.delivery;
  */
 record Telling(Reason reason, long from) {
     enum Reason {
-        /** The alarm is for other channels, or it ended before the group had this one. */
+        /** The alarm is for other channels, a lost channel had it before it went, or it ended before the group had this one. */
         NOT_CONCERNED,
         /** It would have heard after its delay, but the alarm was acknowledged, snoozed or over before. */
         SPARED,
@@ -23,6 +27,9 @@ record Telling(Reason reason, long from) {
             return new Telling(Reason.NOT_CONCERNED, StepTimer.NEVER);
         }
         if (route.standIns().contains(channel)) {
+            if (alarm.messages().stream().allMatch(message -> route.taken().contains(message.key()))) {
+                return new Telling(Reason.NOT_CONCERNED, StepTimer.NEVER);
+            }
             return new Telling(Reason.AS_STAND_IN, alarm.first().at() + route.graceMs());
         }
         if (!waitsForDelay(channel, alarm, route)) {
@@ -34,6 +41,27 @@ record Telling(Reason reason, long from) {
         return new Telling(Reason.AFTER_DELAY, alarm.unansweredSince() + channel.spec.delayMs());
     }
 
+    /**
+     * The same for the page; empty if the alarm does not concern the channel.
+     *
+     * @param toWall what turns a time of this host's monotonic clock into a time of day
+     */
+    static Optional<Told> shown(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isHushed, long now, long toWall) {
+        String name = channel.spec.id();
+        OptionalLong sent = alarm.messages().stream().filter(channel::isSent).mapToLong(channel::sentAt).min();
+        if (sent.isPresent()) {
+            return Optional.of(new Told(name, Told.State.SENT, sent.getAsLong() + toWall));
+        }
+        Telling telling = of(channel, alarm, route, isHushed, now);
+        boolean isStuck = telling.from <= now && channel.failsToSend(alarm);
+        return switch (telling.reason) {
+            case NOT_CONCERNED -> Optional.empty();
+            case SPARED -> Optional.of(new Told(name, Told.State.STOPPED, 0));
+            case AT_ONCE, AFTER_DELAY, AS_STAND_IN ->
+                    Optional.of(new Told(name, isStuck ? Told.State.FAILING : Told.State.DUE, telling.from + toWall));
+        };
+    }
+
     private static boolean isNeedlessTest(AlarmMessages alarm, Routing.Route route, long now) {
         boolean isOld = now - alarm.last().at() >= ChannelState.TEST_MS;
         boolean isOfRemovedChannel = route.named().isEmpty() && !route.lost().isEmpty();
@@ -41,7 +69,7 @@ record Telling(Reason reason, long from) {
     }
 
     private static boolean waitsForDelay(ChannelState channel, AlarmMessages alarm, Routing.Route route) {
-        if (channel.spec.delayMs() == 0 || alarm.isTest()) {
+        if (route.delayOf(channel) == 0 || alarm.isTest()) {
             return false;
         }
         // One who was told hears at once that it got worse, or a siren would pause.
@@ -49,6 +77,6 @@ record Telling(Reason reason, long from) {
             return false;
         }
         // Nobody can acknowledge a late alarm, and somebody has to hear of it.
-        return !alarm.first().value().late() || route.named().stream().anyMatch(named -> named.spec.delayMs() == 0);
+        return !alarm.first().value().late() || route.named().stream().anyMatch(named -> route.delayOf(named) == 0);
     }
 }

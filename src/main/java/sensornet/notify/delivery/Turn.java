@@ -26,6 +26,7 @@ record Turn(String host, long offer, int failures, long waitMs, long holdMs, Str
     static final long MAX_WAIT_MS = 24 * 3_600_000L;
     /** After such a pause an alarm is too late, so the channel shows as broken. */
     static final long BROKEN_HOLD_MS = 600_000;
+    private static final long BRIEF_HOLD_MS = 10_000;
     private static final long SHOWN_HOLD_MS = 60_000;
     private static final long MAX_BACKOFF_MS = 120_000;
 
@@ -44,6 +45,11 @@ record Turn(String host, long offer, int failures, long waitMs, long holdMs, Str
 
     static long holdMs(SendResult result) {
         return Math.max(0, Math.min(MAX_WAIT_MS, result.retryAfterMs()));
+    }
+
+    /** Whether the service is only busy for a moment. That is no fault of this host, and a test can wait for it. */
+    static boolean isBriefPause(SendResult result) {
+        return result.isTooMany() && result.retryAfterMs() > 0 && result.retryAfterMs() <= BRIEF_HOLD_MS;
     }
 
     /** The same for another host, that much later. */

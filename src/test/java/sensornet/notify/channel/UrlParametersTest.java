@@ -8,7 +8,10 @@ import static sensornet.notify.Notices.raised;
 import static sensornet.notify.Notices.sender;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +87,36 @@ class UrlParametersTest {
             server.answer(200, "{\"id\":\"x\",\"expires\":1,\"limits\":{\"messages\":1000},\"stats\":{\"messages_remaining\":250}}");
             ntfy.send(ALARM, "");
             assertEquals(new ServiceAnswer.Quota(0.25), ntfy.perform(new Errand.AskQuota(), new ErrandContext()).answer());
+        }
+    }
+
+    @Test
+    void theQuotaIsFilledAgainWhenTheServerSaysAndNotAtMidnight() throws IOException {
+        try (StandIn server = new StandIn()) {
+            NtfyQuota quota = new NtfyQuota(new NtfyEndpoint(new ChannelUrl("ntfy://lab"), "http://" + server.address(), "lab"));
+            long resetMs = Instant.parse("2026-03-02T07:00:00Z").toEpochMilli();
+            LongConsumer publishHoursBefore = hours -> quota.published(new WebCall.Reply(200, 0, "{\"id\":\"x\",\"expires\":1}",
+                    resetMs - hours * 3_600_000));
+            publishHoursBefore.accept(10);
+            server.answer(200, "{\"limits\":{\"messages\":100},\"stats\":{\"messages_remaining\":35,\"reset_at\":"
+                    + resetMs / 1_000 + "}}");
+            quota.ask();
+            assertEquals(3_600_000, quota.affordableMs(), 60_000, "ten spare messages in ten hours");
+            publishHoursBefore.accept(1);
+            assertEquals(0.34, quota.left().left(), 1e-9);
+            publishHoursBefore.accept(-1);
+            assertEquals(0.99, quota.left().left(), 1e-9);
+        }
+    }
+
+    @Test
+    void tooManyRequestsMeanAPauseOfTenSecondsAtLeast() throws IOException {
+        try (StandIn server = new StandIn()) {
+            Sender ntfy = sender("ntfy://" + server.address() + "/lab");
+            server.answer(429, "{}", Map.of("Retry-After", "5"));
+            assertEquals(10_000, ntfy.send(ALARM, "").retryAfterMs());
+            server.answer(429, "{}", Map.of("Retry-After", "30"));
+            assertEquals(30_000, ntfy.send(ALARM, "").retryAfterMs());
         }
     }
 

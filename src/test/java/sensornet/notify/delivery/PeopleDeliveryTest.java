@@ -184,6 +184,27 @@ class PeopleDeliveryTest {
         IntStream.range(0, 12).forEach(n -> assertTrue(group.received("p" + n).toString().contains("f9 raised"), "p" + n));
     }
 
+    @Test
+    @Tag("long")
+    void peopleTryOneAfterTheOtherWhenTheServerRationsRequests() {
+        write(IntStream.range(0, 12).mapToObj(n -> new Person("p" + n, 0, "salt" + n, "owner").edit("")).toArray(Edit[]::new));
+        nextRequestAt = group.now;
+        group.service = (host, send) -> send.errand() == null ? oneInFiveSeconds(send) : SendResult.SENT;
+        group.hand(raised("f"));
+        group.run(90_000);
+        IntStream.range(0, 12).forEach(n -> assertEquals(List.of("f raised"), group.received("p" + n)));
+        long refused = group.tries.stream().filter(each -> !each.result().isSent()).count();
+        assertTrue(refused <= 12 + 6, "all try at first, and then one too many in each round, but " + refused + " were refused");
+    }
+
+    @Test
+    void aPersonWhoNeverGetsThroughBlocksNoOther() {
+        write(ANNA.edit(""), new Person("Ben", 5_000, "salt3", "owner").edit(""));
+        group.service = (host, send) -> send.channel().id().equals("Anna") ? TOO_MANY : SendResult.SENT;
+        tell(raised("f"));
+        assertEquals(List.of("f raised"), group.received("Ben"));
+    }
+
     /** As with ntfy, a connection check uses a request, but does not fail for the lack of one. */
     private SendResult oneInFiveSeconds(Delivery.Send send) {
         if (group.now < nextRequestAt) {

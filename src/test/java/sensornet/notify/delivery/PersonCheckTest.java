@@ -1,0 +1,135 @@
+package sensornet.notify.delivery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import sensornet.alarm.Notice;
+import sensornet.internal.health.Finding;
+import sensornet.internal.message.ChannelTraits;
+import sensornet.internal.message.Errand;
+import sensornet.notify.Notices;
+import sensornet.notify.Receipt;
+
+/** Three hosts check the owner's topic, and Anna and Ben share it as their base. */
+class PersonCheckTest {
+    private static final long MINUTE = 60_000;
+    private static final long DAY = 24 * 60 * MINUTE;
+    private static final ChannelSpec OWNER = ChannelSpec.of("owner", ChannelSpec.Kind.NTFY, 0);
+    private static final SendResult NO_WAY = SendResult.failed("the server cannot be reached");
+    private static final SendResult TOO_MANY = SendResult.failed("HTTP 429", 10_000);
+
+    private final SendingGroup group = new SendingGroup();
+
+    @BeforeEach
+    void start() {
+        group.traits.put("owner", new ChannelTraits("ntfy", "owner", true, 0));
+        List.of("a", "b", "c").forEach(host -> group.start(host, OWNER, ChannelSpec.of("ping", ChannelSpec.Kind.PING, MINUTE)));
+        List.of("Anna", "Ben").forEach(name -> group.any().logbook.append("maria", new Person(name, 0, name, "owner").edit("")));
+        group.run(5 * MINUTE);
+    }
+
+    /** Since the last call, each as its host and channel. */
+    private List<String> checks() {
+        List<String> checks = group.tries.stream().filter(each -> each.send().errand() instanceof Errand.Prove)
+                .map(each -> each.host() + " " + each.send().channel().id()).sorted().toList();
+        group.tries.clear();
+        return checks;
+    }
+
+    /** Returns the receipts of people's channels that do not say "sent". */
+    private List<String> test(String host, String to) {
+        Notice test = Notices.addressed(Notices.notice("test" + group.now, Notice.State.TEST, 0), to);
+        group.tries.clear();
+        group.nodes.get(host).logbook.append("maria", test.edit());
+        group.run(25_000);
+        return group.any().state.receipts(test.key()).stream().filter(receipt -> receipt.status() != Receipt.Status.SENT)
+                .filter(receipt -> !receipt.channel().equals("ping"))
+                .map(receipt -> receipt.channel() + " " + receipt.status() + " " + receipt.host()).toList();
+    }
+
+    @Test
+    void eachHostChecksTheBaseDailyAndOneChecksHer() {
+        List<String> daily = List.of("a Anna", "a Ben", "a owner", "b owner", "c owner");
+        assertEquals(daily, checks());
+        group.run(DAY);
+        assertEquals(daily, checks());
+        group.kill("a");
+        group.run(5 * MINUTE);
+        assertEquals(List.of("b Anna", "b Ben"), checks());
+    }
+
+    @Test
+    void aTestForAllChecksOnlyTheBaseAndGivesItsResultAsHers() {
+        assertEquals(List.of(), test("a", ""));
+        assertEquals(List.of("a owner", "b owner", "c owner"), checks());
+        group.service = (host, send) -> host.equals("c") ? NO_WAY : SendResult.SENT;
+        assertEquals(List.of("Anna FAILED c", "Ben FAILED c", "owner FAILED c"), test("a", ""));
+        group.service = (host, send) -> SendResult.SENT;
+        assertEquals(List.of(), test("a", ""));
+        assertEquals(List.of(), group.troubles("a"));
+    }
+
+    @Test
+    void aTestOfHerPhoneChecksHerOnTheHostThatWasAsked() {
+        assertEquals(List.of(), test("b", "Anna"));
+        assertEquals(List.of("b Anna"), checks());
+    }
+
+    @Test
+    void aDeadServerStopsThePingAlthoughSheIsNotChecked() {
+        checks();
+        group.service = (host, send) -> send.channel().id().equals("ping") ? SendResult.SENT : NO_WAY;
+        group.hand(Notices.addressed(Notices.raised("f"), "Anna"), Notices.addressed(Notices.cleared("f"), "Anna"));
+        group.run(5 * MINUTE);
+        assertTrue(checks().stream().allMatch(check -> check.endsWith("owner") || check.endsWith("ping")));
+        group.run(5 * MINUTE);
+        assertEquals(List.of(), group.received("ping"));
+        group.service = (host, send) -> SendResult.SENT;
+        group.run(5 * MINUTE);
+        assertEquals(List.of(), group.troubles("a"));
+    }
+
+    @Test
+    void aRefusalOfHerTopicOutlastsTheGoodChecksOfHerBaseAndEndsWithItsCause() {
+        group.service = (host, send) -> send.channel().id().equals("Anna") && !(send.errand() instanceof Errand.Listen)
+                ? SendResult.refused("HTTP 403") : SendResult.SENT;
+        group.run(DAY);
+        test("a", "");
+        assertEquals(List.of("Anna"), group.troubles("b").stream().map(Finding::subject).distinct().toList());
+        group.service = (host, send) -> SendResult.SENT;
+        group.run(2 * 60 * MINUTE);
+        assertEquals(List.of(), group.troubles("b"));
+    }
+
+    @Test
+    void refusedButtonsAreCheckedAgainByTheHostThatFoundThem() {
+        group.service = (host, send) -> new SendResult(SendResult.Verdict.SENT, "", send.channel().id().equals("Anna") ? 5 * MINUTE : 0);
+        test("b", "Anna");
+        checks();
+        group.service = (host, send) -> SendResult.SENT;
+        group.run(60 * MINUTE);
+        assertEquals(List.of("b Anna"), checks());
+    }
+
+    @Test
+    void aBusyServerIsNotCheckedAndATestWaitsForIt() {
+        long busyUntil = group.now + 5_000;
+        group.service = (host, send) -> group.now < busyUntil && send.errand() == null ? TOO_MANY : SendResult.SENT;
+        assertEquals(List.of(), test("a", ""));
+        assertEquals(List.of("a owner", "b owner", "c owner"), checks());
+        assertEquals(List.of(), group.troubles("a"));
+    }
+
+    @Test
+    void hostsWithDifferentTopicsUnderOneNameAreNamed() {
+        assertEquals(List.of(), group.any().state.findings());
+        group.traits.put("owner", new ChannelTraits("ntfy", "other", true, 0));
+        group.start("b", OWNER);
+        assertEquals(List.of("ADVICE channels_differ: channel owner has one topic or server on a, c and another on b,"
+                + " so alarms may go where no phone listens"), group.any().state.findings().stream()
+                .map(finding -> finding.severity() + " " + finding.kind() + ": " + finding.text()).toList());
+    }
+}

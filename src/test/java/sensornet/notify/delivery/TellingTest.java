@@ -1,0 +1,67 @@
+package sensornet.notify.delivery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static sensornet.notify.Notices.addressed;
+import static sensornet.notify.Notices.raised;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the page says of an alarm is what the channels get. The siren waits for 10 minutes, Anna for 30 and Ben for 45. */
+class TellingTest {
+    private static final long MINUTE = 60_000;
+    private static final ChannelSpec OWNER = ChannelSpec.of("owner", ChannelSpec.Kind.NTFY, 0);
+
+    private final SendingGroup group = SendingGroup.ofThree(OWNER, ChannelSpec.of("siren", ChannelSpec.Kind.RUN, 10 * MINUTE));
+
+    @BeforeEach
+    void addPeople() {
+        group.any().logbook.append("maria", new Person("Anna", 30 * MINUTE, "1", "owner").edit(""));
+        group.any().logbook.append("maria", new Person("Ben", 45 * MINUTE, "2", "owner").edit(""));
+        group.run(MINUTE);
+    }
+
+    /** With the minutes since the alarm. */
+    private String told() {
+        List<String> all = group.nodes.get("c").state.told(group.hushed::contains, group.now, group.now - MINUTE).get("f").stream()
+                .map(told -> told.channel() + " " + told.state().word() + " " + told.at() / MINUTE).toList();
+        return String.join(", ", all);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "''         | owner sent 0, siren due 10, Anna due 30, Ben due 45 | 0",
+        "Anna       | Anna sent 0                                         | 0",
+        "Ben,Anna   | Anna sent 0, Ben due 45                             | 0",
+        "owner,Anna | owner sent 0, Anna due 30                           | 0",
+        "siren      | siren due 10                                        | 10",
+        "siren,Anna | siren due 10, Anna due 30                           | 10",
+        "lost,Anna  | Anna sent 0, owner sent 0                           | 0"})
+    void eachIsToldWhenThePageHasSaid(String to, String expected, long firstDelayMinutes) {
+        group.hand(addressed(raised("f"), to));
+        group.run(MINUTE);
+        assertEquals(expected, told());
+        assertEquals(firstDelayMinutes * MINUTE, group.any().state.firstDelayMs(to));
+        group.run(50 * MINUTE);
+        assertEquals(expected.replace("due", "sent"), told());
+    }
+
+    @Test
+    void anAcknowledgementStopsThoseWhoWereNext() {
+        group.hand(raised("f"));
+        group.run(11 * MINUTE);
+        group.hushed.add("f");
+        assertEquals("owner sent 0, siren sent 10, Anna stopped 0, Ben stopped 0", told());
+    }
+
+    @Test
+    void aMessageThatWaitsForAFailingChannelSaysSo() {
+        group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.failed("down") : SendResult.refused("no");
+        group.hand(addressed(raised("f"), "owner,siren,Anna"));
+        group.run(11 * MINUTE);
+        assertEquals("Anna due 30, owner failing 0, siren failing 10", told());
+    }
+}

@@ -1,0 +1,89 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.FreePorts;
+import sensornet.json.JsonReader;
+import sensornet.notify.NtfyServer;
+
+/** An owner, a deputy, a late siren and a webhook that is down: who is told of an alarm, and do page and commands say so? */
+class WhoIsToldIT {
+    private static final String TIME = "[0-9: -]+(.[AP]M)?";
+
+    @RegisterExtension
+    final Peers peers = new Peers();
+
+    private PeerProcess host;
+
+    @Test
+    void thePageAndTheListSayWhoWasToldAndWhoIsNext() throws IOException {
+        try (Browser browser = new Browser(390, 844);
+                NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
+            host = peers.start("a", "--notify", "owner=ntfy://" + ntfy.address() + "/lab?reply=yes", "--notify", "siren=run:true?after=10m",
+                    "--notify", "hook=http://127.0.0.1:" + FreePorts.next() + "/");
+            Peers.awaitOneGroup(List.of(host));
+            measure("fridge", -20);
+            measure("freezer", -20);
+            Await.until("the deputy is added", () -> peers.ask(host, "person", "add", "deputy").code() == 0);
+            assertTrue(ask("alarm", "add", "fridge above 50 to siren").contains("nobody is told at once"));
+            assertFalse(ask("alarm", "add", "fridge above -15 to deputy").contains("nobody is told"));
+            assertFalse(ask("alarm", "add", "freezer above -15 to owner,deputy,hook").contains("nobody is told"));
+
+            measure("freezer", -4);
+            browser.size(390, 844, true);
+            browser.open("http://" + host.httpAddress() + "/");
+            browser.awaitText("#alarms .told", "^Sent to owner at " + TIME + ". deputy is told at " + TIME
+                    + " unless somebody acknowledges. A message to hook waits, because sending fails.$");
+            browser.screenshot(Path.of("target", "screenshots", "told.png"));
+            theRouteAndTheListAgree();
+
+            ask("alarm", "ack", "freezer");
+            browser.awaitText("#alarms .told", "Not sent to deputy.$");
+            measure("fridge", -4);
+            Await.until("a rule that names only her tells her at once", () -> ask("alarm", "list").contains("    Sent to deputy at "));
+            assertEquals(List.of(), browser.errors());
+
+            anotherTopicUnderTheSameNameIsAdvice(ntfy);
+        }
+    }
+
+    private void theRouteAndTheListAgree() {
+        Map<?, ?> board = (Map<?, ?>) JsonReader.read(HttpIT.get(host, "/alarms").substring("200 ".length()));
+        List<?> told = (List<?>) ((Map<?, ?>) ((List<?>) board.get("alarms")).get(0)).get("told");
+        assertEquals(List.of("owner sent", "deputy due", "hook failing"),
+                told.stream().map(one -> ((Map<?, ?>) one).get("channel") + " " + ((Map<?, ?>) one).get("state")).toList());
+        List<Instant> times = told.stream().map(one -> Instant.parse((String) ((Map<?, ?>) one).get("at"))).toList();
+        assertEquals(30 * 60, Duration.between(times.get(2), times.get(1)).toSeconds(), 1, "the webhook was due at once");
+        String list = ask("alarm", "list");
+        assertTrue(list.matches("(?s).*since [^\n]*\n    Sent to owner at " + TIME + ".\n    deputy is told at " + TIME
+                + " unless somebody acknowledges.\n    A message to hook waits.*"), list);
+        assertFalse(peers.ask(host, "status").out().contains("Sent to"));
+    }
+
+    private void anotherTopicUnderTheSameNameIsAdvice(NtfyServer ntfy) {
+        PeerProcess other = peers.start("b", "--notify", "owner=ntfy://" + ntfy.address() + "/old?reply=yes");
+        Await.until("the hosts are named", () -> HttpIT.get(other, "/findings").contains("one topic or server on a and another on b"));
+        assertEquals(2, HttpIT.get(other, "/findings").split("one topic or server").length, "once");
+    }
+
+    private void measure(String sensor, int value) throws IOException {
+        host.feed(List.of("DATA|" + sensor + "|" + Instant.now() + "|" + value + "||"));
+        Await.until(sensor + " is known", () -> HttpIT.get(host, "/sensors").contains("\"" + sensor + "\""));
+    }
+
+    private String ask(String... words) {
+        Jar.Ended ended = peers.ask(host, words);
+        assertEquals(0, ended.code(), ended::toString);
+        return ended.out();
+    }
+}

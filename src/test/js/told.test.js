@@ -1,0 +1,20 @@
+import './browser.js';
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {toldText} from '../../main/resources/page/told.js';
+
+const NOW = Date.parse('2026-03-01T03:40Z');
+const told = (channel, state, time) => ({channel, state, at: time ? `2026-03-01T${time}Z` : null});
+const text = (...all) => toldText(all, NOW).replace(/0?(\d:\d\d)\sAM/g, '0$1');
+
+test('it says who was told, and who is next', () => {
+  assert.equal(text(told('owner', 'sent', '03:30:01'), told('siren', 'sent', '03:30:02'), told('deputy', 'due', '04:00')),
+    'Sent to owner and siren at 03:30. deputy is told at 04:00 unless somebody acknowledges.');
+  assert.equal(text(told('a', 'due', '04:00'), told('b', 'due', '04:00')), 'a and b are told at 04:00 unless somebody acknowledges.');
+});
+
+test('it does not promise a message that is stuck or stopped', () => {
+  assert.equal(text(told('a', 'due', '03:30'), told('b', 'failing', '03:30'), told('c', 'stopped')),
+    'A message to a is waiting to be sent. A message to b waits, because sending fails. Not sent to c.');
+  assert.equal(text(), '');
+});
