@@ -263,6 +263,19 @@ class NetworkOutageTest {
     }
 
     @Test
+    void aReminderWaitsForTheMeetingAlthoughTheChannelAnswers() {
+        reads("a", -5);
+        g.run(59 * MINUTE);
+        dropWifiOfC();
+        reads("a", -20);
+        g.run(3 * MINUTE);
+        phones.read(OWNER);
+        heal(19 * SECOND, "abc");
+        String read = String.join("\n", words(OWNER));
+        assertFalse(read.contains("freezer-a"), read);
+    }
+
+    @Test
     void aPersonWhoComesLaterReadsAnOldValueInThePast() throws RuleException {
         reads("a", -5);
         g.run(2 * MINUTE);
