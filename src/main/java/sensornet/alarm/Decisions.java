@@ -83,7 +83,7 @@ final class Decisions {
                 details(alarm, missing, ""));
         Map<String, String> fields = alarm.fields();
         if (!missing.isEmpty()) {
-            fields.put(NoticeDetails.MISSING, missing);
+            fields.putAll(Map.of(NoticeDetails.MISSING, missing, "alone", Boolean.toString(allClear.presence().isAlone())));
         }
         fields.putAll(Map.of("step", Long.toString(steps * Worsening.STEP), Notice.UNANSWERED, Long.toString(unansweredMs)));
         edits.add(book.raised.put(alarm.id(), fields));
@@ -140,8 +140,9 @@ final class Decisions {
 
     private void end(LogbookEntry<Alarm> open, Assessment.Ending ending) {
         boolean isOfOutage = reunion.isOfOutage(open);
-        // A host that was only cut off has not flapped, so its alarm must not hold back that of a real death.
-        boolean countsAsFlapping = ending.isRecovery() && !isOfOutage;
+        // What a cut-off host said of the others must not hold back the alarm for a real death. Its own comings and goings do count.
+        boolean wasSaidByCutOffHost = isOfOutage && open.event().field("alone").equals("true");
+        boolean countsAsFlapping = ending.isRecovery() && !wasSaidByCutOffHost;
         Map<String, String> more = new HashMap<>(Map.of("open", Long.toString(now.steady() - open.at(now)),
                 "recovered", Boolean.toString(countsAsFlapping), NoticeDetails.MISSING, Reunion.missingHost(open),
                 NoticeDetails.OUTAGE, isOfOutage ? reunion.sentence() : ""));

@@ -29,6 +29,8 @@ final class Presence {
     private final Map<String, Long> changed = new LinkedHashMap<>();
     /** For how long each member had been away when it came. */
     private final Map<String, Long> away = new HashMap<>();
+    /** Those that this process has seen leave its view. */
+    private final Set<String> seenLeaving = new HashSet<>();
     private Set<String> members = Set.of();
     private long started = Now.LONG_AGO;
     private boolean isRecording;
@@ -62,6 +64,7 @@ final class Presence {
         for (String host : new TreeSet<>(members)) {
             if (!next.contains(host)) {
                 changed.put(host, now.steady());
+                seenLeaving.add(host);
             }
         }
         for (String host : roster.members()) {
@@ -81,6 +84,7 @@ final class Presence {
         returned = wasAway && !isAway() ? now.steady() : returned;
         changed.keySet().removeAll(changed.keySet().stream().filter(host -> !next.contains(host))
                 .limit(Math.max(0, changed.size() - MAX_HOSTS)).toList());
+        seenLeaving.retainAll(changed.keySet());
     }
 
     /** This member has just started, or has been paused: that it heard nothing meanwhile proves nothing. */
@@ -137,6 +141,14 @@ final class Presence {
     /** A start, a pause and a time below the quorum are breaks. */
     long recordingWithoutBreakSince(Now now) {
         return isRecording ? lastBreakEnded : now.steady();
+    }
+
+    boolean hasSeenLeave(String host) {
+        return seenLeaving.contains(host);
+    }
+
+    boolean isAlone() {
+        return members.size() == 1;
     }
 
     boolean isMember(String host) {

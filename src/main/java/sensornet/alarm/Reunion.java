@@ -51,9 +51,12 @@ final class Reunion {
 
     /** The report that this host owes, if others have missed it. */
     List<Edit> report(String self) {
-        boolean isOwed = absences.stream().anyMatch(open -> missingHost(open).equals(self) && isFresh(open) && reportOn(open).isEmpty());
-        String recordedMs = Long.toString(result.now.steady() - presence.recordingWithoutBreakSince(result.now));
-        return isOwed ? List.of(result.book.recorded.put(self, Map.of("for", recordedMs))) : List.of();
+        List<String> askers = absences.stream().filter(open -> missingHost(open).equals(self) && isFresh(open) && reportOn(open).isEmpty())
+                .map(open -> open.event().host()).toList();
+        // A board without a clock may take an old alarm for a young one. But if it has not seen the others go, it was not running then.
+        boolean ranThen = askers.stream().anyMatch(presence::hasSeenLeave);
+        long recordedMs = ranThen ? result.now.steady() - presence.recordingWithoutBreakSince(result.now) : 0;
+        return askers.isEmpty() ? List.of() : List.of(result.book.recorded.put(self, Map.of("for", Long.toString(recordedMs))));
     }
 
     /** One from before the alarm says nothing about it: the host may have lost its power since. */

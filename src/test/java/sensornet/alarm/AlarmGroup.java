@@ -34,6 +34,8 @@ final class AlarmGroup {
     final Set<String> withoutKeepData = new HashSet<>();
     /** The hosts whose requests get no answer. */
     final Set<String> offline = new HashSet<>();
+    /** As a relay might that passes on only messages. */
+    boolean failsChecks;
     /** What an ntfy server says of its daily quota. */
     double quotaLeft = 1;
     /** Is told of each request that arrives. */
@@ -192,7 +194,7 @@ final class AlarmGroup {
     }
 
     private void answer(String host, Delivery.Send send) {
-        if (offline.contains(host)) {
+        if (offline.contains(host) || (failsChecks && send.errand() instanceof Errand.Prove)) {
             member(host).finished(send, SendResult.failed("the server cannot be reached"));
             return;
         }

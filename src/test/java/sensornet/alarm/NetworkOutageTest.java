@@ -132,9 +132,13 @@ class NetworkOutageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a", "c"})
-    void aRealDeathAMinuteLaterRingsOnTime(String host) {
-        dropWifiOfC();
+    @CsvSource({"a, false", "c, true"})
+    void aRealDeathAMinuteLaterRingsOnTime(String host, boolean wasRouterOff) {
+        if (wasRouterOff) {
+            switchRouterOff();
+        } else {
+            dropWifiOfC();
+        }
         g.run(3 * MINUTE);
         heal(0, "abc");
         phones.read(OWNER);
@@ -142,6 +146,103 @@ class NetworkOutageTest {
         g.run(3 * MINUTE);
         reads(OWNER, "03:16:01 loud Alarm | Host " + host + " has been missing since 03:14. "
                 + "That leaves 1 sensor unwatched: freezer-" + host);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 11, 70})
+    void aThawThatEndedDuringTheOutageIsTold(int minutes) {
+        dropWifiOfC();
+        reads("c", -5);
+        g.run(5 * MINUTE);
+        reads("c", -20);
+        g.run((minutes - 5) * MINUTE);
+        heal(0, "abc");
+        g.run(HOUR);
+        String read = words(OWNER).toString();
+        assertTrue(read.contains("freezer-c was at -5 °C"), read);
+    }
+
+    @Test
+    void badWifiRingsOnlyEveryTenMinutesAndSparesTheQuota() {
+        long loudInFirstHour = 0;
+        for (int drop = 0; drop < 144; drop++) {
+            dropWifiOfC();
+            g.run(3 * MINUTE);
+            heal(0, "abc");
+            g.run(MINUTE);
+            List<Phones.Message> read = phones.read(OWNER);
+            loudInFirstHour += drop < 12 ? read.stream().filter(Phones.Message::isLoud).count() : 0;
+            g.quotaLeft -= read.size() / 250.0;
+        }
+        assertEquals(6, loudInFirstHour);
+        assertTrue(g.quotaLeft > 0.25, "left: " + g.quotaLeft);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHostThatStaysAwayRingsOnceAlthoughTwoHaveMissedIt(boolean doesItDie) {
+        g.offline.addAll(List.of("b", "c"));
+        HOSTS.forEach(host -> g.logbooks.view(host));
+        g.run(3 * MINUTE);
+        assertEquals(1, phones.read(OWNER).size());
+        g.offline.remove("b");
+        g.cut(List.of("a", "b"), List.of("c"));
+        g.run(2 * MINUTE);
+        assertEquals(List.of(false), phones.read(OWNER).stream().map(Phones.Message::isLoud).toList());
+        if (doesItDie) {
+            g.freeze("c");
+            g.start("c");
+        }
+        heal(0, "abc");
+        String read = String.join("\n", words(OWNER));
+        assertTrue(read.matches("All clear \\| Host c is back after [^|]*\\| [^|]* could not reach each other [^|]*"), read);
+    }
+
+    @Test
+    void aHostThatWasOffAndHasNoClockDidNotKeepMeasuring() {
+        g.kill("c");
+        g.run(20 * MINUTE);
+        g.clockErrors.put("c", -20 * MINUTE);
+        g.offline.add("c");
+        g.restartAlone("c");
+        g.run(3 * MINUTE);
+        heal(5 * SECOND, "cab");
+        assertEquals(List.of(""), history().stream().filter(past -> past.alarm().source().host().equals("c"))
+                .map(AlarmRecords.PastAlarm::outage).toList());
+    }
+
+    @Test
+    void theReportOfTheLastOutageDoesNotExcuseADeath() {
+        switchRouterOff();
+        g.run(3 * MINUTE);
+        heal(0, "abc");
+        g.kill("c");
+        g.run(3 * MINUTE);
+        phones.read(OWNER);
+        g.start("c");
+        g.run(MINUTE);
+        assertEquals(List.of("All clear | Host c is back after 3 min"), words(OWNER));
+    }
+
+    @Test
+    void theTimesOfAnOutageAreThoseOfTheWatchersOwnClock() {
+        g.clockErrors.put("c", -5 * MINUTE);
+        dropWifiOfC();
+        g.run(5 * MINUTE);
+        heal(0, "abc");
+        String read = words(OWNER).toString();
+        assertTrue(read.contains("from 03:10 to 03:15"), read);
+    }
+
+    @Test
+    void aCheckThatAlwaysFailsDoesNotHoldADeathBackForEver() {
+        g.failsChecks = true;
+        g.offline.add("c");
+        g.kill("a", "b");
+        g.run(3 * MINUTE);
+        g.offline.clear();
+        g.run(5 * MINUTE);
+        assertTrue(words(OWNER).toString().contains("Host a has been missing"));
     }
 
     @Test
@@ -232,7 +333,7 @@ class NetworkOutageTest {
         g.stops("freezer-b");
         g.run(5 * MINUTE);
         heal(5 * SECOND, "abc");
-        g.run(5 * MINUTE);
+        g.run(2 * MINUTE);
         assertTrue(words(OWNER).stream().anyMatch(text -> text.matches("loud .*freezer-b has been silent.*")));
         reads("b", -20);
         g.run(MINUTE);

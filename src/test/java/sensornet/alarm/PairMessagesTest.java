@@ -109,6 +109,19 @@ class PairMessagesTest {
         assertEquals(2, phones.read(WEBHOOK).size(), "the end of the old alarm, and the new one");
     }
 
+    @Test
+    void twoProbesThatGetWorseTogetherRingOnceAndWithTheWorstValue() {
+        stays("p1", -14, 0);
+        stays("p2", -14, 10);
+        phones.read(WEBHOOK);
+        g.stops("p1");
+        g.record("b", "p1", g.wall("b") + 1, Rule.TEMPERATURE, -8);
+        g.record("c", "p2", g.wall("c") + 1, Rule.TEMPERATURE, 5);
+        stays("p2", 5, 0);
+        stays("p1", -8, 2);
+        reads(WEBHOOK, ".*a new alarm follows", ".*It got worse: freezer .p2. is at 5 °C.*");
+    }
+
     @ParameterizedTest
     @ValueSource(doubles = {-20, -12})
     void aProbeThatWasGivenUpWithItsHostIsExpectedWhenThatReturns(double lastValue) throws RuleException {

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -81,7 +80,7 @@ final class ReadableMessage {
     ReadableMessage(List<Notice> notices, Function<Notice, SensorLabel> labels, Supplier<Map<String, SensorLabel>> ringing) {
         this.ringing = ringing;
         Map<String, Map<String, List<Notice>>> bySubject = new LinkedHashMap<>();
-        withoutAlarmsOfOutages(notices).forEach(notice -> bySubject.computeIfAbsent(notice.subject(), subject -> new LinkedHashMap<>())
+        HostNews.withoutNeedless(notices).forEach(notice -> bySubject.computeIfAbsent(notice.subject(), subject -> new LinkedHashMap<>())
                 .computeIfAbsent(notice.alarm(), alarm -> new ArrayList<>()).add(notice));
         Map<List<Object>, Line> distinct = new LinkedHashMap<>();
         for (Map<String, List<Notice>> alarms : bySubject.values()) {
@@ -116,15 +115,6 @@ final class ReadableMessage {
         }
         key = memo.key();
         heading = List.of(memo.title());
-    }
-
-    /** Whoever has not heard that a running host was missing reads only of the outage. The others get their all-clear. */
-    private static List<Notice> withoutAlarmsOfOutages(List<Notice> notices) {
-        Set<String> untold = notices.stream().filter(notice -> notice.state() == State.RAISED).map(Notice::alarm)
-                .collect(Collectors.toSet());
-        Set<String> needless = notices.stream().filter(notice -> !notice.details().outage().isEmpty()).map(Notice::alarm)
-                .filter(untold::contains).collect(Collectors.toSet());
-        return notices.stream().filter(notice -> !needless.contains(notice.alarm())).toList();
     }
 
     /** Every excursion gets its line, but the end of an alarm is left out while another of its subject is open. */

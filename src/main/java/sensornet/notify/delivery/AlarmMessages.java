@@ -14,8 +14,9 @@ import sensornet.alarm.Notice.State;
  *
  * @param replaces the messages of the alarm that ended only because this worse one began, or none
  * @param isForgotten it has ended so long ago that its messages are gone. All that is left are reminders of a host that was cut off then
+ * @param withCopies for an open alarm about a missing host, also the messages of those that other sides of a cut have raised for it
  */
-record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, boolean isForgotten) {
+record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, boolean isForgotten, List<Seen<Notice>> withCopies) {
     /** The end of the one and the beginning of the other are written together. */
     private static final long TOGETHER_MS = 5_000;
     private static final Comparator<Seen<Notice>> ORDER = Comparator.<Seen<Notice>, State>comparing(m -> m.value().state())
@@ -34,12 +35,13 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
             List<AlarmMessages> ofSubject = bySubject.computeIfAbsent(last.subject(), subject -> new ArrayList<>());
             ofSubject.add(new AlarmMessages(messages, ofSubject.stream()
                     .filter(old -> old.last().value().unresolved() && Math.abs(first.since() - old.last().since()) < TOGETHER_MS)
-                    .flatMap(old -> old.messages.stream()).toList(), hasOnlyReminders && !isOpen.test(last.alarm())));
+                    .flatMap(old -> old.messages.stream()).toList(), hasOnlyReminders && !isOpen.test(last.alarm()), messages));
         }
         List<AlarmMessages> alarms = new ArrayList<>();
         for (List<AlarmMessages> ofSubject : bySubject.values()) {
             ofSubject.sort(Comparator.comparing(alarm -> !alarm.isOver()));
-            alarms.addAll(ofSubject);
+            List<Seen<Notice>> copies = ofSubject.stream().filter(AlarmMessages::missesHost).flatMap(one -> one.messages.stream()).toList();
+            ofSubject.forEach(one -> alarms.add(one.missesHost() ? new AlarmMessages(one.messages, one.replaces, false, copies) : one));
         }
         return alarms;
     }
@@ -64,6 +66,11 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
 
     boolean isTest() {
         return last().value().state() == State.TEST;
+    }
+
+    /** Whether it is open, and its cause is that a host is absent. */
+    boolean missesHost() {
+        return !isOver() && !last().value().details().missing().isEmpty();
     }
 
     boolean isOver() {

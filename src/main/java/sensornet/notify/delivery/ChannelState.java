@@ -158,6 +158,9 @@ final class ChannelState {
         if (isSent(message) || alarm.isStale(message)) {
             return false;
         }
+        if (traits.isReadByPeople() && message.value().state() == State.RAISED && alarm.withCopies().stream().anyMatch(this::isSent)) {
+            return false;
+        }
         // People get one message of a late alarm. And who came in with a later message does not need the first.
         boolean needless = (alarm.first().value().late() && traits.isReadByPeople()) || message.value().state() == State.RAISED;
         return !(needless && wasTold(alarm));

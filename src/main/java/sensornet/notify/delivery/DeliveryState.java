@@ -55,8 +55,8 @@ public final class DeliveryState {
         this.turns = turns;
         this.records = records;
         this.alarms = alarms;
-        missing = alarms.stream().filter(alarm -> !alarm.isOver()).map(alarm -> alarm.last().value().details().missing())
-                .filter(host -> !host.isEmpty()).collect(Collectors.toSet());
+        missing = alarms.stream().filter(AlarmMessages::missesHost).map(alarm -> alarm.last().value().details().missing())
+                .collect(Collectors.toSet());
         // A person whose base no host offers still has a channel, so that it shows as gone.
         for (PersonChannel channel : ofPeople) {
             people.put(channel.id(), channel.person());

@@ -18,11 +18,14 @@ final class MeetingWait {
     private static final long AFTER_FAILURE_MS = 30_000;
     /** With a check that takes 10 s to time out, this still leaves the hosts 10 s to meet. */
     private static final long CHECK_MS = 10_000;
+    /** Then a message is tried again, since a relay may fail the check and still take messages. */
+    private static final long LONGEST_MS = 300_000;
     /** Longer than the watcher takes to end the alarms of hosts that have met. */
     private static final long AFTER_MEETING_MS = 25_000;
 
     private DeliveryState state = DeliveryState.empty();
     private long metAt = StepTimer.AT_ONCE;
+    private long triedAt;
     private long cutOffUntil = StepTimer.AT_ONCE;
     private long checkAt = StepTimer.NEVER;
 
@@ -34,17 +37,24 @@ final class MeetingWait {
     }
 
     void messageEnded(SendResult result, long now) {
+        triedAt = now;
+        noteResult(result, now);
+    }
+
+    void checkEnded(SendResult result, long now) {
+        boolean mayProlong = checkAt != StepTimer.NEVER && now < triedAt + LONGEST_MS;
+        checkAt = StepTimer.NEVER;
+        if (mayProlong) {
+            noteResult(result, now);
+        }
+    }
+
+    private void noteResult(SendResult result, long now) {
         boolean isAlone = state.roster.members().size() == 1 && state.missesHosts();
         checkAt = StepTimer.NEVER;
         if (isAlone && result.verdict() == SendResult.Verdict.FAILED && !result.isTooMany()) {
             cutOffUntil = now + AFTER_FAILURE_MS;
             checkAt = now + CHECK_MS;
-        }
-    }
-
-    void checkEnded(SendResult result, long now) {
-        if (checkAt != StepTimer.NEVER) {
-            messageEnded(result, now);
         }
     }
 

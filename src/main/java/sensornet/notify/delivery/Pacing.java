@@ -72,7 +72,14 @@ final class Pacing {
     List<Due> admit(List<Due> due, StepTimer timer) {
         Map<String, List<Due>> bySubject = new LinkedHashMap<>();
         due.forEach(message -> bySubject.computeIfAbsent(message.notice().subject(), subject -> new ArrayList<>()).add(message));
-        return timer.takeDue(bySubject.values(), this::earliest).stream().flatMap(List::stream).toList();
+        // The ends of a network outage wait for each other, since they are one message.
+        long outageAt = bySubject.values().stream().filter(Pacing::endsOutage).mapToLong(this::earliest).max().orElse(Long.MIN_VALUE);
+        return timer.takeDue(bySubject.values(), ofSubject -> endsOutage(ofSubject) ? outageAt : earliest(ofSubject)).stream()
+                .flatMap(List::stream).toList();
+    }
+
+    private static boolean endsOutage(List<Due> ofSubject) {
+        return !ofSubject.get(ofSubject.size() - 1).notice().details().outage().isEmpty();
     }
 
     /** Whether they put a subject in alarm that was not. That never waits. */
@@ -91,7 +98,7 @@ final class Pacing {
         if (notices.stream().allMatch(this::isOvertakenAllClear)) {
             return Long.MAX_VALUE;
         }
-        if (quotaLeft < SCARCE && notices.stream().anyMatch(this::cannotWaitForQuota)) {
+        if (quotaLeft < SCARCE && notices.stream().anyMatch(this::isWorseThanLastHeard)) {
             return Long.MIN_VALUE;
         }
         if (notices.stream().allMatch(notice -> notice.state() == State.REMINDER)) {
@@ -114,12 +121,9 @@ final class Pacing {
         return notice.state() == State.CLEARED && subjectsInAlarm.contains(notice.subject());
     }
 
-    /** The ends of an outage do not wait, since they have to be one message. */
-    private boolean cannotWaitForQuota(Notice notice) {
-        if (notice.state() == State.CLEARED) {
-            return !notice.details().outage().isEmpty();
-        }
-        return lastHeard.containsKey(notice.subject()) && notice.isStepWorseThan(lastHeard.get(notice.subject()));
+    private boolean isWorseThanLastHeard(Notice notice) {
+        Notice heard = lastHeard.get(notice.subject());
+        return heard != null && notice.state() != State.CLEARED && notice.isStepWorseThan(heard);
     }
 
     /**

@@ -48,7 +48,7 @@ record Telling(Reason reason, long from) {
      */
     static Optional<Told> shown(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isHushed, long now, long toWall) {
         String name = channel.spec.id();
-        OptionalLong sent = alarm.messages().stream().filter(channel::isSent).mapToLong(channel::sentAt).min();
+        OptionalLong sent = alarm.withCopies().stream().filter(channel::isSent).mapToLong(channel::sentAt).min();
         if (sent.isPresent()) {
             return Optional.of(new Told(name, Told.State.SENT, sent.getAsLong() + toWall));
         }
