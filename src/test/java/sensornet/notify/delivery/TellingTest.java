@@ -2,6 +2,8 @@ package sensornet.notify.delivery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static sensornet.notify.Notices.addressed;
+import static sensornet.notify.Notices.cleared;
+import static sensornet.notify.Notices.late;
 import static sensornet.notify.Notices.raised;
 
 import java.util.List;
@@ -63,5 +65,30 @@ class TellingTest {
         group.hand(addressed(raised("f"), "owner,siren,Anna"));
         group.run(11 * MINUTE);
         assertEquals("Anna due 30, owner failing 0, siren failing 10", told());
+    }
+
+    @Test
+    void aMessageThatWaitsForTheEndOfABurstIsNotFailing() {
+        group.hand(addressed(raised("f"), "owner"));
+        assertEquals("owner due 0", told());
+    }
+
+    @Test
+    void aLostChannelThatHadTheAlarmNeedsNoStandIn() {
+        group.start("d", ChannelSpec.of("boss", ChannelSpec.Kind.NTFY, 0));
+        group.hand(addressed(raised("f"), "boss"));
+        group.run(30_000);
+        group.kill("d");
+        group.run(MINUTE);
+        assertEquals("boss sent 0", told());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"Ben,Anna | Anna", "owner,Anna | owner", "siren,Ben | Ben siren"})
+    void aLateAlarmSparesThoseWithADelayOnlyIfAnotherIsToldAtOnce(String to, String expected) {
+        group.hand(late(addressed(raised("f"), to)), late(addressed(cleared("f"), to)));
+        group.run(MINUTE);
+        assertEquals(List.of(expected.split(" ")),
+                List.of("Anna", "Ben", "owner", "siren").stream().filter(channel -> !group.received(channel).isEmpty()).toList());
     }
 }
