@@ -150,6 +150,7 @@ final class PeerHealth implements AutoCloseable {
         found.addAll(new DegradedHosts(logbook).findings());
         List<ChannelHealth> channels = alarms.channels();
         found.addAll(ChannelFindings.of(channels, hasRules));
+        found.addAll(alarms.notifier().differences());
         found.addAll(PeopleDesk.findings(logbook));
         found.addAll(LostChannels.findings(logbook, channels.stream().map(ChannelHealth::name).toList()));
         members.stream().filter(MemberFindings::reports).forEach(member -> found.addAll(reports.of(member.id())));

@@ -142,14 +142,14 @@ export function showAlarms() {
     const item = $('alarms').children[i];
     say(item.querySelector('.what'), isOneOfMany ? sentence(alarm) : '');
     say(item.querySelector('.handling'), handling(alarm) || (isOneOfMany ? '' : 'Nobody has acknowledged it yet.'));
-    say(item.querySelector('.told'), toldText(alarm.told, now()));
+    say(item.querySelector('.who'), toldText(alarm.told, now()));
   });
 }
 
 function row(alarm, isFolded, isOpen) {
   const target = alarm.sensor || alarm.host || 'group';
   const snoozed = board.snoozes.find(one => [alarm.alarm, target, alarm.name].includes(one.sensor));
-  const what = make('span', {class: 'what'}), state = [make('span', {class: 'handling'}), make('span', {class: 'told'})], buttons = make('span', {class: 'buttons'},
+  const what = make('span', {class: 'what'}), state = [make('span', {class: 'handling'}), make('span', {class: 'who'})], buttons = make('span', {class: 'buttons'},
     alarm.state === 'raised' ? button('Acknowledge', () => acknowledge(alarm), {class: isFolded ? null : 'main'}) : null,
     alarm.snoozed && snoozed ? button('End snooze', () => endSnooze(snoozed.sensor)) : button('Snooze', () => snooze(alarm.alarm, 'this alarm', sentence(alarm) + ' Other alarms still ring.')),
     alarm.sensor && !view.sensor ? button('Chart', () => focusOn(canonical(alarm.sensor), alarm.quantity, Date.parse(alarm.since))) : null);

@@ -5,19 +5,22 @@ import {moment} from './units.js';
 
 /** @typedef {{channel: string, state: string, at: string | null}} Told */
 
+const UNLESS = ' unless somebody acknowledges';
+
 /** @type {(told: Told, now: number, channels: string[]) => string} */
 function sentence({state, at}, now, channels) {
   const who = names(channels), time = Date.parse(at ?? '');
   if (state === 'sent') return `Sent to ${who} at ${moment(time, now)}.`;
   if (state === 'failing') return `A message to ${who} waits, because sending fails.`;
-  if (state !== 'due') return `Not sent to ${who}.`;
+  if (state !== 'due') return `There was no need to tell ${who}.`;
   if (time <= now) return `A message to ${who} is waiting to be sent.`;
-  return `${who} ${channels.length > 1 ? 'are' : 'is'} told at ${moment(time, now)} unless somebody acknowledges.`;
+  return `${who} ${channels.length > 1 ? 'are' : 'is'} told at ${moment(time, now)}${UNLESS}.`;
 }
 
 /** @type {(all: Told[], now: number) => string} channels of which the same is to be said share a sentence */
 export function toldText(all, now) {
   const form = (/** @type {Told} */ told) => sentence(told, now, ['']);
-  return [...new Set(all.map(form))].map(each => all.filter(told => form(told) === each))
+  const text = [...new Set(all.map(form))].map(each => all.filter(told => form(told) === each))
     .map(same => sentence(same[0], now, same.map(told => told.channel))).join(' ');
+  return text.replaceAll(UNLESS, (words, place) => place === text.indexOf(UNLESS) ? words : ''); // once is enough
 }

@@ -130,7 +130,7 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
 
     private String delay(Rule rule) {
         long ms = watcher.firstDelayMs(rule);
-        return ms == 0 ? "" : "\nWarning: nobody is told at once, since each of its channels has after=. An alarm that ends within "
+        return ms == 0 ? "" : "\nWarning: nobody is told at once, since a channel keeps its after=. An alarm that ends within "
                 + Spans.words(ms) + " reaches nobody.";
     }
 

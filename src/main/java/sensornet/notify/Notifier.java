@@ -164,6 +164,12 @@ public final class Notifier implements AutoCloseable {
         return state.told(hushed, now(), System.currentTimeMillis());
     }
 
+    /** See {@link DeliveryState#differences}. */
+    @Internal
+    public List<Finding> differences() {
+        return state.differences();
+    }
+
     /** See {@link DeliveryState#firstDelayMs}. */
     @Internal
     public long firstDelayMs(String to) {

@@ -56,7 +56,7 @@ public final class PersonText {
         String always = name + " will not get \"The site is dark\", the message that all hosts are gone, nor alarms whose rule names only"
                 + " other channels.";
         return afterMs == 0 ? always : always + "\nNor will " + name + " get summaries, or hear of an alarm that ends or is acknowledged"
-                + " within " + DurationText.words(afterMs) + ".";
+                + " within " + DurationText.words(afterMs) + ". If a rule names only people, the earliest is told at once.";
     }
 
     /** Takes the numbers of topics on ntfy.sh that are told at once, before and after a change. */

@@ -14,9 +14,9 @@ public record Told(String channel, State state, long at) {
     /** See docs/routes.md. */
     public enum State {
         SENT,
-        DUE,
         /** It is overdue, and the channel fails or has no running host. */
         FAILING,
+        DUE,
         /** The alarm was acknowledged or snoozed before its delay was over. */
         STOPPED;
 

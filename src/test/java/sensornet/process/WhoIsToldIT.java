@@ -42,13 +42,14 @@ class WhoIsToldIT {
             measure("freezer", -4);
             browser.size(390, 844, true);
             browser.open("http://" + host.httpAddress() + "/");
-            browser.awaitText("#alarms .told", "^Sent to owner at " + TIME + ". deputy is told at " + TIME
-                    + " unless somebody acknowledges. A message to hook waits, because sending fails.$");
+            browser.awaitText("#alarms .who", "^Sent to owner at " + TIME + ". A message to hook waits, because sending fails."
+                    + " deputy is told at " + TIME + " unless somebody acknowledges.$");
+            browser.awaitText(".tile[data-sensor=freezer]", "-4.0");
             browser.screenshot(Path.of("target", "screenshots", "told.png"));
             theRouteAndTheListAgree();
 
             ask("alarm", "ack", "freezer");
-            browser.awaitText("#alarms .told", "Not sent to deputy.$");
+            browser.awaitText("#alarms .who", "no need to tell deputy.$");
             measure("fridge", -4);
             Await.until("a rule that names only her tells her at once", () -> ask("alarm", "list").contains("    Sent to deputy at "));
             assertEquals(List.of(), browser.errors());
@@ -60,13 +61,13 @@ class WhoIsToldIT {
     private void theRouteAndTheListAgree() {
         Map<?, ?> board = (Map<?, ?>) JsonReader.read(HttpIT.get(host, "/alarms").substring("200 ".length()));
         List<?> told = (List<?>) ((Map<?, ?>) ((List<?>) board.get("alarms")).get(0)).get("told");
-        assertEquals(List.of("owner sent", "deputy due", "hook failing"),
+        assertEquals(List.of("owner sent", "hook failing", "deputy due"),
                 told.stream().map(one -> ((Map<?, ?>) one).get("channel") + " " + ((Map<?, ?>) one).get("state")).toList());
         List<Instant> times = told.stream().map(one -> Instant.parse((String) ((Map<?, ?>) one).get("at"))).toList();
-        assertEquals(30 * 60, Duration.between(times.get(2), times.get(1)).toSeconds(), 1, "the webhook was due at once");
+        assertEquals(30 * 60, Duration.between(times.get(1), times.get(2)).toSeconds(), 1, "the webhook was due at once");
         String list = ask("alarm", "list");
-        assertTrue(list.matches("(?s).*since [^\n]*\n    Sent to owner at " + TIME + ".\n    deputy is told at " + TIME
-                + " unless somebody acknowledges.\n    A message to hook waits.*"), list);
+        assertTrue(list.matches("(?s).*since [^\n]*\n    Sent to owner at " + TIME + ".\n    A message to hook waits[^\n]*\n"
+                + "    deputy is told at " + TIME + " unless somebody acknowledges.\n.*"), list);
         assertFalse(peers.ask(host, "status").out().contains("Sent to"));
     }
 

@@ -207,7 +207,10 @@ public final class AlarmCommand implements Subcommand {
         Set<Object> reached = receipts.stream().filter(receipt -> "sent".equals(receipt.get("status")))
                 .map(receipt -> receipt.get("channel")).collect(Collectors.toSet());
         if (receipts.isEmpty() || receipts.stream().anyMatch(receipt -> !reached.contains(receipt.get("channel")))) {
-            throw new IOException("not every channel has got the test message: check its --notify on the hosts that have it");
+            boolean isBusy = receipts.stream().anyMatch(receipt -> String.valueOf(receipt.get("problem")).contains("HTTP 429"));
+            String remedy = isBusy ? "its server has had too many requests, so try again in five minutes"
+                    : "check its --notify on the hosts that have it";
+            throw new IOException("not every channel has got the test message: " + remedy);
         }
         if (receipts.size() > reached.size()) {
             throw new IOException("the test message was sent, but not every host could take over: check the network and the options of "

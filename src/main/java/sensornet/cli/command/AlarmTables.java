@@ -94,7 +94,7 @@ final class AlarmTables {
             case "due" -> Instant.parse((String) at).isAfter(Instant.now())
                     ? who + " is told at " + time(at) + " unless somebody acknowledges."
                     : "A message to " + who + " is waiting to be sent.";
-            default -> "Not sent to " + who + ".";
+            default -> "There was no need to tell " + who + ".";
         };
     }
 

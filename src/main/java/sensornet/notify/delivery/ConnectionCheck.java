@@ -155,8 +155,9 @@ final class ConnectionCheck {
         return lastResult;
     }
 
-    boolean hasResultSince(long time) {
-        return lastResultAt >= time;
+    /** Whether the last result may answer a test of that time. A good one may be older by {@code graceMs}. */
+    boolean hasResultFor(long time, long graceMs) {
+        return lastResultAt >= time - (lastResult.isSent() ? graceMs : 0);
     }
 
     /** Returns what the check changes, and the answers to the tests that have asked for it. */
@@ -214,11 +215,13 @@ final class ConnectionCheck {
     /** Any other request has ended. Returns what it changes: only a message or a ping says how an alarm would fare. */
     List<Edit> observe(Send send, SendResult result, long offer, long now) {
         checkSoonAfter(result, now);
-        if ((send.errand() != null && !(send.errand() instanceof Errand.Tell)) || Turn.isBriefPause(result)) {
+        if (send.errand() != null && !(send.errand() instanceof Errand.Tell)) {
             return List.of();
         }
         Optional<SendFault> own = own(offer);
-        String test = send.notices().stream().filter(notice -> notice.state() == Notice.State.TEST).map(Notice::alarm).findAny().orElse("");
+        // A busy server shows nothing about this host, and the test is tried again.
+        String test = send.notices().stream().filter(notice -> notice.state() == Notice.State.TEST && !Turn.isBriefPause(result))
+                .map(Notice::alarm).findAny().orElse("");
         if (!test.isEmpty()) {
             lastResult = result;
             lastResultAt = now;

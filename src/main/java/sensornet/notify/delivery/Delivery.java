@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.DegradedHosts;
@@ -172,8 +173,8 @@ public final class Delivery {
         List<AlarmMessages> alarms = AlarmMessages.group(notices, alarm -> AlarmRecords.isOpen(logbook, alarm));
         DeliveryState before = state;
         state = new DeliveryState(roster, PersonChannel.layOver(hosts, ofPeople, roster), ofPeople, senders, alarms, sent);
-        sharedPause.holdBack(ofPeople, state);
         errands.read(state, new BackgroundTask.Reading(logbook, now, wallMs, catchingUp));
+        sharedPause.holdBack(ofPeople, Stream.concat(senders.stream(), errands.turns().stream()).toList(), state);
         state.dateFailures(before, now);
     }
 

@@ -170,9 +170,15 @@ public final class DeliveryState {
                 .filter(due -> due.at() <= now && !(inRounds && due.notice().state() == State.REMINDER)).count();
     }
 
-    /** What this host has found wrong with the errands of its own channels, and where hosts differ on a channel. */
+    /** What this host has found wrong with the errands of its own channels. */
     public List<Finding> findings() {
-        return Stream.concat(findings.stream(), channels.values().stream().flatMap(channel -> channel.differentTopics().stream())).toList();
+        return List.copyOf(findings);
+    }
+
+    /** Where the hosts differ on a channel. Every member finds the same. */
+    @Internal
+    public List<Finding> differences() {
+        return channels.values().stream().flatMap(channel -> channel.differentTopics().stream()).toList();
     }
 
     /** By the id of each open alarm: who has been told, and who is next. The earliest come first. */

@@ -13,13 +13,18 @@ import sensornet.notify.delivery.Delivery.Send;
  * would get near that with one test.
  */
 final class PersonCheck {
+    /** Several people may be added in a row, each with a test. */
+    private static final long FRESH_MS = 30_000;
+
     private final LocalChannel local;
     private final ConnectionCheck own;
     private final ConnectionCheck base;
     /** {@link StepTimer#NEVER} while another host has the daily check. */
     private long dailyAt = StepTimer.NEVER;
-    /** While the server refuses her or her buttons, her base says nothing about her. She is then checked like any channel. */
-    private boolean isRefused;
+    /** Whether her last check here has found something, or the server has refused one of her requests since. */
+    private boolean hasOwnTrouble;
+    /** Whether the server denies some host her topic, or this host that of her base. Rights are given topic by topic. */
+    private boolean areRightsInDoubt;
 
     PersonCheck(LocalChannel local, ConnectionCheck own, ConnectionCheck base) {
         this.local = local;
@@ -27,16 +32,27 @@ final class PersonCheck {
         this.base = base;
     }
 
+    /** Her base then says nothing about her, and she is checked like any channel. */
+    private boolean standsAlone() {
+        return hasOwnTrouble || areRightsInDoubt || isDenial(base.lastResult().problem());
+    }
+
+    private static boolean isDenial(String problem) {
+        return problem.startsWith("HTTP 403");
+    }
+
     Optional<Send> next(DeliveryState state, StepTimer timer) {
         ChannelState channel = state.channels.get(local.spec.id());
         if (channel == null || !channel.isRunning()) {
             return Optional.empty();
         }
-        if (isRefused) {
+        areRightsInDoubt = channel.written.values().stream().map(SendFault::problem).anyMatch(PersonCheck::isDenial);
+        if (standsAlone()) {
             return own.next(state, timer);
         }
-        base.checkBy(local.meeting.checkAt());
-        timer.lookAgainAt(local.meeting.checkAt());
+        List<AlarmMessages> tests = own.unansweredTests(state, timer.now);
+        boolean needsFreshResult = tests.stream().anyMatch(test -> !isForAll(test) && !isAskedHere(test, state) && !canAnswer(test));
+        base.checkBy(needsFreshResult ? timer.now : local.meeting.checkAt());
         // Not the host with the turn, since that changes with each failure.
         boolean hasRunLongest = channel.rotation.hosts.get(0).host().equals(state.roster.self());
         if (!hasRunLongest) {
@@ -44,8 +60,8 @@ final class PersonCheck {
         } else if (dailyAt == StepTimer.NEVER) {
             dailyAt = own.firstAt(timer.now);
         }
-        return own.begin(channel, own.unansweredTests(state, timer.now).stream().filter(test -> isAskedHere(test, state)).toList(), dailyAt,
-                timer);
+        long checkAt = Math.max(dailyAt, channel.yieldsUntil + SharedPause.ROUND_MS);
+        return own.begin(channel, tests.stream().filter(test -> isAskedHere(test, state)).toList(), checkAt, timer);
     }
 
     private static boolean isAskedHere(AlarmMessages test, DeliveryState state) {
@@ -56,32 +72,35 @@ final class PersonCheck {
         return test.first().value().to().isEmpty();
     }
 
-    /** Answers the other tests for her, since whoever made them waits for every host. A test for all gives her base a fresh result. */
+    /** A test for all gives her base a fresh result by itself. */
+    private boolean canAnswer(AlarmMessages test) {
+        return base.hasResultFor(test.first().at(), isForAll(test) ? 0 : FRESH_MS);
+    }
+
+    /** Answers the other tests for her, since whoever made them waits for every host. */
     List<Edit> answerTests(DeliveryState state, long offer, long now) {
-        if (isRefused) {
+        if (standsAlone()) {
             return List.of();
         }
-        List<AlarmMessages> tests = own.unansweredTests(state, now).stream()
-                .filter(test -> isForAll(test) ? base.hasResultSince(test.first().at()) : !isAskedHere(test, state)).toList();
-        return own.answer(tests, base.lastResult(), offer);
+        return own.answer(own.unansweredTests(state, now).stream().filter(test -> !isAskedHere(test, state) && canAnswer(test)).toList(),
+                base.lastResult(), offer);
     }
 
     /** One of her own requests has ended. */
     void observe(SendResult result, boolean isCheck, long now) {
-        boolean isRefusal = !result.isSent() && result.verdict() != SendResult.Verdict.FAILED;
         if (isCheck) {
-            isRefused = isRefusal || (result.isSent() && result.retryAfterMs() > 0);
+            boolean areButtonsRefused = result.retryAfterMs() > 0;
+            hasOwnTrouble = !result.isSent() || areButtonsRefused;
             dailyAt = dailyAt == StepTimer.NEVER ? dailyAt : own.dailyAt(now);
+        } else if (result.verdict() == SendResult.Verdict.REFUSED) {
+            hasOwnTrouble = true;
         } else {
-            isRefused |= result.verdict() == SendResult.Verdict.REFUSED;
-        }
-        if (!isRefusal) {
             base.checkSoonAfter(result, now);
         }
     }
 
     /** Returns what the result of a check changes for her. */
     List<Edit> follow(ConnectionCheck checked, long offer, long now) {
-        return checked == base && !isRefused && !own.isRunning() ? own.finished(base.lastResult(), offer, now) : List.of();
+        return checked == base && !standsAlone() && !own.isRunning() ? own.finished(base.lastResult(), offer, now) : List.of();
     }
 }

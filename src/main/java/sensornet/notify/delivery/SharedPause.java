@@ -10,6 +10,8 @@ import sensornet.base.BoundedMap;
  * tries would get the address banned.
  */
 final class SharedPause {
+    /** In this time twelve people have tried their alarms. All other requests come after that. */
+    static final long ROUND_MS = 6_000;
     /** A little longer than the pause that follows ntfy's "too many requests", so that the base goes first. */
     private static final long PAUSE_MS = 11_000;
     /** Time for the next refusal to reach all hosts. */
@@ -25,10 +27,14 @@ final class SharedPause {
     /** By base. The logbook forgets a pause as soon as its channel gets through. */
     private final Map<String, Pause> latest = BoundedMap.of(MAX_BASES);
 
-    /** Notes new pauses, and tells the channel of each person until when it has to wait. */
-    void holdBack(List<PersonChannel> people, DeliveryState state) {
+    /**
+     * Notes new pauses, and tells the channel of each person until when it has to wait.
+     *
+     * @param turns at alarms, and at all other tasks
+     */
+    void holdBack(List<PersonChannel> people, List<Seen<Turn>> turns, DeliveryState state) {
         for (PersonChannel channel : people) {
-            state.turns.stream().filter(turn -> isPauseOf(channel.person(), turn.value())).forEach(turn -> latest
+            turns.stream().filter(turn -> isPauseOf(channel.person(), turn.value())).forEach(turn -> latest
                     .merge(channel.person().base(), new Pause(turn.since(), turn.value().target()), (a, b) -> b.since > a.since ? b : a));
         }
         List<String> targets = people.stream().map(channel -> channel.entry().traits().target()).toList();

@@ -166,11 +166,12 @@ final class TaskScheduler {
     List<Send> step(DeliveryState state, long ownOffer, StepTimer timer) {
         offer = ownOffer;
         List<Send> sends = new ArrayList<>();
-        checks.forEach((id, check) -> {
-            PersonCheck person = peopleChecks.get(id);
-            (person == null ? check.next(state, timer) : person.next(state, timer)).ifPresent(sends::add);
-        });
-        peopleChecks.values().forEach(person -> append(person.answerTests(state, offer, timer.now)));
+        for (PersonCheck person : peopleChecks.values()) { // first, since she may ask for a check of her base
+            person.next(state, timer).ifPresent(sends::add);
+            append(person.answerTests(state, offer, timer.now));
+        }
+        checks.keySet().stream().filter(id -> !peopleChecks.containsKey(id))
+                .forEach(id -> checks.get(id).next(state, timer).ifPresent(sends::add));
         jobs.values().forEach(job -> next(job, state, timer).ifPresent(sends::add));
         quotas.values().forEach(quota -> quota.next(timer).ifPresent(sends::add)); // last, since a job may have asked for it
         if (degraded.sweeps(state.roster)) {
@@ -246,18 +247,22 @@ final class TaskScheduler {
             return StepTimer.NEVER;
         }
         long pauseEndsAt = Math.max(job.notBefore, Math.max(rotation.backsOffUntil(), rotation.heldUntil(job.local.traits.target())));
-        return now < pauseEndsAt || job.listens() ? pauseEndsAt : keptForAlarmsUntil(job.local, state);
+        ChannelState channel = state.channels.get(job.local.spec.id()); // null while the logbook has not taken this host's offer
+        if (now < pauseEndsAt || channel == null) {
+            return pauseEndsAt;
+        }
+        long afterOtherPeople = channel.yieldsUntil + SharedPause.ROUND_MS;
+        return job.listens() ? afterOtherPeople : Math.max(afterOtherPeople, keptForAlarmsUntil(job.local, channel.rotation));
     }
 
     /** After a pause that the service has asked for, a waiting alarm gets the first request. */
-    private static long keptForAlarmsUntil(LocalChannel local, DeliveryState state) {
-        ChannelState channel = state.channels.get(local.spec.id()); // null while the logbook has not taken this host's offer
-        if (channel == null) {
-            return StepTimer.AT_ONCE;
-        }
-        HostRotation alarms = channel.rotation;
-        long ownPauseEndsAt = alarms.failure().holdMs() == 0 ? StepTimer.AT_ONCE : alarms.heldUntil(local.traits.target());
-        return Math.max(ownPauseEndsAt, channel.yieldsUntil) + FULL_MS;
+    private static long keptForAlarmsUntil(LocalChannel local, HostRotation alarms) {
+        return alarms.failure().holdMs() == 0 ? StepTimer.AT_ONCE : alarms.heldUntil(local.traits.target()) + FULL_MS;
+    }
+
+    /** As of the last {@link #read}. */
+    List<Seen<Turn>> turns() {
+        return turns;
     }
 
     boolean isCalledOff(Send send) {

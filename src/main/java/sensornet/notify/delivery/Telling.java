@@ -32,7 +32,7 @@ record Telling(Reason reason, long from) {
             }
             return new Telling(Reason.AS_STAND_IN, alarm.first().at() + route.graceMs());
         }
-        if (!waitsForDelay(channel, alarm, route)) {
+        if (!waitsForDelay(channel, alarm, route, isHushed)) {
             return new Telling(Reason.AT_ONCE, alarm.first().since());
         }
         if (alarm.isOver() || isHushed) {
@@ -68,8 +68,10 @@ record Telling(Reason reason, long from) {
         return alarm.isTest() && (isOld || isOfRemovedChannel);
     }
 
-    private static boolean waitsForDelay(ChannelState channel, AlarmMessages alarm, Routing.Route route) {
-        if (route.delayOf(channel) == 0 || alarm.isTest()) {
+    private static boolean waitsForDelay(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isHushed) {
+        // Once somebody attends to it, no deputy has to be first.
+        long delayMs = isHushed ? channel.spec.delayMs() : route.delayOf(channel);
+        if (delayMs == 0 || alarm.isTest()) {
             return false;
         }
         // One who was told hears at once that it got worse, or a siren would pause.

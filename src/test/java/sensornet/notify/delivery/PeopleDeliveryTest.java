@@ -198,6 +198,25 @@ class PeopleDeliveryTest {
     }
 
     @Test
+    @Tag("long")
+    void theirStreamsOfTapsQueueBehindTheirAlarmsWhenAHostDies() {
+        group.traits.put("owner", new ChannelTraits("ntfy", "owner", false, 0));
+        List.of("a", "b", "c").forEach(host -> group.start(host, OWNER));
+        write(IntStream.range(0, 12).mapToObj(n -> new Person("p" + n, 0, "salt" + n, "owner").edit("")).toArray(Edit[]::new));
+        nextRequestAt = group.now;
+        group.service = (host, send) -> send.errand() instanceof Errand.AskQuota ? SendResult.SENT : oneInFiveSeconds(send);
+        group.tries.clear();
+        group.hand(raised("f"));
+        group.kill("a");
+        group.run(90_000);
+        IntStream.range(0, 12).forEach(n -> assertEquals(List.of("f raised"), group.received("p" + n)));
+        group.run(3 * MINUTE);
+        assertEquals(12, group.errands(Errand.Listen.class).size());
+        long refused = group.tries.stream().filter(each -> !each.result().isSent()).count();
+        assertTrue(refused <= 40, refused + " were refused");
+    }
+
+    @Test
     void aPersonWhoNeverGetsThroughBlocksNoOther() {
         write(ANNA.edit(""), new Person("Ben", 5_000, "salt3", "owner").edit(""));
         group.service = (host, send) -> send.channel().id().equals("Anna") ? TOO_MANY : SendResult.SENT;

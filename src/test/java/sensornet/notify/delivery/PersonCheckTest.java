@@ -75,7 +75,45 @@ class PersonCheckTest {
     @Test
     void aTestOfHerPhoneChecksHerOnTheHostThatWasAsked() {
         assertEquals(List.of(), test("b", "Anna"));
-        assertEquals(List.of("b Anna"), checks());
+        assertEquals(List.of("a owner", "b Anna", "c owner"), checks());
+        assertEquals(List.of(), test("b", "Ben"));
+        assertEquals(List.of("b Ben"), checks(), "a good result of the base is still fresh");
+    }
+
+    @Test
+    void aTestOfHerPhoneSaysHowTheOtherHostsAreNow() {
+        group.service = (host, send) -> host.equals("c") ? SendResult.refused("HTTP 401") : SendResult.SENT;
+        assertEquals(List.of("Anna FAILED c"), test("b", "Anna"));
+        group.service = (host, send) -> SendResult.SENT;
+        assertEquals(List.of(), test("b", "Anna"));
+    }
+
+    @Test
+    void aDenialOfOnlyTheOwnersTopicIsNotHers() {
+        group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.refused("HTTP 403") : SendResult.SENT;
+        group.run(DAY);
+        assertEquals(List.of("owner"), group.troubles("a").stream().map(Finding::subject).toList());
+    }
+
+    @Test
+    void aDenialThatOneDailyCheckFindsIsCheckedByAllEvenAfterATimeout() {
+        int[] checksOfHer = {0};
+        group.service = (host, send) -> {
+            if (!send.channel().id().equals("Anna") || !(send.errand() instanceof Errand.Prove)) {
+                return SendResult.SENT;
+            }
+            return checksOfHer[0]++ == 0 ? NO_WAY : SendResult.refused("HTTP 403");
+        };
+        group.run(DAY);
+        assertEquals(List.of("channel Anna is broken: on a, HTTP 403"), group.troubles("b").stream().map(Finding::text).toList());
+    }
+
+    @Test
+    void aServerThatStaysBusyIsATroubleAlsoWhenTheTestHasExpired() {
+        group.service = (host, send) -> send.errand() == null ? TOO_MANY : SendResult.SENT;
+        test("a", "owner");
+        group.run(10 * MINUTE);
+        assertTrue(group.troubles("a").stream().anyMatch(finding -> finding.subject().equals("owner")));
     }
 
     @Test
@@ -125,11 +163,11 @@ class PersonCheckTest {
 
     @Test
     void hostsWithDifferentTopicsUnderOneNameAreNamed() {
-        assertEquals(List.of(), group.any().state.findings());
+        assertEquals(List.of(), group.any().state.differences());
         group.traits.put("owner", new ChannelTraits("ntfy", "other", true, 0));
         group.start("b", OWNER);
         assertEquals(List.of("ADVICE channels_differ: channel owner has one topic or server on a, c and another on b,"
-                + " so alarms may go where no phone listens"), group.any().state.findings().stream()
+                + " so alarms may go where no phone listens"), group.any().state.differences().stream()
                 .map(finding -> finding.severity() + " " + finding.kind() + ": " + finding.text()).toList());
     }
 }

@@ -52,6 +52,16 @@ class TellingTest {
     }
 
     @Test
+    void whoBecomesTheEarliestGetsNoAlarmThatIsAcknowledged() {
+        group.hand(addressed(raised("f"), "Anna,Ben"));
+        group.run(MINUTE);
+        group.hushed.add("f");
+        group.any().logbook.append("maria", new Person("Anna", 60 * MINUTE, "1", "owner").edit(""));
+        group.run(MINUTE);
+        assertEquals("Anna sent 0, Ben stopped 0", told());
+    }
+
+    @Test
     void anAcknowledgementStopsThoseWhoWereNext() {
         group.hand(raised("f"));
         group.run(11 * MINUTE);
@@ -64,7 +74,7 @@ class TellingTest {
         group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.failed("down") : SendResult.refused("no");
         group.hand(addressed(raised("f"), "owner,siren,Anna"));
         group.run(11 * MINUTE);
-        assertEquals("Anna due 30, owner failing 0, siren failing 10", told());
+        assertEquals("owner failing 0, siren failing 10, Anna due 30", told());
     }
 
     @Test
