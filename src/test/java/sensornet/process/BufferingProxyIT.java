@@ -24,7 +24,7 @@ class BufferingProxyIT {
 
     @Test
     void messagesArriveAndTheFindingAboutTheButtonsNamesTheSetting() throws IOException {
-        try (NtfyServer ntfy = new NtfyServer(peers.dir(), "")) {
+        try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             proxy.createContext("/", exchange -> relay(exchange, ntfy));
             proxy.start();

@@ -42,10 +42,14 @@ final class MeetingWait {
     }
 
     void checkEnded(SendResult result, long now) {
-        boolean mayProlong = checkAt != StepTimer.NEVER && now < triedAt + LONGEST_MS;
-        checkAt = StepTimer.NEVER;
-        if (mayProlong) {
-            noteResult(result, now);
+        if (checkAt == StepTimer.NEVER) {
+            return;
+        }
+        noteResult(result, now);
+        if (!result.isSent() && now >= triedAt + LONGEST_MS) {
+            // Right after a failed check, the network is least likely to have just returned.
+            cutOffUntil = now;
+            checkAt = StepTimer.NEVER;
         }
     }
 
