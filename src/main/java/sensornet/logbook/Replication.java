@@ -276,8 +276,10 @@ public final class Replication implements ViewListener {
         exchanges.values().forEach(Exchange::request);
         List<Member> older = members.stream().filter(m -> !m.identity().reads(WireVersion.CALIBRATION)).toList();
         List<Member> withoutPeople = members.stream().filter(m -> !m.identity().reads(WireVersion.PEOPLE)).toList();
+        List<Member> withoutDrills = members.stream().filter(m -> !m.identity().reads(WireVersion.DRILLS)).toList();
         setRoster(new Roster(roster.self(), ids(keepers), ids(members), view.quorate(), exchanges.isEmpty(), ids(older),
-                ids(keepers.stream().filter(m -> m.identity().reads(WireVersion.FINDINGS)).toList()), ids(withoutPeople)));
+                ids(keepers.stream().filter(m -> m.identity().reads(WireVersion.FINDINGS)).toList()), ids(withoutPeople),
+                ids(withoutDrills)));
         advance();
     }
 
@@ -329,7 +331,7 @@ public final class Replication implements ViewListener {
         boolean inView = !roster.keepers().isEmpty();
         if (inView && behind == 0 && !roster.caughtUp()) {
             setRoster(new Roster(roster.self(), roster.keepers(), roster.members(), roster.recording(), true, roster.older(),
-                    roster.deputies(), roster.withoutPeople()));
+                    roster.deputies(), roster.withoutPeople(), roster.withoutDrills()));
         }
         confirm(inView ? lowest : -1);
     }

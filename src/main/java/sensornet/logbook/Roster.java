@@ -15,9 +15,10 @@ import sensornet.base.Internal;
  * @param older the members that run a release before 0.4.0
  * @param deputies the keepers that stand in for a watcher that does not act: those of release 0.5.0 or later
  * @param withoutPeople the members that run a release before 0.8.0, and so do not know the people in the logbook
+ * @param withoutDrills the members that run a release before 0.9.0, and so know neither drills nor snoozes that end with a recovery
  */
 public record Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp, List<String> older,
-        List<String> deputies, @Internal List<String> withoutPeople) {
+        List<String> deputies, @Internal List<String> withoutPeople, @Internal List<String> withoutDrills) {
     @Internal
     public Roster {
         keepers = List.copyOf(keepers);
@@ -25,6 +26,14 @@ public record Roster(String self, List<String> keepers, List<String> members, bo
         older = List.copyOf(older);
         deputies = List.copyOf(deputies);
         withoutPeople = List.copyOf(withoutPeople);
+        withoutDrills = List.copyOf(withoutDrills);
+    }
+
+    /** Where no member runs release 0.8.0. */
+    @Internal
+    public Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp, List<String> older,
+            List<String> deputies, List<String> withoutPeople) {
+        this(self, keepers, members, recording, caughtUp, older, deputies, withoutPeople, withoutPeople);
     }
 
     /** Where all deputies run this release. */

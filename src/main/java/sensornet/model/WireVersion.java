@@ -17,8 +17,11 @@ public final class WireVersion {
     /** Release 0.8.0. It has no new message, and says that a peer sends to the people in the logbook. */
     @Internal
     public static final int PEOPLE = 6;
+    /** Release 0.9.0. It has no new message, and says that a peer knows drills, and snoozes that end with a recovery. */
+    @Internal
+    public static final int DRILLS = 7;
     /** What this release reads. */
-    public static final int NEWEST = PEOPLE;
+    public static final int NEWEST = DRILLS;
 
     private WireVersion() {
     }
