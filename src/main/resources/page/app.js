@@ -21,6 +21,7 @@ import * as settings from './settings.js';
 import {onChange} from './state.js';
 import {showStory} from './story.js';
 import * as summary from './summary.js';
+import * as tiles from './tiles.js';
 import * as views from './views.js';
 
 const EVERY_MS = 2000;
@@ -71,7 +72,7 @@ function soon() {
 }
 
 onChange(soon);
-(isWall ? [await import('./wall.js')] : [views, menus, alarms, overview, sensor, charts, download, dialog, notes, rules, settings, summary]).forEach(module => module.listen());
+(isWall ? [await import('./wall.js')] : [views, menus, alarms, overview, tiles, sensor, charts, download, dialog, notes, rules, settings, summary]).forEach(module => module.listen());
 if (isWall) setInterval(() => !document.hidden && Math.abs(Date.now() - shownAt) > STALE_MS && showOffline(''), 1000);
 document.addEventListener('visibilitychange', soon);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { charts.redraw(); soon(); });

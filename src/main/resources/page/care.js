@@ -19,22 +19,30 @@ const EVERY_MS = 20_000, MOST_DECLINED = 50;
 let catalog = {hidden: [], suggestions: [], title: '', unit: 'C'};
 const askCatalog = polled('catalog', EVERY_MS, catalog);
 
-const calibrations = sensor => isPair(sensor) ? sensor.probes.map(probe => [`Calibrate ${probe.id} …`, () => calibrate(probe.id)])
-  : [['Calibrate …', () => calibrate(sensor.newestId)]];
+const calibrations = sensor => isPair(sensor) ? sensor.probes.map(probe => [`Calibrate ${probe.id}`, () => calibrate(probe.id), 'probe'])
+  : [['Calibrate', () => calibrate(sensor.newestId), 'probe']];
+
+const separation = (id, name) => ['Separate ' + id, () => act('Separate ' + id, 'name', {sensor: id, undo: true}, ['name', {sensor: id, name}]), 'probe'];
 
 export function showMenu(id) {
   const name = nameOf(id), ids = sensorOf(id)?.ids ?? [id];
-  menu(name, ids.join() === name ? '' : 'Recorded as ' + ids.join(', '), [
-    ['Compare in the charts', () => addToCharts(id)],
-    ['Add a rule …', () => addRule(id)],
-    ['Suggest a rule …', () => suggestRule(id)],
-    ['Snooze its alarms …', () => snooze(ids.length > 1 ? name : id, name)],
-    ['Add a note …', () => addNote(id)],
-    ['Rename …', () => rename(id, ids, name)],
-    ['Place …', () => place(name, sensorOf(id)?.place)],
+  const common = [
+    ['Suggest a rule', () => suggestRule(id), 'limit'],
+    ['Snooze its alarms', () => snooze(ids.length > 1 ? name : id, name), 'snooze'],
+    ['Add a note', () => addNote(id), 'note'],
+  ];
+  const watching = [
+    ['Add a rule', () => addRule(id), 'plus'],
+    ['Compare in the charts', () => addToCharts(id), 'chart'],
     ...sensorOf(id)?.quantities.some(isTemperature) ? calibrations(sensorOf(id)) : [],
-    ...ids.length < 2 ? [] : ids.map(one => ['Separate ' + one, () => act('Separate ' + one, 'name', {sensor: one, undo: true}, ['name', {sensor: one, name}])]),
-    ['Hide …', () => hide(id, name)]]);
+  ];
+  const itself = [
+    ['Rename', () => rename(id, ids, name), 'edit'],
+    ['Place', () => place(name, sensorOf(id)?.place), 'place'],
+    ...ids.length < 2 ? [] : ids.map(one => separation(one, name)),
+    ['Hide', () => hide(id, name), 'hide'],
+  ];
+  menu(name, sensorOf(id)?.place ?? '', common, [['Alarms and readings', watching], ['This sensor', itself]]);
 }
 
 function rename(id, ids, before) {

@@ -26,9 +26,15 @@ function open(title, ...children) {
 
 const close = () => $('dialog').close();
 
-/** @param choices pairs of label and function */
-export function menu(title, about, choices) {
-  open(title, make('p', {class: 'about'}, about), make('div', {class: 'menu'}, ...choices.map(([label, act]) => button(label, () => { close(); act(); }))),
+const choice = ([label, act, icon]) => button(label, () => { close(); act(); }, {'data-icon': icon ?? null});
+
+/**
+ * @param choices the common jobs, which stand first and large. Each is a label, a function, and perhaps the name of an icon in icons.css
+ * @param groups the rarer jobs: pairs of a heading and such choices
+ */
+export function menu(title, about, choices, groups = []) {
+  const rarer = groups.map(([heading, some]) => make('div', {class: 'jobs'}, make('h3', {}, heading), ...some.map(choice)));
+  open(title, make('p', {class: 'about'}, about), make('div', {class: 'menu'}, make('div', {class: 'common'}, ...choices.map(choice)), ...rarer),
     make('p', {class: 'buttons'}, button('Close', close)));
 }
 
@@ -113,13 +119,13 @@ export function done(text, undo) {
 
 export function showAccess() {
   say($('access'), mayChange() ? 'This browser may change things.' : 'This browser may only look.');
-  say($('lock'), mayChange() ? 'Forget the token' : 'Allow changes');
+  say($('lock'), mayChange() ? 'Stop allowing changes here' : 'Allow changes here');
 }
 
 export function listen() {
   addEventListener('popstate', close); // it would stand over another view, or another sensor
   $('lock').addEventListener('click', () => {
-    if (!mayChange()) return form({title: 'Allow changes', action: 'Keep the token', send: () => {}});
+    if (!mayChange()) return form({title: 'Allow changes here', action: 'Allow', send: () => {}});
     remember('change', '');
     showAccess();
   });

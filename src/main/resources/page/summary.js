@@ -31,9 +31,23 @@ function add() {
     send: () => commit('summary/add', {schedule: text.value})});
 }
 
+/**
+ * The parts of the message. Its last line that ends with a colon stands above the sensors.
+ *
+ * @type {(text: string) => {verdict: string, remarks: string[], period: string, sensors: string[][]}}
+ */
+export function partsOf(text) {
+  const [verdict, ...lines] = text.split('\n'), heading = lines.findLastIndex(line => line.endsWith(':'));
+  if (heading < 0) return {verdict, remarks: lines, period: '', sensors: []};
+  const sensors = lines.slice(heading + 1).map(line => /^(.*): (.*)$/.exec(line)?.slice(1) ?? [line, '']); // a name may have a colon too
+  return {verdict, remarks: lines.slice(0, heading), period: lines[heading].slice(0, -1), sensors};
+}
+
 async function lastDay() {
-  const {title, text} = await ask('summary/text');
-  return [make('b', {}, title), make('p', {class: 'lines'}, text)];
+  const {verdict, remarks, period, sensors} = partsOf((await ask('summary/text')).text);
+  const rows = sensors.map(([name, figures]) => make('tr', {}, make('th', {scope: 'row'}, name), make('td', {}, figures)));
+  return [make('b', {}, verdict), make('ul', {class: 'remarks'}, ...remarks.map(line => make('li', {}, line))),
+    make('table', {class: 'figures', hidden: !period}, make('caption', {}, period), make('tbody', {}, ...rows))];
 }
 
 export function listen() {

@@ -5,12 +5,13 @@ import {$, button, make, refill, say} from './dom.js';
 import {isInAlarm, stateText} from './glance.js';
 import {mainLines} from './history.js';
 import {wordsOf} from './kinds.js';
+import {arrange} from './layout.js';
 import {probesText} from './probes.js';
 import {suggestRule} from './rules.js';
 import {nameOf, newest} from './sensors.js';
 import {changesSent, now} from './server.js';
 import {counterSpark, gaugeSpark, SPARK_HEIGHT, SPARK_WIDTH, stateSpark} from './sparks.js';
-import {change, focusOn, state, toggled} from './state.js';
+import {change, focusOn, onChange, state, toggled} from './state.js';
 import {showIfNew} from './thermometer.js';
 import {amount, capital, described, isDerived, valuesOf} from './units.js';
 
@@ -34,16 +35,17 @@ export function showTiles(groups, never, mock, shared) {
     else rooms[0] = ['', [...rooms[0]?.[1] ?? [], ...never.map(neverSeen)]];
     return rooms.filter(([, boxes]) => boxes.length).map(room);
   });
+  arrange($('tiles'));
   all.forEach(one => update(tiles.get(one.sensor.id), one, one.sensor.ids.some(id => mock.has(id))));
   all.forEach(one => showIfNew(tiles.get(one.sensor.id), one));
   all.forEach(({sensor}) => showReceivers(tiles.get(sensor.id), receiversOf(sensor, shared)));
 }
 
-/** On a laptop the places stand side by side, each two tiles high. */
-function room([title, boxes]) {
-  const element = make('li', {class: 'room'}, title ? make('h2', {class: 'place'}, title) : null, make('ul', {}, ...boxes));
-  element.style.setProperty('--columns', String(Math.ceil(boxes.length / 2)));
-  return element;
+const room = ([title, boxes]) => make('li', {class: 'room'}, title ? make('h2', {class: 'place'}, title) : null, make('ul', {}, ...boxes));
+
+export function listen() {
+  addEventListener('resize', () => arrange($('tiles')));
+  onChange(() => arrange($('tiles'))); // the window may have changed while another view was open
 }
 
 function tile(id) {

@@ -97,7 +97,7 @@ class PageIT {
             browser.await("a day again", "document.querySelector('[data-range=\"24h\"]').getAttribute('aria-pressed') === 'true'");
             browser.screenshot(PICTURES.resolve("page-missing.png"));
             assertTrue((Long) browser.evaluate("performance.getEntries().filter(e => e.initiatorType !== 'fetch')"
-                    + ".reduce((sum, e) => sum + (e.encodedBodySize || 0), 0)") < 200_000, "the page is small");
+                    + ".reduce((sum, e) => sum + (e.encodedBodySize || 0), 0)") < 250_000, "the page is small");
 
             browser.size(360, 1100, true);
             awaitPolls(browser, 2);

@@ -183,7 +183,7 @@ class SixtySensorsIT {
 
     private void checkAndShare() throws IOException {
         browser.press("main", "The last 24 hours");
-        browser.awaitText("dialog .lines", "Fridge-3");
+        browser.awaitText("dialog .figures th", "^(Fridge-3|Freezer-7)$");
         submit("Close");
         browser.view("Sensors");
         browser.evaluate("HTMLAnchorElement.prototype.click = function () { window.opened = this.href; }");
