@@ -208,6 +208,7 @@ done <sensors.txt
 change /place '{"pattern": "cold-*", "place": "Freezer room"}'
 change /place '{"pattern": "lab-*", "place": "Lab 2.14"}'
 change /place '{"pattern": "green-*", "place": "Greenhouse"}'
+change /instruct '{"sensor": "Freezer*", "text": "Close the door. If it stays warm, move the boxes to the spare freezer in room 2.16."}'
 # A real freezer would get 20 minutes, so that an open door does not ring.
 for rule in 'Freezer* above -15 for 20s' 'Ultra-low* above -70 for 20m' 'Fridge* outside 2..8 for 30m' 'Incubator outside 36..38 for 10m' \
     'Lab* above 28 for 1h' 'green-* outside 8..35 for 30m'; do

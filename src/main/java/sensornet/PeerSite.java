@@ -66,7 +66,7 @@ final class PeerSite implements WatchedSite {
     @Override
     public SensorLabel label(String sensor) {
         Catalog names = catalog.get();
-        return new SensorLabel(names.name(sensor), names.place(sensor).orElse(""));
+        return new SensorLabel(names.name(sensor), names.place(sensor).orElse(""), names.instruction(sensor).orElse(""));
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.function.DoubleBinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Pairing;
+import sensornet.base.Internal;
 import sensornet.base.text.SensorPattern;
 import sensornet.base.text.UserText;
 import sensornet.internal.choice.ChosenTitle;
@@ -32,21 +33,23 @@ public final class Catalog {
     private final Map<String, List<String>> idsByName = new HashMap<>();
     private final List<Hiding> hidings;
     private final List<Note> notes;
-    private final SensorPlaces places;
+    private final SensorTexts places;
+    private final SensorTexts instructions;
     private final Map<String, List<ChosenTitle>> titles;
     /** Null if it was not read from one. */
     private final Logbook logbook;
 
     /** @param names by id, in the order in which they were given */
     public Catalog(Map<String, String> names, List<Hiding> hidings, List<Note> notes) {
-        this(names, hidings, notes, SensorPlaces.NONE, Map.of(), null);
+        this(names, hidings, notes, SensorTexts.NONE, SensorTexts.NONE, Map.of(), null);
     }
 
-    private Catalog(Map<String, String> names, List<Hiding> hidings, List<Note> notes, SensorPlaces places,
+    private Catalog(Map<String, String> names, List<Hiding> hidings, List<Note> notes, SensorTexts places, SensorTexts instructions,
                     Map<String, List<ChosenTitle>> titles, Logbook logbook) {
         this.logbook = logbook;
         this.titles = titles;
         this.places = places;
+        this.instructions = instructions;
         this.names = new LinkedHashMap<>(names);
         this.names.forEach((id, name) -> idsByName.computeIfAbsent(name, n -> new ArrayList<>(1)).add(id));
         this.hidings = List.copyOf(hidings);
@@ -62,21 +65,22 @@ public final class Catalog {
         }
         return new Catalog(names, logbook.all(Hiding.KIND).stream().map(Hiding::of).toList(),
                 logbook.all(Note.KIND).stream().map(Note::of).flatMap(Optional::stream).toList(),
-                new SensorPlaces(logbook.all(SensorPlaces.KIND)), FirstChoices.titles(logbook), logbook);
+                new SensorTexts(logbook.all(SensorTexts.PLACE)), new SensorTexts(logbook.all(SensorTexts.INSTRUCTION)),
+                FirstChoices.titles(logbook), logbook);
     }
 
     /** As it will be when these ids have that name; with null, when they have none. */
     Catalog named(List<String> ids, String name) {
         Map<String, String> next = new LinkedHashMap<>(names);
         ids.forEach(id -> next.compute(id, (same, old) -> name));
-        return new Catalog(next, hidings, notes, places, titles, null);
+        return new Catalog(next, hidings, notes, places, instructions, titles, null);
     }
 
     /** As it will be when these patterns are hidden too. */
     Catalog hiding(List<String> patterns, boolean stopRecording) {
         List<Hiding> next = new ArrayList<>(hidings);
         patterns.forEach(pattern -> next.add(Hiding.of(pattern, stopRecording)));
-        return new Catalog(names, next, notes, places, titles, null);
+        return new Catalog(names, next, notes, places, instructions, titles, null);
     }
 
     /** The one that it was read from, which also knows what held earlier. */
@@ -94,8 +98,18 @@ public final class Catalog {
         return Optional.of(places.of(ids(id), name(id))).filter(place -> !place.isEmpty());
     }
 
-    SensorPlaces places() {
+    SensorTexts places() {
         return places;
+    }
+
+    /** What to do at an alarm of the sensor with that id, if somebody has said so. */
+    @Internal
+    public Optional<String> instruction(String id) {
+        return Optional.of(instructions.of(ids(id), name(id))).filter(text -> !text.isEmpty());
+    }
+
+    SensorTexts instructions() {
+        return instructions;
     }
 
     /** The names that were given, by id. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import sensornet.alarm.Rule;
 import sensornet.alarm.Selector;
+import sensornet.base.Internal;
 import sensornet.base.text.NearestWord;
 import sensornet.base.text.SensorPattern;
 import sensornet.base.text.UserText;
@@ -25,6 +26,8 @@ public final class CatalogDesk {
     /** Characters of a name or a pattern. */
     public static final int MAX_NAME = 100;
     public static final int MAX_NOTE = 1_000;
+    @Internal
+    public static final int MAX_INSTRUCTION = 200;
     private static final int MAX_LISTED = 5;
 
     /** @param text what has happened, for people */
@@ -132,16 +135,41 @@ public final class CatalogDesk {
     /** @param typedPlace null undoes what was said of that pattern; if nothing was, its sensors leave their places */
     public Decision place(String typed, String typedPlace) {
         SensorPattern pattern = new SensorPattern(text("the pattern", typed, MAX_NAME));
-        List<String> keys = pattern.isPattern() ? List.of(pattern.text()) : existing(pattern.text());
+        List<String> keys = keys(pattern);
         String subject = catalog.name(keys.get(0));
         if (typedPlace == null && keys.stream().anyMatch(catalog.places()::has)) {
-            String summary = "The place given to " + subject + " is removed";
-            return new Decision(summary,
-                    keys.stream().map(key -> Edit.remove(SensorPlaces.KIND, key, Map.of(Edit.SUMMARY, summary))).toList());
+            return removeText(SensorTexts.PLACE, keys, "The place given to " + subject + " is removed");
         }
         String place = typedPlace == null ? "" : text("the place", typedPlace, MAX_NAME);
         String summary = subject + (place.isEmpty() ? " has no place" : " is in " + place);
-        return new Decision(summary + which(pattern), keys.stream().map(key -> SensorPlaces.put(key, place, summary)).toList());
+        return new Decision(summary + which(pattern), putText(SensorTexts.PLACE, keys, place, summary));
+    }
+
+    /** @param typedText null undoes, as for {@link #place} */
+    @Internal
+    public Decision instruct(String typed, String typedText) {
+        SensorPattern pattern = new SensorPattern(text("the pattern", typed, MAX_NAME));
+        List<String> keys = keys(pattern);
+        String subject = catalog.name(keys.get(0));
+        if (typedText == null && keys.stream().anyMatch(catalog.instructions()::has)) {
+            return removeText(SensorTexts.INSTRUCTION, keys, "The text on what to do that was given to " + subject + " is removed");
+        }
+        String instruction = typedText == null ? "" : text("the text", typedText, MAX_INSTRUCTION);
+        String summary = "Alarms of " + subject + (instruction.isEmpty() ? " do not say what to do" : " end with '" + instruction + "'");
+        return new Decision(summary + which(pattern), putText(SensorTexts.INSTRUCTION, keys, instruction, summary));
+    }
+
+    /** A single sensor gets a text by its ids, which outlast its name. */
+    private List<String> keys(SensorPattern pattern) {
+        return pattern.isPattern() ? List.of(pattern.text()) : existing(pattern.text());
+    }
+
+    private static List<Edit> putText(String kind, List<String> keys, String text, String summary) {
+        return keys.stream().map(key -> SensorTexts.put(kind, key, text, summary)).toList();
+    }
+
+    private static Decision removeText(String kind, List<String> keys, String summary) {
+        return new Decision(summary, keys.stream().map(key -> Edit.remove(kind, key, Map.of(Edit.SUMMARY, summary))).toList());
     }
 
     /** @param value null for the default */

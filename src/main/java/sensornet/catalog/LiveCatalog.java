@@ -18,7 +18,8 @@ import sensornet.logbook.LogbookEvent;
 
 /** The present {@link Catalog}. It is built on demand, so that a joiner does not build one for each event. Any thread. */
 public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
-    private static final Set<String> KINDS = Set.of(Catalog.NAME, Hiding.KIND, Note.KIND, SensorPlaces.KIND, FirstChoices.KIND);
+    private static final Set<String> KINDS = Set.of(Catalog.NAME, Hiding.KIND, Note.KIND, SensorTexts.PLACE, SensorTexts.INSTRUCTION,
+            FirstChoices.KIND);
 
     private record Built(long version, Catalog catalog) {
     }

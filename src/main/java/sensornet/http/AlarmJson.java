@@ -13,6 +13,7 @@ import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
 import sensornet.alarm.RuleTrial;
 import sensornet.alarm.Sentences;
+import sensornet.catalog.Catalog;
 import sensornet.findings.ChannelFindings;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
@@ -27,14 +28,14 @@ final class AlarmJson {
     }
 
     /** @param mostQuiet how many quiet sensors to list */
-    static String board(AlarmBoard board, List<ChannelHealth> channels, Map<String, List<Told>> told, long mostQuiet,
+    static String board(AlarmBoard board, List<ChannelHealth> channels, Map<String, List<Told>> told, Catalog catalog, long mostQuiet,
             TemperatureScale scale) {
         JsonWriter json = new JsonWriter().beginObject().name("rules").beginArray();
         for (int i = 0; i < board.rules().size(); i++) {
             rule(json, i + 1, board.rules().get(i), scale);
         }
         json.endArray().name("alarms").beginArray();
-        board.alarms().forEach(open -> open(json, open, told.getOrDefault(open.alarm().id(), List.of())));
+        board.alarms().forEach(open -> open(json, open, told.getOrDefault(open.alarm().id(), List.of()), catalog));
         json.endArray().name("snoozes").beginArray();
         board.snoozes().forEach(snooze -> json.beginObject().member("sensor", snooze.subject()).member("until", time(snooze.until()))
                 .member("by", snooze.author()).member("name", snooze.name()).endObject());
@@ -97,8 +98,10 @@ final class AlarmJson {
         return json.endArray().endObject().toString();
     }
 
-    private static void open(JsonWriter json, AlarmBoard.Open open, List<Told> told) {
+    private static void open(JsonWriter json, AlarmBoard.Open open, List<Told> told, Catalog catalog) {
+        String sensor = open.alarm().source().sensor();
         begin(json, open.alarm()).member("name", orNull(open.name()))
+                .member("instruction", sensor.isEmpty() ? null : catalog.instruction(sensor).orElse(null))
                 .member("state", open.acknowledgement() == null ? "raised" : "acknowledged").member("snoozed", open.isSnoozed())
                 .member("held_until", open.heldUntil() == 0 ? null : time(open.heldUntil())).name("acknowledgement");
         if (open.acknowledgement() == null) {

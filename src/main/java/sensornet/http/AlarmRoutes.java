@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import sensornet.alarm.Rule;
 import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
 import sensornet.base.text.MomentText;
+import sensornet.catalog.Catalog;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.json.JsonWriter;
 
@@ -19,16 +21,22 @@ public final class AlarmRoutes {
     private static final int MOST_HISTORY = 10_000;
 
     private final AlarmService alarms;
+    private final Supplier<Catalog> catalog;
     /** A trial and the history read whole files, and anybody who sees the page may ask for them. */
     private final Semaphore readers = new Semaphore(2);
 
-    private AlarmRoutes(AlarmService alarms) {
+    private AlarmRoutes(AlarmService alarms, Supplier<Catalog> catalog) {
         this.alarms = alarms;
+        this.catalog = catalog;
     }
 
     /** @param front not started yet */
     public static void serve(HttpFront front, AlarmService alarms) {
-        AlarmRoutes routes = new AlarmRoutes(alarms);
+        serve(front, alarms, () -> Catalog.EMPTY);
+    }
+
+    static void serve(HttpFront front, AlarmService alarms, Supplier<Catalog> catalog) {
+        AlarmRoutes routes = new AlarmRoutes(alarms, catalog);
         front.serve("/alarms", routes::board);
         front.serve("/alarms/limits", routes::limits);
         front.serve("/alarms/history", routes::history);
@@ -85,7 +93,8 @@ public final class AlarmRoutes {
     private void board(HttpExchange exchange) throws IOException {
         Query query = new Query(exchange, "quiet", "unit");
         long quiet = query.number("quiet", MOST_SENSORS, 0);
-        Answers.json(exchange, AlarmJson.board(alarms.board(), alarms.channels(), alarms.told(), quiet, scale(query, alarms.scale())));
+        Answers.json(exchange, AlarmJson.board(alarms.board(), alarms.channels(), alarms.told(), catalog.get(), quiet,
+                scale(query, alarms.scale())));
     }
 
     private void limits(HttpExchange exchange) throws IOException {

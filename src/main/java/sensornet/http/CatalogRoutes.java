@@ -22,7 +22,7 @@ import sensornet.query.Moments;
 import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 
-/** {@code GET /catalog}, and the changes {@code /name}, {@code /place}, {@code /set}, {@code /hide} and {@code /note}. */
+/** {@code GET /catalog}, and {@code /name}, {@code /place}, {@code /instruct}, {@code /set}, {@code /hide} and {@code /note}. */
 public final class CatalogRoutes {
     private static final long SUGGEST_NANOS = 200_000_000;
 
@@ -57,6 +57,8 @@ public final class CatalogRoutes {
         front.serveChange("/name", r -> routes.change(r, desk -> r.flag("undo") ? desk.removeName(r.text("sensor"))
                 : desk.name(r.text("sensor"), r.text("name"))));
         front.serveChange("/place", r -> routes.change(r, desk -> desk.place(r.text("pattern"), r.flag("undo") ? null : r.text("place"))));
+        front.serveChange("/instruct", r -> routes.change(r,
+                desk -> desk.instruct(r.text("sensor"), r.flag("undo") ? null : r.text("text"))));
         front.serveChange("/set", r -> routes.change(r, desk -> desk.set(r.text("setting"), r.flag("undo") ? null : r.text("value"))));
         front.serveChange("/hide", r -> routes.change(r, desk -> r.flag("undo") ? desk.show(r.text("pattern"))
                 : desk.hide(r.text("pattern"), r.flag("stop_recording"))));

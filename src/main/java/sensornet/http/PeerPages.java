@@ -97,7 +97,7 @@ public final class PeerPages {
         Metrics metrics = new Metrics(status::snapshot, sensors::sensors, disk, sources.catalog());
         front.serve("/metrics", new MetricsText(alarms == null ? metrics : AlarmMetrics.addedTo(metrics, alarms)));
         if (alarms != null) {
-            AlarmRoutes.serve(front, alarms);
+            AlarmRoutes.serve(front, alarms, sources.catalog());
         }
         front.serve("/readings", new ReadingsHandler(sources.feed(), history, sensors, () -> status.snapshot().isInView(), System::nanoTime));
         HistoryQuestions questions = new HistoryQuestions();

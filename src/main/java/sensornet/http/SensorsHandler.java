@@ -89,6 +89,7 @@ final class SensorsHandler implements HttpHandler {
         Optional<SensorOrigins> origins = names.logbook().map(SensorOrigins::new);
         StatusJson.sensors(json, shown, now, names, l -> {
             json.member("state", PresentState.of(names.name(l.id()), judged, l.quietSince(now) != null).word());
+            json.member("instruction", names.instruction(l.id()).orElse(null));
             StatusJson.probes(json.name("probes"), probes.of(l), now, origins, probe -> json.member("role", probes.role(probe).word()));
         });
         Stream<String> always = Stream.concat(CommittedReading.USUAL.stream(), Stream.of(Derived.values()).map(Derived::quantity));

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
+import sensornet.catalog.Catalog;
 import sensornet.internal.quantity.TemperatureScale;
 
 /** The page's form writes a rule anew from these members, and would drop what they do not tell. */
@@ -26,7 +27,7 @@ class AlarmJsonTest {
     void aRuleTellsAllThatTheFormNeeds(String rule, String members) throws RuleException {
         AlarmBoard board = new AlarmBoard(List.of(new AlarmBoard.Listed(RuleParser.parse(rule), "anna", 1, 1, "a")), List.of(), List.of(),
                 List.of(), Set.of(), List.of(), List.of(), 0);
-        String json = AlarmJson.board(board, List.of(), Map.of(), 0, TemperatureScale.F);
+        String json = AlarmJson.board(board, List.of(), Map.of(), Catalog.EMPTY, 0, TemperatureScale.F);
         assertTrue(json.contains(members), json);
     }
 }

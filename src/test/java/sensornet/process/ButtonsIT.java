@@ -39,9 +39,12 @@ class ButtonsIT {
                     "--broadcast-port", "" + peers.broadcastPort()).code());
             assertEquals(0, Jar.run("place", "freezer", "Cellar", "--data-dir", peers.dir().resolve("data").toString(),
                     "--broadcast-port", "" + peers.broadcastPort()).code());
+            assertEquals(0, Jar.run("instruct", "free*", "Move the \"boxes\" & call.", "--data-dir", peers.dir().resolve("data").toString(),
+                    "--broadcast-port", "" + peers.broadcastPort()).code());
             all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-12.031,\"humidity\":40}"));
             Map<?, ?> alarm = await(ntfy, "Alarm: freezer (Cellar)");
             assertTrue(((String) alarm.get("message")).startsWith("freezer is at -12 °C"), alarm.toString());
+            assertTrue(((String) alarm.get("message")).endsWith("\nWhat to do: Move the \"boxes\" & call."), alarm.toString());
             for (String pattern : List.of("ack *", "ack freezer", "ack")) {
                 ntfy.reply(pattern);
             }

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,33 @@ class CareOfTheRecordTest {
         assertEquals("null", placeOf("Freezer"));
         assertTrue(run("place", "Frezer", "Hall").startsWith("2 peer: there is no sensor 'Frezer': did you mean"));
         assertTrue(run("place", "Freezer").startsWith("2 peer: the place is empty"));
+    }
+
+    private String instructionOf(String sensor) {
+        return peer.get("/sensors?match=" + sensor).replaceFirst("(?s).*\"instruction\":\"?([^\",]*).*", "$1");
+    }
+
+    @Test
+    @Tag("long")
+    void whatToDoIsGivenLikeAPlaceAndStandsUnderTheOpenAlarm() throws IOException {
+        run("place", "old", "Basement");
+        assertEquals("0 Alarms of * end with 'Call Anna.': new, old", run("instruct", "*", "Call\nAnna."));
+        assertEquals("0 Alarms of old end with '{name} $1'", run("instruct", "old", "{name} $1"));
+        run("name", "old", "Freezer");
+        assertEquals(List.of("{name} $1", "Call Anna."), List.of(instructionOf("Freezer"), instructionOf("new")));
+        assertEquals("0 The text on what to do that was given to Freezer is removed", run("instruct", "Freezer", "--undo"));
+        assertEquals("Call Anna.", instructionOf("Freezer"));
+        assertEquals("0 Alarms of Freezer do not say what to do", run("instruct", "Freezer", "--undo"));
+        assertEquals(List.of("null", "Basement"), List.of(instructionOf("Freezer"), placeOf("Freezer")));
+
+        assertTrue(run("instruct", "new", "ä".repeat(201)).startsWith("2 peer: the text has 201 characters: shorten it to 200"));
+        assertTrue(run("instruct", "new").startsWith("2 peer: the text is empty"));
+        assertTrue(run("instruct", "Frezer", "Run").startsWith("2 peer: there is no sensor 'Frezer': did you mean"));
+
+        peer.record(List.of("hot," + Instant.now() + ",-20,,"));
+        run("alarm", "add", "hot above -15");
+        peer.record(List.of("hot," + Instant.now() + ",-5,,"));
+        Await.until("the alarm says what to do", () -> run("alarm", "list").contains("\n    What to do: Call Anna."));
     }
 
     @Test

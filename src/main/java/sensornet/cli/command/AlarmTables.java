@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.alarm.Spans;
 import sensornet.base.text.DurationText;
 import sensornet.cli.Table;
@@ -80,9 +81,11 @@ final class AlarmTables {
                 (String) one.get("rule"), (String) one.get("text"))).toList();
     }
 
-    /** The lines under an open alarm, one for each channel. The page has the same sentences. */
+    /** The lines under an open alarm: what to do, and one for each channel. The page has the same sentences. */
     private static String told(Map<?, ?> alarm) {
-        return objects(alarm, "told").stream().map(one -> "    " + Table.printable(toldSentence(one)) + "\n").collect(Collectors.joining());
+        return Stream.concat(Stream.ofNullable(alarm.get("instruction")).map(text -> "What to do: " + text),
+                objects(alarm, "told").stream().map(AlarmTables::toldSentence))
+                .map(line -> "    " + Table.printable(line) + "\n").collect(Collectors.joining());
     }
 
     private static String toldSentence(Map<?, ?> told) {

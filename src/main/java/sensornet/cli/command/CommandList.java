@@ -25,6 +25,7 @@ public final class CommandList {
                 new SummaryCommand(),
                 new NameCommand(),
                 new PlaceCommand(),
+                new InstructCommand(),
                 new SetCommand(),
                 new CalibrateCommand(),
                 new NoteCommand(),

@@ -36,9 +36,9 @@ final class DiscordSender extends ChatSender {
         String title = "**" + escaped(message.title()) + "**\n";
         String end = link.isEmpty() ? "" : "\n" + link;
         int room = MAX_CONTENT - title.length() - end.length();
-        String text = escaped(message.text(room));
+        String text = escaped(message.excerpt(shown -> escaped(shown.text()).length() <= room).text());
         JsonWriter json = new JsonWriter().beginObject()
-                .member("content", title + (text.length() <= room ? text : escaped(message.text(room / 2))) + end)
+                .member("content", title + text + end)
                 .member("flags", message.isQuiet() ? NO_PREVIEWS | NO_SOUND : NO_PREVIEWS);
         json.name("allowed_mentions").beginObject().name("parse").beginArray().endArray().endObject();
         if (!name.isEmpty()) {

@@ -247,8 +247,34 @@ final class ReadableMessage {
         return excerpt(excerpt -> excerpt.text().getBytes(UTF_8).length <= maxBytes);
     }
 
-    /** The most that fits. Open alarms lose their sentences before any loses its name, and the rest is counted. */
+    /** The most that fits. What to do comes last, and gets only the room that the whole message leaves. */
     Excerpt excerpt(Predicate<Excerpt> fits) {
+        Excerpt shown = excerptOfLines(fits);
+        if (!shown.equals(excerpt(lines.size(), 0, Memo.MAX_BYTES))) {
+            return shown;
+        }
+        for (String instruction : instructions()) {
+            Excerpt longer = new Excerpt(shown.text() + "\n" + instruction, shown.alarms());
+            shown = fits.test(longer) ? longer : shown;
+        }
+        return shown;
+    }
+
+    /** One line for each distinct text of the open alarms. It names its sensors, unless the whole message is about them. */
+    private List<String> instructions() {
+        Map<String, List<Line>> byText = lines.stream().filter(line -> line.news == News.RAISED || line.news == News.REMINDER)
+                .collect(Collectors.groupingBy(line -> line.label.instruction(), LinkedHashMap::new, Collectors.toList()));
+        byText.remove("");
+        List<String> all = new ArrayList<>();
+        byText.forEach((text, own) -> {
+            String whose = own.size() == lines.size() ? "" : " for " + listed(own, SensorLabel::name);
+            all.add(MessageText.line("What to do" + whose + ": " + text, Memo.MAX_BYTES));
+        });
+        return all;
+    }
+
+    /** Open alarms lose their sentences before any loses its name, and the rest is counted. */
+    private Excerpt excerptOfLines(Predicate<Excerpt> fits) {
         int nameable = (int) lines.stream().takeWhile(line -> line.news.compareTo(News.REMINDER) <= 0 && !line.label.name().isEmpty())
                 .count();
         int named = most(nameable, n -> fits.test(excerpt(1, n, Memo.MAX_BYTES)));

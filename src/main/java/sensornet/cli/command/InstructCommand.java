@@ -1,0 +1,34 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.catalog.CatalogDesk;
+import sensornet.cli.ChangeOptions;
+import sensornet.cli.Subcommand;
+import sensornet.cli.UsageException;
+import sensornet.json.JsonWriter;
+
+/** {@code instruct}: what to do at a sensor's alarm. */
+final class InstructCommand implements Subcommand {
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name("instruct"));
+        spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "An id, a name, or a pattern with *, in quotes."));
+        spec.addPositional(NameCommand.optional("TEXT", "Up to " + CatalogDesk.MAX_INSTRUCTION + " characters. The ntfy server and all"
+                + " who see the page can read it for ever, so it is no place for a door code."));
+        spec.addOption(OptionSpec.builder("--undo").description("Remove the text.").build());
+        ChangeOptions.addTo(spec);
+        spec.usageMessage().header("Says what to do at a sensor's alarm. The text ends each alarm and reminder that people read.", "",
+                "  java -jar peer.jar instruct 'Freezer*' 'Move the boxes to Freezer 3 in room 2.16.'", "");
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        return AlarmCommand.change(line, "/instruct", new JsonWriter().beginObject().member("sensor", NameCommand.text(line, 0))
+                .member("text", NameCommand.text(line, 1)).member("undo", line.hasMatchedOption("--undo")), out);
+    }
+}
