@@ -61,7 +61,17 @@ interface Limit {
   quantity: string;
   low: number | null;
   high: number | null;
+  rule: string;
   during: string | null;
+}
+
+/** An entry of /logbook?news. */
+interface LogbookEvent {
+  time: string;
+  kind: string;
+  key: string;
+  author: string;
+  fields: {summary: string, outage?: string, text?: string, sensor?: string, bearer?: string, alarm?: string};
 }
 
 /** This peer, or an entry of /neighbours. */

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {merged} from '../../main/resources/page/story.js';
+import {filtered, merged} from '../../main/resources/page/story.js';
 
 test('hosts and changes are one story, in which a change of several events stands once', () => {
   const news = ['09:00', '09:00', '11:00'].map(time => ({time: `2026-03-01T${time}Z`, fields: {summary: 'placed'}}));
@@ -14,4 +14,34 @@ test('the alarms of a network outage are one line', () => {
   const news = [...['1', '2', '3'].map(key => event('alarm.raised', key)),
     ...['1', '2'].map(key => event('alarm.cleared', key, {outage: 'apart'}))];
   assert.deepEqual(merged([], news).map(one => one.text), ['apart', 'alarm.raised3']);
+});
+
+const logged = (kind, key, summary, more) => ({time: '2026-03-01T09:00Z', kind, key, fields: {summary, ...more}});
+const LOGBOOK = [
+  logged('rule', '"Freezer *" above -15', 'pattern'),
+  logged('rule', 'Fridge*1 above 8', 'other pattern'),
+  logged('alarm.raised', 'a1', 'thaw', {alarm: 'a1', sensor: 'p1'}),
+  logged('alarm.ack', 'a1', 'seen'),
+  logged('alarm.raised', 'a2', 'Freezer 10 is warm', {alarm: 'a2', sensor: 'p10'}),
+  logged('alarm.raised', 'a3', 'Unwatched: Freezer 1, Hall', {alarm: 'a3'}),
+  logged('note', 'n', 'defrosted', {sensor: 'old-id'}),
+];
+const shown = wanted => filtered([{at: '2026-03-01T08:00Z', text: 'joined'}], LOGBOOK, wanted).map(one => one.text).reverse();
+
+test('the hosts are left out until somebody asks for them', () => {
+  assert.deepEqual(shown({topic: 'usual'}), LOGBOOK.map(one => one.fields.summary));
+  assert.deepEqual(shown({topic: 'hosts'}), ['joined']);
+  assert.deepEqual(shown({topic: 'changes'}), ['pattern', 'other pattern']);
+  assert.equal(shown({topic: 'all'}).length, LOGBOOK.length + 1);
+});
+
+test('a sensor has its rules, its alarms with their answers, and the notes of all its ids', () => {
+  const sensor = {name: 'Freezer 1', ids: ['old-id', 'p1']};
+  assert.deepEqual(shown({topic: 'all', sensor}), ['pattern', 'thaw', 'seen', 'Unwatched: Freezer 1, Hall', 'defrosted']);
+  assert.deepEqual(shown({topic: 'notes', sensor}), ['defrosted']);
+});
+
+test('times are written as elsewhere on the page, but not in what a person typed', () => {
+  const text = 'see 2026-01-01T00:00Z', summary = `note on A from 2025-12-24T18:00:00.853Z to 2026-03-01T08:30:00Z: ${text}`;
+  assert.equal(merged([], [logged('note', 'n', summary, {text})])[0].text, `Note on A from 24 Dec 2025, 18:00 to 08:30: ${text}`);
 });

@@ -9,6 +9,7 @@ import * as dialog from './dialog.js';
 import * as download from './download.js';
 import {hostsOf, showGroup, showOffline, steady} from './group.js';
 import {refreshFindings} from './health.js';
+import * as homescreen from './homescreen.js';
 import * as hosts from './hosts.js';
 import * as imports from './imports.js';
 import * as menus from './menus.js';
@@ -19,7 +20,7 @@ import {ask, attempt, Refusal} from './server.js';
 import * as sensor from './sensor.js';
 import * as settings from './settings.js';
 import {onChange} from './state.js';
-import {showStory} from './story.js';
+import * as story from './story.js';
 import * as summary from './summary.js';
 import * as tiles from './tiles.js';
 import * as views from './views.js';
@@ -48,6 +49,7 @@ async function round(isFirst) {
   shownAt = Date.now();
   alarms.showAlarms();
   dialog.showAccess();
+  if (!isWall) homescreen.show();
   if (!isWall && (isFirst || !document.hidden)) await details(status);
   document.body.classList.remove('loading');
   if (isFirst && cameFrom) dialog.done(`${cameFrom} stopped answering. This page now comes from ${status.peer.id}.`);
@@ -63,7 +65,7 @@ async function details(status) {
   document.body.classList.remove('loading'); // the rest moves nothing
   await overview.refreshHistory();
   await imports.refresh();
-  await showStory(status.timeline, JSON.stringify([alarms.board.rules, alarms.board.alarms.map(alarm => [alarm.alarm, alarm.state, alarm.snoozed])]));
+  await story.showStory(status.timeline, JSON.stringify([alarms.board.rules, alarms.board.alarms.map(alarm => [alarm.alarm, alarm.state, alarm.snoozed])]));
 }
 
 function soon() {
@@ -72,7 +74,7 @@ function soon() {
 }
 
 onChange(soon);
-(isWall ? [await import('./wall.js')] : [views, menus, alarms, overview, tiles, sensor, charts, download, dialog, notes, rules, settings, summary]).forEach(module => module.listen());
+(isWall ? [await import('./wall.js')] : [views, menus, alarms, overview, tiles, sensor, charts, download, dialog, notes, rules, settings, summary, story, homescreen]).forEach(module => module.listen());
 if (isWall) setInterval(() => !document.hidden && Math.abs(Date.now() - shownAt) > STALE_MS && showOffline(''), 1000);
 document.addEventListener('visibilitychange', soon);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { charts.redraw(); soon(); });

@@ -7,12 +7,13 @@ import {act, check, commit, field, form, menu} from './dialog.js';
 import {$, button, make, refill, say} from './dom.js';
 import {addNote} from './notes.js';
 import {polled} from './poll.js';
-import {isPair} from './probes.js';
-import {addRule} from './ruleform.js';
+import {isPair, limitsOf} from './probes.js';
+import {addRule, changeLimit} from './ruleform.js';
 import {suggestRule} from './rules.js';
-import {allSensors, nameOf, sensorOf} from './sensors.js';
+import {allSensors, canonical, nameOf, sensorOf} from './sensors.js';
 import {follow} from './settings.js';
 import {addToCharts} from './state.js';
+import {openLogbookOf} from './story.js';
 import {isTemperature} from './units.js';
 
 const EVERY_MS = 20_000, MOST_DECLINED = 50;
@@ -24,15 +25,19 @@ const calibrations = sensor => isPair(sensor) ? sensor.probes.map(probe => [`Cal
 
 const separation = (id, name) => ['Separate ' + id, () => act('Separate ' + id, 'name', {sensor: id, undo: true}, ['name', {sensor: id, name}]), 'probe'];
 
+const hasLimit = id => sensorOf(id) && limitsOf(sensorOf(id)).length > 0;
+
 export function showMenu(id) {
   const name = nameOf(id), ids = sensorOf(id)?.ids ?? [id];
   const common = [
-    ['Suggest a rule', () => suggestRule(id), 'limit'],
+    hasLimit(id) ? ['Change the limit', () => changeLimit(sensorOf(id)), 'limit'] : ['Set a limit', () => suggestRule(id), 'limit'],
     ['Snooze its alarms', () => snooze(ids.length > 1 ? name : id, name), 'snooze'],
     ['Add a note', () => addNote(id), 'note'],
   ];
   const watching = [
     ['Add a rule', () => addRule(id), 'plus'],
+    ...hasLimit(id) ? [['Suggest a limit', () => suggestRule(id), 'limit']] : [],
+    ['Its logbook', () => openLogbookOf({id: canonical(id), name}), 'list'],
     ['Compare in the charts', () => addToCharts(id), 'chart'],
     ...sensorOf(id)?.quantities.some(isTemperature) ? calibrations(sensorOf(id)) : [],
   ];

@@ -48,9 +48,11 @@ export async function inform(title, load, ...further) {
 function tokenBox() {
   const input = make('input', {name: 'token', autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'});
   return make('div', {class: 'locked'},
-    make('p', {}, 'This browser may look, but not change anything. On ', make('b', {}, $('peer').textContent), ', run ',
-      make('code', {}, 'peer link --change'), ' (with ', make('code', {}, '--key-file'), ' if the group has a key). Scan its QR code, or paste its link here.'),
-    field('Link or change token', input));
+    make('p', {}, 'This browser may look, but not change anything. Paste the link that allows changes. To get it, run ',
+      make('code', {}, 'sudo peer link --change'), ' on the host ', make('b', {}, $('peer').textContent),
+      ' (with ', make('code', {}, '--key-file'), ' if you started it with one).'),
+    navigator.standalone === false ? make('small', {}, 'Safari forgets it after a week without a visit. Add this page to your Home Screen, and paste it there.') : null,
+    field('The link', input));
 }
 
 /**
@@ -69,7 +71,7 @@ export function form({title, about, fields = [], action, send, isChange = true, 
   box.addEventListener('submit', async event => {
     event.preventDefault();
     const values = Object.fromEntries(new FormData(box));
-    if (isLocked() && !unlock(values.token)) return say(problem, 'Paste the link that peer link --change prints.');
+    if (isLocked() && !unlock(values.token)) return say(problem, 'That is not the link that allows changes. The right one has “change=” in it.');
     remember('author', author.value.trim());
     submit.disabled = true;
     say(problem, '');
@@ -87,7 +89,7 @@ export function form({title, about, fields = [], action, send, isChange = true, 
     }
   });
   open(title, box);
-  box.querySelector(isLocked() ? 'input' : '.locked ~ * :is(input, select)').focus();
+  box.querySelector(isLocked() ? 'input' : '.locked ~ * :is(input, select, .main)').focus();
 }
 
 /** Sends a change and says what was done. With `undo`, the path and body of the opposite change, it offers that. */
@@ -122,11 +124,15 @@ export function showAccess() {
   say($('lock'), mayChange() ? 'Stop allowing changes here' : 'Allow changes here');
 }
 
+export function allowChanges() {
+  form({title: 'Allow changes here', action: 'Allow', send: () => done('This browser may now change things.')});
+}
+
 export function listen() {
   addEventListener('popstate', close); // it would stand over another view, or another sensor
   $('lock').addEventListener('click', () => {
-    if (!mayChange()) return form({title: 'Allow changes here', action: 'Allow', send: () => {}});
-    remember('change', '');
-    showAccess();
+    if (!mayChange()) return allowChanges();
+    const about = 'This browser will only look. To change things here again, you need the link that allows it.';
+    form({title: 'Stop allowing changes here?', about, action: 'Stop', isChange: false, send: () => remember('change', '')});
   });
 }

@@ -1,5 +1,8 @@
 // The menus of the header and of the charts. Each is a <details class="popup">, which needs help only to close again.
 
+import {inform} from './dialog.js';
+import {$} from './dom.js';
+
 const openMenus = () => [...document.querySelectorAll('details.popup[open]')];
 
 /** @param {Element} menu The keyboard must not be left on a hidden choice. */
@@ -16,6 +19,8 @@ function closeOnClick(event) {
 }
 
 export function listen() {
+  const help = /** @type {HTMLTemplateElement} */ ($('help-text'));
+  $('help').addEventListener('click', () => inform('Help', async () => [help.content.cloneNode(true)]));
   document.addEventListener('click', closeOnClick, {capture: true}); // before a choice opens a dialog, which then returns to the menu
   document.addEventListener('keydown', event => event.key === 'Escape' && openMenus().forEach(close));
 }

@@ -1,6 +1,7 @@
 // Moves this tab to another host when its own has stopped answering.
 
 import {isWall, recall} from './access.js';
+import {timeout} from './server.js';
 
 const PROBE_MS = 2000;
 /** A name of the group (--mdns) passes to a living host by itself, and is the better address to stay on. */
@@ -41,7 +42,7 @@ export function linkTo(id, more = '') {
 /** The address of a link that may be copied, and so has no token. */
 export const plainLinkTo = id => targets.find(one => one.id === id)?.origin.concat('/') ?? '';
 
-const lives = base => fetch(base + '/healthz', {mode: 'no-cors', signal: AbortSignal.timeout(PROBE_MS)}).then(() => true, () => false);
+const lives = base => fetch(base + '/healthz', {mode: 'no-cors', signal: timeout(PROBE_MS)}).then(() => true, () => false);
 
 /** Stays if this host is only slow, or if nobody answers: then it is this device that has lost the network. */
 export async function moveIfDead(silentMs) {

@@ -6,6 +6,8 @@ let allLimits = [];
 /** @param {Limit[]} latest */
 export const judgeProbesBy = latest => { allLimits = latest; };
 
+export const knownLimits = () => allLimits;
+
 /** @type {(probes: Probe[]) => Probe[]} a probe that is gone is shown nowhere, unless its sensor has no other */
 export const withoutGone = probes => probes.length > 1 ? probes.filter(probe => probe.role !== 'gone') : probes;
 
@@ -13,7 +15,7 @@ export const withoutGone = probes => probes.length > 1 ? probes.filter(probe => 
 export const isPair = sensor => sensor?.probes?.length > 1;
 
 /** @type {(sensor: Sensor) => Limit[]} */
-const limitsOf = sensor => allLimits.filter(limit => sensor.ids.includes(limit.sensor));
+export const limitsOf = sensor => allLimits.filter(limit => sensor.ids.includes(limit.sensor));
 
 /** @type {(sensor: Sensor | undefined) => Probe[]} of a pair; none for any other sensor, or if the peer calls it silent */
 export const livingProbes = sensor =>

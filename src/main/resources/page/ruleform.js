@@ -1,8 +1,11 @@
 // The dialog that adds a rule or edits one. Its choices write the rule's text, which is there for what they cannot say.
 
-import {commit, field, form, select} from './dialog.js';
+import {board} from './alarms.js';
+import {commit, field, form, menu, select} from './dialog.js';
 import {button, make, names, say} from './dom.js';
 import {wordsOf} from './kinds.js';
+import {cautionFor, rulesBehind} from './limits.js';
+import {knownLimits, limitsOf} from './probes.js';
 import {everySensor} from './sensors.js';
 import {ask, attempt, now, Refusal} from './server.js';
 import {charted} from './state.js';
@@ -87,9 +90,9 @@ export function conditionsFor(quantity, words, first) {
 /**
  * @param {Sensor[]} all
  * @param {Choices} first what is chosen when the dialog opens
- * @param {(text: string) => void} onText gets the rule's text after each choice
+ * @param {(choices: Choices) => void} onChoice
  */
-function choiceFields(all, first, onText) {
+function choiceFields(all, first, onChoice) {
   const [sensor, quantity, condition, delay] = ['sensor', 'quantity', 'condition', 'delay'].map(name => select(name, [], ''));
   const [low, high] = [['low', first.low], ['high', first.high]]
     .map(([name, value]) => make('input', {name, value, type: 'number', step: 'any'}));
@@ -102,8 +105,8 @@ function choiceFields(all, first, onText) {
     say(low.previousSibling, 'Below' + (unit && ', ' + unit));
     say(high.previousSibling, 'Above' + (unit && ', ' + unit));
     limits.hidden = condition.value !== 'limits';
-    onText(textOf({sensor: sensor.value, quantity: quantity.value, condition: condition.value, low: low.value, high: high.value,
-      delay: delay.value}));
+    onChoice({sensor: sensor.value, quantity: quantity.value, condition: condition.value, low: low.value, high: high.value,
+      delay: delay.value});
   }
   function fillConditions() {
     fill(condition, ...conditionsFor(quantity.value, wordsOf(chosen()?.id, quantity.value, values().get(quantity.value)), first));
@@ -121,7 +124,7 @@ function choiceFields(all, first, onText) {
   quantity.addEventListener('change', fillConditions);
   [condition, low, high, delay].forEach(input => input.addEventListener('input', write));
   fillQuantities();
-  return [make('div', {class: 'row'}, field('Sensor', sensor), field('Quantity', quantity)),
+  return [make('div', {class: 'row'}, field('Sensor', sensor), field('What it measures', quantity)),
     make('div', {class: 'row'}, field('Alarm when it', condition), field('Ring', delay)), limits];
 }
 
@@ -144,17 +147,27 @@ async function tryRule(rule, place) {
 /**
  * @param {Sensor[]} all
  * @param {Choices | null} first null for a rule that only its text can show
- * @param {string} [written] the text of a rule that exists. It stays as it is until a choice is changed
+ * @param {Rule} [edited] a rule that exists. Its text stays as it is until a choice is changed
  */
-function ruleFields(all, first, written) {
+function ruleFields(all, first, edited) {
   const text = make('input', {name: 'rule', maxlength: 300, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'});
   const tried = make('p', {class: 'about', role: 'status'});
-  const choices = first ? choiceFields(all, first, made => { text.value = made; say(tried, ''); }) : [];
-  text.value = written ?? text.value;
+  const caution = make('p', {class: 'caution', role: 'status'}), known = {sensors: all, limits: knownLimits(), rules: board.rules};
+  /** @param {Choices} chosen */
+  function follow(chosen) {
+    text.value = textOf(chosen);
+    say(tried, '');
+    say(caution, cautionFor(known, edited, {sensor: chosen.sensor, quantity: chosen.condition === 'limits' ? chosen.quantity : ''}));
+  }
+  const choices = first ? choiceFields(all, first, follow) : [];
+  if (!first) say(caution, cautionFor(known, edited, {sensor: edited.name, quantity: edited.quantity}));
+  text.value = edited?.editable ?? text.value;
   text.addEventListener('input', () => say(tried, ''));
   const asText = field('The rule', text, `Such as: freezer* above -15 for 20m. A temperature without a unit is in °${degrees()}.`);
   const trial = () => text.value ? tryRule(text.value, tried) : say(tried, NO_LIMIT);
-  return [...choices, first ? make('details', {}, make('summary', {}, 'As text, for patterns, hours and channels'), asText) : asText,
+  const folded = make('details', {}, make('summary', {}, 'As text: for several sensors, certain hours or people'));
+  if (first) folded.append(asText);
+  return [caution, ...choices, first ? folded : asText,
     button('Would it have rung in the last 30 days?', trial, {class: 'link'}), tried];
 }
 
@@ -181,10 +194,19 @@ function removeRule({rule, text}) {
 }
 
 /** @param {Rule} rule */
-export async function editRule(rule) {
-  const unit = degrees(), fields = ruleFields(await everySensor(), choicesOf(rule), rule.editable);
-  form({title: 'Edit the rule', about: 'An open alarm goes on if it breaks the new limit too.', action: 'Save',
+export async function editRule(rule, title = 'Edit the rule') {
+  const unit = degrees(), fields = ruleFields(await everySensor(), choicesOf(rule), rule);
+  form({title, about: 'An open alarm goes on if it breaks the new limit too.', action: 'Save',
     fields: [...fields, button('Remove the rule …', () => removeRule(rule), {class: 'link'})],
     send: (/** @type {{rule: string}} */ values) =>
       values.rule === rule.editable || commit('alarms/edit', {rule: rule.rule, to: given(values), unit})});
+}
+
+/** @param {Sensor} sensor a second, wider rule would leave the old one ringing, so this opens the rule that it has */
+export function changeLimit(sensor) {
+  const rules = rulesBehind(board.rules, limitsOf(sensor)), title = 'Change the limit of ' + sensor.name;
+  if (rules.length === 1) return editRule(rules[0], title);
+  const label = (/** @type {Rule} */ {quantity, limit_text: limit, for_seconds: delay, during}) =>
+    [`${described(quantity).label}: ${limit}`, delay && 'after ' + delayText(delay), during].filter(text => text).join(', ');
+  return menu(title, 'It has several, and each rings by itself.', rules.map(rule => [label(rule), () => editRule(rule, title)]));
 }

@@ -28,6 +28,14 @@ export async function attempt(work) {
   }
 }
 
+/** A signal that ends a request after so long. Safari 15 has no such signal of its own. */
+export function timeout(ms) {
+  if (AbortSignal.timeout) return AbortSignal.timeout(ms);
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), ms);
+  return controller.signal;
+}
+
 /** The time of the peer: the readings are from hosts, and not from this device. */
 export const now = () => Date.now() + ahead;
 export const clockAhead = () => ahead;
@@ -42,7 +50,7 @@ export function address(path, parameters = {}) {
 }
 
 export async function ask(path, parameters) {
-  const answer = await fetch(address(path, parameters), {signal: AbortSignal.timeout(PATIENCE_MS)});
+  const answer = await fetch(address(path, parameters), {signal: timeout(PATIENCE_MS)});
   const differs = Date.parse(answer.headers.get('Date')) - Date.now();
   ahead = Math.abs(differs) > CLOCKS_MAY_DIFFER_MS ? differs : 0;
   return read(answer);
@@ -52,7 +60,7 @@ export async function ask(path, parameters) {
 export async function tell(path, body) {
   const headers = {'Authorization': 'Bearer ' + recall('change'), 'Content-Type': 'application/json'};
   if (recall('author')) headers['Sensornet-Author'] = encodeURIComponent(recall('author'));
-  const answer = await fetch(path, {method: 'POST', headers, body: JSON.stringify(body), signal: AbortSignal.timeout(CHANGE_PATIENCE_MS)})
+  const answer = await fetch(path, {method: 'POST', headers, body: JSON.stringify(body), signal: timeout(CHANGE_PATIENCE_MS)})
     .catch(() => { throw new Refusal('This host did not answer. The change may have been made: look before you try again.', 0); });
   sent++;
   if (answer.status === 401) {
@@ -64,7 +72,7 @@ export async function tell(path, body) {
 
 /** Throws the Refusal that a download would get, which a browser would not show. */
 export async function preflight(url) {
-  const send = method => fetch(url, {method, signal: AbortSignal.timeout(CHANGE_PATIENCE_MS)}).catch(() => { throw new Refusal('This host did not answer.', 0); });
+  const send = method => fetch(url, {method, signal: timeout(CHANGE_PATIENCE_MS)}).catch(() => { throw new Refusal('This host did not answer.', 0); });
   if ((await send('HEAD')).ok) return;
   const answer = await send('GET'); // only this has the reason
   if (answer.ok) await answer.body.cancel();

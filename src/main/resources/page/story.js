@@ -1,16 +1,35 @@
-// What happened: to the hosts as this one saw it, and the alarms and changes of the logbook.
+// The view "Logbook": the alarms and changes of the logbook, and what happened to the hosts as this one saw it.
 
 import {$, make, refill} from './dom.js';
 import {midnight} from './history.js';
 import {polled} from './poll.js';
-import {now} from './server.js';
-import {moment} from './units.js';
+import {askSensors} from './sensors.js';
+import {attempt, now} from './server.js';
+import {go, refresh, state} from './state.js';
+import {eventsOf, topicOf} from './topics.js';
+import {capital, day, moment} from './units.js';
 
-/** @typedef {{at: string, kind: string, text: string, by?: string}} Happening */
-/** @typedef {{time: string, kind: string, key: string, author: string, fields: {summary: string, outage?: string}}} LogbookEvent */
+/** @typedef {{at: string, kind: string, text: string, by?: string, topic?: string}} Happening */
 
-const SAME_CHANGE_MS = 1000;
-const askNews = polled('logbook?news&last=200', 60_000, /** @type {LogbookEvent[]} */ ([]));
+const SAME_CHANGE_MS = 1000, EVERY_MS = 60_000, NEWEST = 200, MOST_SENSORS = 10_000;
+const ISO_TIME = /\d{4}-\d\d-\d\dT\d\d:\d\d(:[\d.]+)?Z/g;
+/** @type {Record<string, string>} by the kind of an event, or else by its topic */
+const ICONS = {'alarm.cleared': 'check', 'alarm.ack': 'check', 'alarm.snooze': 'snooze', 'check': 'check', 'rule': 'limit',
+  'alarms': 'alarm', 'notes': 'note', 'changes': 'edit', 'hosts': 'host'};
+const askNewest = polled('logbook?news&last=' + NEWEST, EVERY_MS, /** @type {LogbookEvent[]} */ ([]));
+const askAll = polled('logbook?news', EVERY_MS, /** @type {LogbookEvent[] | null} */ (null));
+/** @type {Sensor[]} also the hidden ones, since an auditor asks about last year's freezers too */
+let sensors = [];
+let sensorsDue = 0, wantsOlder = false;
+
+const filter = (/** @type {string} */ name) => /** @type {HTMLSelectElement} */ ($('story-' + name));
+
+/** @param {LogbookEvent} event its sentence with times as the page writes them. What a person typed, at the end of a note, stays */
+function sentenceOf({time, fields: {summary, outage, text = ''}}) {
+  if (outage) return outage;
+  const typed = summary.endsWith(text) ? text : '', own = summary.slice(0, summary.length - typed.length);
+  return own.replace(ISO_TIME, iso => moment(Date.parse(iso), Date.parse(time))).replace(/^note /, capital) + typed;
+}
 
 /** @type {(timeline: Happening[], news: LogbookEvent[]) => Happening[]} the newest first. A change of several events is told once */
 export function merged(timeline, news) {
@@ -19,9 +38,41 @@ export function merged(timeline, news) {
   // The ends of all alarms of a network outage have one sentence, which also stands for their beginnings.
   const cutOff = new Set(news.filter(one => one.fields.outage).map(one => one.key));
   const told = fresh.filter(one => one.kind !== 'alarm.raised' || !cutOff.has(one.key))
-    .map(({time, kind, author, fields}) => ({at: time, kind, by: author, text: fields.outage ?? fields.summary}));
+    .map(one => ({at: one.time, kind: one.kind, by: one.author, text: sentenceOf(one), topic: topicOf(one.kind)}));
   const once = told.filter((one, i) => one.text !== told[i - 1]?.text || Date.parse(one.at) - Date.parse(told[i - 1].at) > SAME_CHANGE_MS);
-  return [...timeline, ...once].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).reverse();
+  return [...timeline.map(one => ({...one, topic: 'hosts'})), ...once].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).reverse();
+}
+
+/**
+ * @param {Happening[]} timeline
+ * @param {LogbookEvent[]} news
+ * @param {{topic: string, sensor?: Sensor}} wanted the topic may also be 'all', or 'usual' for all but the hosts
+ */
+export function filtered(timeline, news, {topic, sensor}) {
+  const all = sensor ? merged([], eventsOf(sensor, news)) : merged(timeline, news);
+  return all.filter(one => topic === 'usual' ? one.topic !== 'hosts' : ['all', one.topic].includes(topic));
+}
+
+/** @param {Happening} happening */
+function row({at, kind, text, by, topic}) {
+  const time = Date.parse(at);
+  return make('li', {'data-kind': kind, 'data-icon': ICONS[kind] ?? ICONS[topic]},
+    make('time', {datetime: at}, moment(time, time)), make('p', {}, text, by ? make('small', {}, ' · ' + by) : null));
+}
+
+/** @param {Happening[]} all */
+function byDay(all) {
+  const days = all.map(({at}) => midnight(Date.parse(at)) === midnight(now()) ? 'Today' : day(Date.parse(at), now()));
+  return all.flatMap((one, i) => days[i] === days[i - 1] ? [row(one)] : [make('li', {class: 'day'}, make('h3', {}, days[i])), row(one)]);
+}
+
+async function offerSensors() {
+  if (performance.now() < sensorsDue) return;
+  sensors = (await askSensors({limit: MOST_SENSORS, hidden: ''})).sensors;
+  sensors.sort((a, b) => a.name.localeCompare(b.name, 'en', {numeric: true}));
+  sensorsDue = performance.now() + EVERY_MS;
+  const chosen = filter('sensor').value, options = [['', 'All sensors'], ...sensors.map(({id, name}) => [id, name])];
+  refill(filter('sensor'), JSON.stringify(options), () => options.map(([id, name]) => new Option(name, id, false, id === chosen)));
 }
 
 /**
@@ -29,7 +80,29 @@ export function merged(timeline, news) {
  * @param {string} key changes when there is news for certain. The peer reads a file for it, and so is otherwise seldom asked
  */
 export async function showStory(timeline, key) {
-  const all = merged(timeline, await askNews(key));
-  refill($('story'), JSON.stringify([all, midnight(now())]), () => all.map(({at, kind, text, by}) => make('li', {'data-kind': kind},
-    make('time', {datetime: at}, moment(Date.parse(at), now(), true)), text, by ? make('small', {}, ' · ' + by) : null)));
+  const isOpen = state.view === 'logbook';
+  if (isOpen) await attempt(offerSensors);
+  const topic = filter('topic').value, sensor = sensors.find(one => one.id === filter('sensor').value);
+  // A filter looks through all of the logbook, or last spring's thaw would seem not to have happened.
+  const whole = isOpen && (wantsOlder || sensor || topic !== 'usual') ? await askAll(key) : null;
+  const news = whole ?? await askNewest(key), all = filtered(timeline, news, {topic, sensor});
+  refill($('story'), JSON.stringify([all, midnight(now())]), () => byDay(all));
+  $('story-older').hidden = whole !== null || news.length < NEWEST;
+  $('story-empty').hidden = all.length > 0 || !$('story-older').hidden;
+}
+
+/** @param {{id: string, name: string}} sensor */
+export function openLogbookOf({id, name}) {
+  refill(filter('sensor'), 'only ' + id, () => [new Option('All sensors', ''), new Option(name, id, false, true)]);
+  filter('topic').value = 'usual';
+  sensorsDue = 0;
+  go('logbook');
+}
+
+export function listen() {
+  ['topic', 'sensor'].forEach(name => filter(name).addEventListener('change', refresh));
+  $('story-older').addEventListener('click', () => {
+    wantsOlder = true;
+    refresh();
+  });
 }

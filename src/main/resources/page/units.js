@@ -71,10 +71,12 @@ export const clock = at => HMS.format(at);
 
 const sameDay = (a, b) => new Date(a).toDateString() === new Date(b).toDateString();
 
-/** A moment, with its day if that is not today, and with its year if that is not this one. */
+/** A day, with its year if that is not this one. */
+export const day = (at, now) => (new Date(at).getFullYear() === new Date(now).getFullYear() ? DATE : FULL).format(at);
+
+/** A moment, with its day if that is not today. */
 export function moment(at, now, seconds) {
-  const day = sameDay(at, now) ? '' : (new Date(at).getFullYear() === new Date(now).getFullYear() ? DATE : FULL).format(at) + ', ';
-  return day + (seconds ? HMS : HM).format(at);
+  return (sameDay(at, now) ? '' : day(at, now) + ', ') + (seconds ? HMS : HM).format(at);
 }
 
 /** The labels of a time axis whose ticks are so many seconds apart. The first one of a day is the day. */

@@ -62,6 +62,9 @@ export function showWall(all, never, mock, total) {
 function fit() {
   const wall = $('wall');
   wall.style.setProperty('--columns', String(columnsFor(wall.children.length, wall.clientWidth, wall.clientHeight)));
+  const {width, height} = (wall.firstElementChild ?? wall).getBoundingClientRect();
+  wall.style.setProperty('--w', width / 100 + 'px');
+  wall.style.setProperty('--h', height / 100 + 'px');
 }
 
 export function listen() {

@@ -90,6 +90,7 @@ class PageIT {
 
             leader.kill9();
             PeerProcess next = Peers.awaitOneGroup(two);
+            browser.evaluate("document.getElementById('story-topic').value = 'hosts'");
             browser.await("the loss in plain words", HEAD + ".startsWith('" + leader.id() + " has been missing since ')"
                     + " && document.body.dataset.leader === '" + next.id() + "'"
                     + " && document.getElementById('story').textContent.includes('" + leader.id() + " was lost: its process ended.')");

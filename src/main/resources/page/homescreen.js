@@ -1,0 +1,60 @@
+// Safari deletes what a page has stored after a week without a visit, and with it the right to change things. An icon on the Home Screen
+// keeps its own store, but begins with an empty one. So the link has to be carried over once.
+
+import {mayChange, recall, remember} from './access.js';
+import {allowChanges, inform} from './dialog.js';
+import {$, button, make, refill, say} from './dom.js';
+
+/** @typedef {{standalone?: boolean, maxTouchPoints: number}} Device only Safari has `standalone` */
+
+/** @type {(device: Device, hasToken: boolean) => 'copy' | 'paste' | ''} what is left to do in this browser */
+export function stepFor({standalone, maxTouchPoints}, hasToken) {
+  if (standalone === undefined || maxTouchPoints === 0) return '';
+  if (standalone) return hasToken ? '' : 'paste';
+  return hasToken ? 'copy' : '';
+}
+
+function changeLink() {
+  const query = recall('view') && '?token=' + recall('view');
+  return `${location.origin}${location.pathname}${query}#change=${recall('change')}`;
+}
+
+async function steps() {
+  const link = make('input', {'readonly': true, 'value': changeLink(), 'aria-label': 'The link that allows changes'});
+  const copy = button('Copy', () => {
+    link.focus();
+    link.setSelectionRange(0, link.value.length);
+    // Over plain HTTP there is no navigator.clipboard. If this fails too, the link is selected for the browser's own menu.
+    if (document.execCommand('copy')) say(copy, 'Copied');
+  }, {class: 'main'});
+  return [make('p', {}, 'After a week without a visit, Safari forgets that you may change things. An icon remembers it.'),
+    make('ol', {class: 'steps'},
+      make('li', {}, 'Copy this link. Whoever has it can change limits.', make('p', {class: 'copy'}, link, copy)),
+      make('li', {}, 'Tap Safari’s Share button, and then “Add to Home Screen”.'),
+      make('li', {}, 'Open the new icon, and paste the link when it asks.'))];
+}
+
+const explain = () => inform('Keep it on your Home Screen', steps);
+
+const OFFERS = {
+  copy: {text: 'Safari soon forgets that you may change things. An icon on the Home Screen does not.', label: 'Show me how', act: explain},
+  paste: {text: 'To change things from this icon, paste the link once.', label: 'Paste the link', act: allowChanges},
+};
+
+/** @param {keyof typeof OFFERS} step */
+function offer(step) {
+  const {text, label, act} = OFFERS[step];
+  const decline = () => {
+    remember('home screen', step);
+    show();
+  };
+  return [make('p', {}, text), make('span', {class: 'buttons'}, button(label, act, {class: 'main'}), button('Hide this', decline))];
+}
+
+export function show() {
+  const step = stepFor(navigator, mayChange()), open = recall('home screen') === step ? '' : step;
+  $('home-screen').hidden = step !== 'copy';
+  refill($('home-offer'), open, () => open ? offer(open) : []);
+}
+
+export const listen = () => $('home-screen').addEventListener('click', explain);

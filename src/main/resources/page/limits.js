@@ -1,0 +1,45 @@
+// What else a change of a limit touches. Every rule rings by itself, and one with a * watches several sensors.
+
+import {names} from './dom.js';
+
+/** @typedef {{sensors: Sensor[], limits: Limit[], rules: Rule[]}} Known all that the group has of each */
+
+const MOST_NAMED = 6;
+
+/** @type {(sensor: Sensor, limit: Limit) => boolean} */
+const has = (sensor, limit) => sensor.ids.includes(limit.sensor);
+
+/** @type {(rules: Rule[], limits: Limit[]) => Rule[]} those that set these limits */
+export const rulesBehind = (rules, limits) => rules.filter(({rule}) => limits.some(limit => limit.rule === rule));
+
+/** @type {(known: Known, rule: Rule, chosen: string) => string} */
+function otherSensors({sensors, limits}, rule, chosen) {
+  const own = limits.filter(limit => limit.rule === rule.rule);
+  const watched = sensors.filter(sensor => own.some(limit => has(sensor, limit))).map(sensor => sensor.name);
+  if (chosen === rule.name) {
+    return watched.length > 1 ? `This limit holds for ${names(watched, MOST_NAMED)}. A change is for all of them.` : '';
+  }
+  const dropped = watched.filter(name => name !== chosen);
+  return dropped.length ? `${names(dropped, MOST_NAMED)} will lose this limit.` : '';
+}
+
+/** @type {(known: Known, edited: Rule | undefined, chosen: string, quantity: string) => string} */
+function otherRules({sensors, limits, rules}, edited, chosen, quantity) {
+  const sensor = sensors.find(one => one.name === chosen);
+  const own = limits.filter(limit => sensor && has(sensor, limit) && limit.quantity === quantity && limit.rule !== edited?.rule);
+  const texts = rulesBehind(rules, own).map(rule => rule.limit_text);
+  if (!texts.length) return '';
+  const remedy = edited ? '' : ' To widen it, use “Change the limit” under ⋯ on its tile.';
+  return `${chosen} also goes on ringing ${texts.join(', and ')}.${remedy}`;
+}
+
+/**
+ * What to know before saving the form of a rule, or nothing.
+ *
+ * @param {Known} known
+ * @param {Rule | undefined} edited undefined for a new rule
+ * @param {{sensor: string, quantity: string}} chosen in the form: a name or a pattern, and no quantity unless it is to get a limit
+ */
+export function cautionFor(known, edited, {sensor, quantity}) {
+  return [edited && otherSensors(known, edited, sensor), otherRules(known, edited, sensor, quantity)].filter(text => text).join(' ');
+}
