@@ -11,7 +11,7 @@ function calm(within, unwatched) {
 
 test('the sentence on top says "all" only of all, and counts two probes of one sensor once', () => {
   assert.equal(calm(3, []), 'All 3 sensors are within their limits.');
-  assert.equal(calm(3, ['e']), 'All 3 watched sensors are within their limits. 1 has no rule.');
+  assert.equal(calm(3, ['e']), 'All 3 watched sensors are within their limits. 1 has no limit.');
   assert.equal(calm(2, []), 'No alarm: 2 of 3 sensors are within limits.');
 });
 

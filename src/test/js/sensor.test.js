@@ -13,12 +13,13 @@ test('a sensor with a new probe shows the facts of that probe', async () => {
   globalThis.fetch = async () => Response.json({calibrations});
   await refreshCalibrations();
   const {Calibration: calibration, ...rest} = facts({id: 'old', newestId: 'new', ids: ['old', 'new'], host: 'pi2', probe: '28-01'});
-  assert.deepEqual(rest, {'Limits': 'none', 'Silence limit': '30 min', 'Host': 'pi2', 'Probe': '28-01, recorded as new (also old)'});
+  assert.deepEqual(rest, {'Limits': 'none', 'If it falls silent': 'it rings after 30 min',
+    'Host': 'pi2', 'Probe': '28-01, recorded as new (also old)'});
   assert.match(calibration, /offset \+0\.2 °C$/);
 });
 
 test('the hosts of a shared sensor are those that hear it now, and a missing host is explained', () => {
   const sensor = {id: 'x', newestId: 'x', ids: ['x']};
   assert.equal(facts({...sensor, host: 'pi1'}, 'heard by pi2').Host, 'heard by pi2');
-  assert.equal(facts(sensor).Host, 'noted once a rule watches it');
+  assert.equal(facts(sensor).Host, 'shown once it has a limit');
 });

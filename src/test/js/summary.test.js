@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {partsOf} from '../../main/resources/page/summary.js';
+import {partsOf, scheduleText} from '../../main/resources/page/summary.js';
 
 test('a summary is a verdict, remarks and a row for each sensor', () => {
   const text = 'Last 24 hours: 1 open alarm.\nOpen: A is warm\nMinimum to maximum, 08:00 to 08:00 UTC:\nLab: A: 1 to 9 °C, since 07:10';
@@ -11,4 +11,9 @@ test('a summary is a verdict, remarks and a row for each sensor', () => {
 
 test('without a watched sensor, no line is lost', () => {
   assert.deepEqual(partsOf('No sensor is watched.\nUnwatched (no rule): Hall').remarks, ['Unwatched (no rule): Hall']);
+});
+
+test('a schedule is told in words', () => {
+  assert.equal(scheduleText('weekly Mon 07:30 Europe/Berlin to anna'), 'Every Monday at 07:30 (Europe/Berlin) to anna');
+  assert.equal(scheduleText('monthly 08:00 Asia/Tokyo'), 'On the 1st of each month at 08:00 (Asia/Tokyo)');
 });

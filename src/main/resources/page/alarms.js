@@ -112,18 +112,18 @@ export function headline() {
 export const quietOnes = () => board.quiet.filter(one => !alarmsOf(one.sensor).length);
 
 /** Some of those, in a sentence. */
-export const quietSentence = quiet => quiet.length === 1 ? `${subject(quiet[0])} has been silent since ${at(quiet[0].since)}, so its rules cannot judge it.`
-  : `${quiet.length} watched sensors are silent: ${names(quiet.map(subject), 4)}.`;
+export const quietSentence = quiet => quiet.length === 1 ? `${subject(quiet[0])} has been silent since ${at(quiet[0].since)}, so it is not watched.`
+  : `${quiet.length} sensors are silent, and so not watched: ${names(quiet.map(subject), 4)}.`;
 
 /** How the sensors are while none has an alarm. */
 export function calmSentence() {
   const within = board.within_limits, without = board.unwatched.length;
   const watched = new Set(Object.keys(board.silence_limits).map(id => Object.hasOwn(board.names, id) ? board.names[id] : id)).size;
-  if (!watched) return 'No sensor is watched yet, so no value raises an alarm.';
+  if (!watched) return 'No sensor is watched yet: nothing rings until you set a limit.';
   const kind = without ? 'watched sensor' : 'sensor';
   const head = within < watched ? `No alarm: ${within} of ${watched} ${kind}${watched > 1 ? 's' : ''} ${within === 1 ? 'is' : 'are'} within limits.`
     : within === 1 ? `The ${kind} is within its limits.` : `${within === 2 ? 'Both' : 'All ' + within} ${kind}s are within their limits.`;
-  return head + (without ? ` ${without} ${without === 1 ? 'has' : 'have'} no rule.` : '');
+  return head + (without ? ` ${without} ${without === 1 ? 'has' : 'have'} no limit.` : '');
 }
 
 /** The sentence on top tells of all alarms in every view. Their rows would push a chart or a table off a phone's screen. */

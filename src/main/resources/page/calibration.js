@@ -73,7 +73,7 @@ export async function calibrate(sensor) {
   const certificate = make('input', {name: 'certificate', autocomplete: 'off', value: old?.certificate ?? ''});
   const remove = button('Remove the calibration', () => act('Remove the calibration', 'calibrate', {sensor, undo: true}), {class: 'link'});
   form({title: 'Calibrate ' + nameOf(sensor), action: 'Save',
-    about: `The offset is added to what the probe ${sensor} measures from now on, in place of an earlier one. Recorded readings stay.`,
+    about: `From now on, its values are corrected by this offset, in place of an earlier one. Past readings stay. The probe is ${sensor}.`,
     fields: [field('Offset, °' + unit, offset, 'If the probe alone reads 0.4 too high, give -0.4.'), field('Certificate', certificate),
       field('Next calibration due', due), old ? remove : null],
     // Only what was changed is sent, so that an offset is not rounded by being shown.

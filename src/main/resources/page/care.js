@@ -54,7 +54,7 @@ function rename(id, ids, before) {
   const isOne = ids.length === 1, hadName = !isOne || before !== id, sensor = isOne ? id : before;
   form({title: 'Rename ' + before, action: 'Rename',
     fields: [field('Name', make('input', {name: 'name', maxlength: 100, autocomplete: 'off', value: hadName ? before : ''}),
-      'Two sensors with one name become one. Without a name, the id is shown.')],
+      'Give two probes the same name, and they count as one sensor. Leave it empty to take the name back.')],
     send(values) {
       const name = values.name.trim(), canGoBack = isOne || name && !allSensors().some(other => other.name === name);
       const back = hadName ? {sensor: isOne ? id : name, name: before} : {sensor, undo: true};
@@ -67,14 +67,14 @@ function place(name, before) {
   form({title: `Where is ${name}?`, action: 'Save',
     fields: [field('Place', make('input', {name: 'place', maxlength: 100, autocomplete: 'off', list: 'places', value: before ?? ''}), 'Leave it empty to take the place back.'),
       make('datalist', {id: 'places'}, ...places.map(one => new Option(one))),
-      field('Sensor', make('input', {name: 'pattern', required: true, maxlength: 100, autocomplete: 'off', value: name}), 'With a *, as in Freezer*, it covers several.')],
+      field('Sensor', make('input', {name: 'pattern', required: true, maxlength: 100, autocomplete: 'off', value: name}), 'Freezer* means all whose names begin with Freezer.')],
     send: ({pattern, place: typed}) => commit('place', {pattern, place: typed, undo: !typed.trim()},
       pattern === name ? ['place', {pattern, place: before, undo: !before}] : null)});
 }
 
 function hide(id, name) {
-  form({title: 'Hide ' + name, about: 'It leaves the page, exports, reports, and rules with a *. Its readings stay.', action: 'Hide',
-    fields: [field('Sensor', make('input', {name: 'pattern', required: true, maxlength: 100, autocomplete: 'off', value: name}), 'With a *, as in Toyota-*, it covers future sensors too.'),
+  form({title: 'Hide ' + name, about: 'It disappears from the page, downloads and reports, and a limit for several sensors no longer rings for it. Its readings stay.', action: 'Hide',
+    fields: [field('Sensor', make('input', {name: 'pattern', required: true, maxlength: 100, autocomplete: 'off', value: name}), 'Toyota-* means all whose names begin with Toyota-, also those that come later.'),
       check('stop', 'Also stop recording it. What it sends from now on is lost.')],
     send: ({pattern, stop}) => commit('hide', {pattern, stop_recording: Boolean(stop)}, ['hide', {pattern, undo: true}])});
 }

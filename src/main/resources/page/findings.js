@@ -14,9 +14,9 @@ const UNWATCHED = ['sensor_quiet', 'no_value', 'no_limit', 'limit_far', 'rule_wi
 const WITH_BUTTONS = new Map([
   ['host_missing', 'start it, or retire it under Hosts'],
   ['rule_without_sensor', 'connect the sensor, or edit the rule under Alarms'],
-  ['no_limit', 'press ⋯ on its tile, and let it suggest a rule'],
-  ['no_rule', 'press “No rule: suggest” on a tile, or hide under ⋯ what does not matter'],
-  ['limit_far', 'check sign and unit of the rule under Alarms, or add a nearer limit'],
+  ['no_limit', 'press ⋯ on its tile, and then “Set a limit”'],
+  ['no_rule', 'press “Set a limit” on a tile, or hide under ⋯ what does not matter'],
+  ['limit_far', 'press ⋯ on its tile and “Change the limit”, and check the minus sign and the unit'],
   ['silence_limit_long', 'let it report more often, or add a rule “is silent” under Alarms'],
   ['snoozed', 'wait, or end the snooze under Alarms'],
   ['calibration_due', 'have it calibrated, and record that under ⋯ on its tile'],

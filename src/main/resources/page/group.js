@@ -2,7 +2,7 @@
 
 import {isWall} from './access.js';
 import {board} from './alarms.js';
-import {$, make, refill, say} from './dom.js';
+import {$, make, names, refill, say} from './dom.js';
 import {health} from './health.js';
 import {link, showHosts} from './hosts.js';
 import {keepTargets, others} from './move.js';
@@ -66,9 +66,10 @@ function showHealth({level, key, head, remedy = '', text, notes, more = [], advi
   say($('remedy'), remedy);
   say($('text'), text);
   showCauses($('notes'), notes);
-  const folded = [more.length && `${more.length} more ${more.length === 1 ? 'warning' : 'warnings'}`, ...isWall ? [] : [remedy && 'what to do', advice.length && 'advice']].filter(part => part);
+  const problems = more.length && `${more.length} more ${more.length === 1 ? 'problem' : 'problems'}`;
+  const folded = [!isWall && remedy && 'what to do', problems, !isWall && advice.length && 'how to be safer'].filter(part => part);
   $('further').hidden = !folded.length;
-  say($('further').firstChild, capital(folded.join(', ')));
+  say($('further').firstChild, capital(names(folded)));
   showCauses($('hints'), [...more, ...advice]);
   say($('heard'), [key, ...notes.map(note => note.key ?? note.head)].join(' ')); // for screen readers: it changes only when something happens
 }
@@ -80,8 +81,9 @@ export function showOffline(refusal) {
   document.title = 'No answer – ' + $('group').textContent;
   say($('coverage'), '');
   const id = $('peer').textContent;
-  showHealth({level: 'bad', key: `${id || 'This host'} does not answer.`, head: id ? `${id} has not answered since ${isWall ? moment(shownAt, 0) : clock(shownAt)}.` : 'This host does not answer.',
-    text: (isWall ? 'There are no present values. ' : 'What you see is old. ') + (refusal ? `The host says: ${refusal}` : others().length ? 'This page moves to another host as soon as one answers.'
+  showHealth({level: 'bad', key: `${id || 'This host'} does not answer.`,
+    head: id ? `No present values: ${id} has not answered since ${isWall ? moment(shownAt, 0) : clock(shownAt)}.` : 'No values: this host does not answer.',
+    text: (isWall || !id ? '' : 'What you see is old. ') + (refusal ? `The host says: ${refusal}` : others().length ? 'This page moves to another host as soon as one answers.'
       : 'Is the host switched on? This page goes on by itself when it is back.'), notes: []});
   refill($('notes'), 'offline', () => others().length ? [make('li', {}, 'The other hosts have the same readings: ',
     ...others().flatMap((name, i) => [i ? ', ' : '', link(name)]))] : []);

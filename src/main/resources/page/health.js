@@ -10,12 +10,13 @@ import {ask, attempt, clockAhead, now} from './server.js';
 import {count, length, moment} from './units.js';
 
 const WRONG_CLOCK_S = 60;
+const CHECK_IT = 'Check its cable, its battery, or whether it is in range.';
 let list;
 
 /** Call it after the alarms were asked for. No answer is no reason to show green. */
 export async function refreshFindings() {
   const problem = await attempt(async () => { list = await ask('findings'); }) || board.problem;
-  if (problem) list = {well: false, findings: [{kind: 'cannot_judge', severity: 'trouble', text: 'This host cannot say whether all is well: ' + problem, remedy: ''}]};
+  if (problem) list = {well: false, findings: [{kind: 'cannot_judge', severity: 'trouble', text: 'This page cannot say whether your sensors are within their limits: ' + problem, remedy: ''}]};
 }
 
 /**
@@ -50,9 +51,9 @@ function causes(s, group) {
     ...pastLimits.map(one => ({...causeOf(one), key: one.subject + ' is past its limit.',
       head: placed(causeOf(one).head, {sensor: allSensors().find(sensor => sensor.name === one.subject)?.id ?? one.subject})})),
     !group.isMissing ? group.kinds && group : unrung.length > 0 && {...group, kinds, isUnwatched: Boolean(first),
-      head: group.head + (!first ? '' : rest.length ? ` ${first.name} and ${rest.length} more are silent.` : ` ${first.name} is silent.`)},
-    others.length > 0 && {level: 'warn', head: quietSentence(others), text: 'Check power, cable or radio.', kinds: ['sensor_quiet'], isUnwatched: true},
-    lostProbes.length > 0 && {level: 'warn', text: 'Check power, cable or radio.', kinds: ['sensor_quiet'],
+      head: !first ? group.head : `${first.name}${rest.length ? ` and ${rest.length} more are` : ' is'} not watched. ${group.head}`},
+    others.length > 0 && {level: 'warn', head: quietSentence(others), text: CHECK_IT, kinds: ['sensor_quiet'], isUnwatched: true},
+    lostProbes.length > 0 && {level: 'warn', text: CHECK_IT, kinds: ['sensor_quiet'],
       head: lostProbes.length === 1 ? lostProbeSentence(lostProbes[0])
         : `${lostProbes.length} probes are silent, and the other probe of each still watches: ${names(lostProbes.map(one => one.name), 4)}.`},
   ].filter(cause => cause);
@@ -66,9 +67,9 @@ function sentence(s) {
       text: 'New readings wait and are recorded later. Start the other hosts, or repair the network between them.'};
   }
   if (!s.peer.ready && (!s.view || !s.view.in_force)) {
-    return {level: 'plain', kinds: ['not_recording'], head: `${id} is looking for the other hosts.`, text: 'After a start or a failure this takes some seconds. New readings wait.'};
+    return {level: 'plain', kinds: ['not_recording'], head: `No new values just now: ${id} is looking for the other hosts.`, text: 'After a start or a failure this takes some seconds. New readings wait.'};
   }
-  if (!s.peer.ready) return {level: 'bad', kinds: [], head: `The other hosts cannot reach ${id}.`, text: s.peer.not_ready};
+  if (!s.peer.ready) return {level: 'bad', kinds: [], head: `No new values on this page: the other hosts cannot reach ${id}.`, text: s.peer.not_ready};
   if (missing.length) return missed(s, missing, there);
   if (!s.log.delivered) {
     return {level: 'plain', head: there.length > 1 ? `${there.length} hosts are ready. There are no readings yet.` : `${id} is ready. There are no readings yet.`,
@@ -85,7 +86,7 @@ function sentence(s) {
 function missed(s, missing, there) {
   const since = Math.min(...Object.values(s.missing_since).map(Date.parse)), one = missing.length === 1;
   return {
-    level: 'warn', isMissing: true, kinds: [], head: `${names(missing)} ${one ? 'has' : 'have'} been missing since ${moment(since, now())}.`,
+    level: 'warn', isMissing: true, kinds: [], head: `The ${one ? 'host' : 'hosts'} ${names(missing)} ${one ? 'has' : 'have'} been missing since ${moment(since, now())}.`,
     text: `${one ? 'Is ' + missing[0] : 'Are they'} switched on, and in the network? `
       + (there.length > 1 ? 'The others go on, and no recorded reading is lost. ' : `${s.peer.id} goes on alone, and no recorded reading is lost. `)
       + `${one ? 'It catches' : 'They catch'} up without help when ${one ? 'it is' : 'they are'} back. If ${one ? 'it does' : 'they do'} not come back at all, `
@@ -97,7 +98,7 @@ function clockNotes({id, isSelf, clock_ahead_seconds: ahead}) {
   const notes = [];
   const wrong = isSelf ? clockAhead() / 1000 : ahead;
   if (Math.abs(wrong) > WRONG_CLOCK_S) {
-    notes.push({head: `The clock of ${id} is ${length(Math.abs(wrong))} ${wrong > 0 ? 'ahead of' : 'behind'} `
+    notes.push({head: `Times may be wrong: the clock of ${id} is ${length(Math.abs(wrong))} ${wrong > 0 ? 'ahead of' : 'behind'} `
       + (isSelf ? 'that of the device you are looking at' : 'that of this host') + '.',
     text: 'Readings carry the time of their host: let it get the time from the network.'});
   }

@@ -2,7 +2,7 @@
 
 import {board} from './alarms.js';
 import {act, commit, form} from './dialog.js';
-import {$, button, make, refill, say} from './dom.js';
+import {$, button, make, names, refill, say} from './dom.js';
 import {linkTo, plainLinkTo} from './move.js';
 import {everySensor} from './sensors.js';
 import {now} from './server.js';
@@ -81,11 +81,11 @@ export function sensorsOf(host, all, shared, living) {
 const channelsOf = host => board.channels.filter(channel => channel.hosts.includes(host))
   .map(channel => ({name: channel.name, isOnly: channel.hosts.length === 1}));
 
-/** @type {(duties: Duty[]) => (string | Element)[]} */
+/** @type {(duties: Duty[]) => Element[]} */
 function listed(duties) {
-  const some = duties.slice(0, MOST_NAMED).map(({name, isOnly}) => isOnly ? make('mark', {}, `${name} (only here)`) : name);
-  const all = duties.length > MOST_NAMED ? [...some, `${count(duties.length - MOST_NAMED)} more`] : some;
-  return all.length ? all.flatMap((one, i) => i ? [', ', one] : [one]) : ['–'];
+  const [only, others] = [true, false].map(isOnly => names(duties.filter(one => one.isOnly === isOnly).map(one => one.name), MOST_NAMED));
+  if (!only) return [make('p', {}, others || '–')];
+  return [make('p', {}, make('mark', {}, 'Only here:'), ' ', only), ...others ? [make('p', {}, 'Also: ', others)] : []];
 }
 
 /** @param {number} size */
@@ -107,7 +107,7 @@ function retirement({id, isMissing}) {
   const undo = ['retire', {host: id, undo: true}];
   if (board.retired.includes(id)) return button('Undo retiring', () => act('Undo retiring ' + id, undo[0], undo[1]), {class: 'link'});
   const retire = () => form({title: `Retire ${id}?`, action: 'Retire', send: () => commit('retire', {host: id}, undo),
-    about: 'It is no longer missed, and may come and go. Its readings stay.'});
+    about: 'No alarm will tell you that this host is missing, and it may come and go. Its readings stay.'});
   return isMissing ? button('Retire', retire, {class: 'link'}) : null;
 }
 
@@ -115,8 +115,8 @@ function retirement({id, isMissing}) {
 function stateOf(status, host) {
   if (!status.view) return {level: 'plain', state: 'looking for the others'};
   const behind = host.lag ?? status.log.last - (host.last ?? status.log.last);
-  if (behind > BEHIND) return {level: 'warn', state: count(behind) + ' behind'};
-  return {level: 'good', state: host.id === status.view.leader ? 'leads' : 'in step'};
+  if (behind > BEHIND) return {level: 'warn', state: count(behind) + ' readings behind'};
+  return {level: 'good', state: host.id === status.view.leader ? 'leads' : 'up to date'};
 }
 
 /** @type {(status: Status, hosts: Host[]) => Row[]} */

@@ -29,5 +29,5 @@ export async function refresh() {
 /** @param {Import} one */
 function undo(one) {
   form({title: 'Undo this import?', action: 'Undo the import', send: () => commit('import/undo', {id: one.id}),
-    about: `${whatOf(one)}. Its rows leave charts, exports and reports. The CSV files keep them, and the file can be imported again.`});
+    about: `These readings leave charts, downloads and reports. ${whatOf(one)}. The hosts keep them, and you can import the file again.`});
 }

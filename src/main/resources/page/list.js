@@ -36,7 +36,7 @@ export function showList(groups, mock) {
 function row({sensor: {id, name}, isUnwatched}) {
   const element = make('tr', {'data-sensor': id},
     make('th', {scope: 'row'}, button(name, () => focusOn(id), {title: 'Open this sensor'}), make('small')), make('td'),
-    make('td', {}, isUnwatched ? button('No rule', () => suggestRule(id), {class: 'link', title: 'Suggest a rule'}) : null),
+    make('td', {}, isUnwatched ? button('Set a limit', () => suggestRule(id), {class: 'link'}) : null),
     ...['min', 'max', 'battery'].map(label => make('td', {'data-label': label})), make('td'),
     make('td', {}, button('⋯', () => showMenu(id), {class: 'menu-button', 'aria-label': 'More for ' + name})));
   rows.set(id, element);

@@ -57,7 +57,7 @@ export async function refresh(hosts, shared = []) {
   showOpen = () => {
     /** @type {Sensor | undefined} */
     const open = sensorOf(state.sensor);
-    const none = asked.includes(state.sensor) ? 'No sensor in the record has this id. Choose one under Sensors.' : '';
+    const none = asked.includes(state.sensor) ? 'There is no such sensor. Choose one under Sensors.' : '';
     if (open) showSensor(glanceOf(open), open.ids.some(id => mock.has(id)) ? 'made up' : '', receiversOf(open, shared).text);
     else showSensor(undefined, none, '');
   };

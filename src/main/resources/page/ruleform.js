@@ -22,7 +22,7 @@ import {converted, degrees, described, isTemperature, moment, rawValuesOf} from 
  */
 
 const TEMPERATURE = 'temperature_c', DELAYS = [0, 60, 300, 600, 1200, 1800, 3600, 5400, 21_600];
-const NO_LIMIT = 'Give a limit, below or above.';
+const NO_LIMIT = 'Type a limit under Below or Above.';
 /** A rule about a state may name no column, as in "Mains off". These are the words for its 0 and 1. */
 const STATES = new Map([['open', ['Closed', 'Open']], ['wet', ['Dry', 'Wet']], ['on', ['Off', 'On']]]);
 
@@ -190,13 +190,15 @@ export async function addRule(id = charted()[0]) {
 /** @param {Rule} rule */
 function removeRule({rule, text}) {
   const undo = ['alarms/add', {rule, unit: 'C'}];
-  form({title: 'Remove this rule?', about: text, action: 'Remove', send: () => commit('alarms/remove', {rule}, undo)});
+  const about = `You will no longer get this alarm: “${text}”`;
+  form({title: 'Remove this rule?', about, action: 'Remove', send: () => commit('alarms/remove', {rule}, undo)});
 }
 
 /** @param {Rule} rule */
 export async function editRule(rule, title = 'Edit the rule') {
   const unit = degrees(), fields = ruleFields(await everySensor(), choicesOf(rule), rule);
-  form({title, about: 'An open alarm goes on if it breaks the new limit too.', action: 'Save',
+  const about = board.alarms.some(alarm => alarm.rule === rule.rule) ? 'The open alarm goes on if it is past the new limit too.' : '';
+  form({title, about, action: 'Save',
     fields: [...fields, button('Remove the rule …', () => removeRule(rule), {class: 'link'})],
     send: (/** @type {{rule: string}} */ values) =>
       values.rule === rule.editable || commit('alarms/edit', {rule: rule.rule, to: given(values), unit})});

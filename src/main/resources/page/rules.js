@@ -60,21 +60,26 @@ function channel({name, kind, after_seconds: after, problem, broken, hosts, pers
   return entry(name, state, tag, hosts.length ? null : newCode, edit);
 }
 
+function reach({name, sensor_count: count}) {
+  if (count === 0) return 'watches nothing: there is no such sensor';
+  return name?.includes('*') ? 'all with such a name' : '';
+}
+
 /** A row of the table. What is unusual about the rule stands in small print. */
 function ruleRow(rule) {
   const small = text => text ? make('small', {}, text) : null;
-  const delay = rule.for_seconds ? delayText(rule.for_seconds) : rule.kind === 'silent' ? 'as usual' : 'at once';
+  const delay = rule.for_seconds ? delayText(rule.for_seconds) : rule.kind === 'silent' ? 'usual time' : 'at once';
   return make('tr', {},
-    make('th', {scope: 'row'}, rule.host ? 'Host ' + rule.host : rule.name, small(rule.sensor_count === 0 && 'matches no sensor')),
+    make('th', {scope: 'row'}, rule.host ? 'Host ' + rule.host : rule.name, small(reach(rule))),
     make('td', {}, rule.limit_text.replaceAll(' °', '\u00a0°'), small([rule.during, rule.to && 'tells only ' + rule.to].filter(text => text).join(', '))),
     make('td', {}, delay), make('td', {}, button('Edit', () => editRule(rule), {'aria-label': 'Edit the rule ' + rule.rule})));
 }
 
-export const suggestRule = id => inform('A rule for ' + nameOf(id), async () => {
+export const suggestRule = id => inform('A limit for ' + nameOf(id), async () => {
   const {suggestions} = await ask('alarms/suggest', {sensor: id, unit: degrees()});
-  return [make('ul', {class: 'list'}, ...suggestions.map(({rule, text}) => rule
-    ? entry(rule, text, button('Add', () => act('Add the rule', 'alarms/add', {rule, unit: 'C'}), {class: 'main'})) : entry(text))),
-  button('Write a rule myself …', () => addRule(id), {class: 'link'})];
+  return [make('ul', {class: 'list'}, ...suggestions.map(({rule, rule_text: words, text}) => rule
+    ? entry(words, text, button('Use this', () => act('Set the limit', 'alarms/add', {rule, unit: 'C'}), {class: 'main'})) : entry(text))),
+  button('Type my own limit', () => addRule(id))];
 });
 
 function testChannels() {

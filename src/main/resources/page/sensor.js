@@ -5,8 +5,9 @@ import {calibrationOf} from './calibration.js';
 import {showMenu} from './care.js';
 import {$, button, make, refill, say} from './dom.js';
 import {isPair} from './probes.js';
+import {changeLimit} from './ruleform.js';
 import {suggestRule} from './rules.js';
-import {nameOf, newest} from './sensors.js';
+import {nameOf, newest, sensorOf} from './sensors.js';
 import {state} from './state.js';
 import {described, length} from './units.js';
 
@@ -23,16 +24,23 @@ function probeFact(probe, isShared) {
 export function factsOf({sensor, allLimits}, receivers) {
   const silence = silenceLimitOf(sensor), others = sensor.ids.filter(id => id !== sensor.newestId);
   const ids = sensor.newestId + (others.length ? ` (also ${others.join(', ')})` : '');
+  const ifSilent = silence ? 'it rings after ' + length(silence) : 'nothing rings';
   /** @type {[string, string][]} */
-  const rules = [['Limits', allLimits.join('; ') || 'none'], ['Silence limit', silence ? length(silence) : 'none, as no rule watches it']];
+  const rules = [['Limits', allLimits.join('; ') || 'none'], ['If it falls silent', ifSilent]];
   if (isPair(sensor)) {
     const probes = sensor.probes.map(probe => probeFact(probe, receivers !== ''));
     return receivers ? [...rules, ['Host', receivers], ...probes] : [...rules, ...probes];
   }
   return [...rules,
-    ['Host', receivers || sensor.host || (silence ? 'not known yet' : 'noted once a rule watches it')],
+    ['Host', receivers || sensor.host || (silence ? 'not known yet' : 'shown once it has a limit')],
     ['Probe', sensor.probe ? `${sensor.probe}, recorded as ${ids}` : ids],
     ['Calibration', calibrationOf(sensor.newestId)]];
+}
+
+/** @param {Glance} one */
+function limitButton({sensor, allLimits}) {
+  if (allLimits.length) return button('Change the limit', () => changeLimit(sensorOf(sensor.id)), {class: 'link'});
+  return button('Set a limit', () => suggestRule(sensor.id), {class: 'link'});
 }
 
 /**
@@ -48,9 +56,9 @@ export function showSensor(one, note, receivers) {
   say($('sensor-place'), one?.sensor.place ?? '');
   say($('sensor-value'), shown ? `${shown.text}\u00a0${described(one.quantity).unit}${shown.kind === 'today' ? ' today' : ''}`.trim() : '');
   say($('sensor-state'), [one?.status, one?.age, one?.sensor.hidden && 'hidden', note].filter(text => text).join(' · '));
-  const suggest = () => one.isUnwatched ? [' ', button('Suggest a rule', () => suggestRule(state.sensor), {class: 'link'})] : [];
-  refill($('sensor-facts'), JSON.stringify([facts, one?.isUnwatched]),
-    () => facts.map(([title, text], i) => make('div', {}, make('dt', {}, title), make('dd', {}, text, ...i ? [] : suggest()))));
+  refill($('sensor-facts'), JSON.stringify([facts, state.sensor]),
+    () => facts.map(([title, text], i) => make('div', {}, make('dt', {}, title),
+      make('dd', {}, text, ...i ? [] : [' ', limitButton(one)]))));
 }
 
 export const listen = () => $('sensor-menu').addEventListener('click', () => showMenu(state.sensor));

@@ -65,7 +65,7 @@ export async function tell(path, body) {
   sent++;
   if (answer.status === 401) {
     remember('change', '');
-    throw new Refusal('This host does not accept the token. In a group without a key, each host has its own.', 401);
+    throw new Refusal('Nothing was changed: this host does not accept that link. Get a new one there. In a group without a key, each host has its own.', 401);
   }
   return read(answer);
 }

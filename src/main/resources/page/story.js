@@ -57,7 +57,8 @@ export function filtered(timeline, news, {topic, sensor}) {
 function row({at, kind, text, by, topic}) {
   const time = Date.parse(at);
   return make('li', {'data-kind': kind, 'data-icon': ICONS[kind] ?? ICONS[topic]},
-    make('time', {datetime: at}, moment(time, time)), make('p', {}, text, by ? make('small', {}, ' · ' + by) : null));
+    make('time', {datetime: at}, moment(time, time)),
+    make('p', {}, text.replaceAll(' °', '\u00a0°'), by ? make('small', {}, ' ·\u00a0' + by) : null));
 }
 
 /** @param {Happening[]} all */

@@ -1,6 +1,7 @@
 // The daily check, and the summaries that are sent.
 
-import {act, commit, entry, field, form, inform} from './dialog.js';
+import {board} from './alarms.js';
+import {act, commit, entry, field, form, inform, select} from './dialog.js';
 import {$, button, make, refill, say} from './dom.js';
 import {midnight} from './history.js';
 import {polled} from './poll.js';
@@ -11,11 +12,24 @@ import {moment, zoneId} from './units.js';
 const NONE = {schedules: [], checked: null};
 const askSummary = polled('summary', 20_000, NONE);
 
+const WEEKDAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
+/** How a schedule begins, and that in words. */
+const PERIODS = [['daily', 'Every day'], ...WEEKDAYS.map(day => ['weekly ' + day.slice(0, 3), 'Every ' + day]),
+  ['monthly', 'On the 1st of each month']];
+
+/** @param {string} schedule as in “weekly Mon 08:00 Europe/Berlin to anna” */
+export function scheduleText(schedule) {
+  const [period, words] = PERIODS.find(([start]) => schedule.startsWith(start + ' ')) ?? [];
+  if (!period) return schedule;
+  const [time, zone, ...receivers] = schedule.slice(period.length + 1).split(' ');
+  return `${words} at ${time}${zone === zoneId ? '' : ` (${zone})`} ${receivers.join(' ')}`.trim();
+}
+
 export async function refresh() {
   const {schedules, checked} = await askSummary(), at = Date.parse(checked?.at);
   say($('checked'), checked ? `${at >= midnight(now()) ? 'Checked today' : 'Last checked'} by ${checked.by}, ${moment(at, now())}` : '');
   refill($('summaries'), JSON.stringify([schedules, midnight(now())]), () => schedules.map(({schedule, next}) =>
-    entry('Summary ' + schedule, 'Next: ' + moment(Date.parse(next), now()),
+    entry(scheduleText(schedule), 'Next: ' + moment(Date.parse(next), now()),
       button('Remove', () => act('Remove the summary', 'summary/remove', {schedule}, ['summary/add', {schedule}])))));
 }
 
@@ -25,10 +39,14 @@ function check() {
 }
 
 function add() {
-  const text = make('input', {name: 'schedule', required: true, autocomplete: 'off', value: `daily 08:00 ${zoneId || 'UTC'}`});
-  form({title: 'Add a summary', about: 'A message with the lowest and highest values, gaps, alarms and weak batteries.', action: 'Add',
-    fields: [field('When', text, 'Also “weekly Mon 08:00 ZONE” or “monthly 08:00 ZONE”. End with “to CHANNEL” for one channel only.')],
-    send: () => commit('summary/add', {schedule: text.value})});
+  const receivers = [['', 'All who get alarms at once'], ...board.channels.map(({name}) => [' to ' + name, 'Only ' + name])];
+  const time = make('input', {name: 'time', type: 'time', required: true, value: '08:00'});
+  form({title: 'Add a summary', action: 'Add',
+    about: 'A quiet message with the lowest and highest values, gaps, alarms and weak batteries.',
+    fields: [make('div', {class: 'row'}, field('When', select('period', PERIODS, 'daily')), field('At', time)),
+      field('To', select('to', receivers, ''))],
+    send: (/** @type {Record<string, string>} */ {period, to}) =>
+      commit('summary/add', {schedule: `${period} ${time.value} ${zoneId || 'UTC'}${to}`})});
 }
 
 /**

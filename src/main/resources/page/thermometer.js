@@ -43,7 +43,7 @@ function adopt(id, model) {
   const unit = degrees(), places = new Set(allSensors().map(sensor => sensor.place).filter(place => place));
   const number = (/** @type {string} */ name) => make('input', {name, type: 'number', step: 'any'});
   const text = (/** @type {object} */ attributes) => make('input', {maxlength: 100, autocomplete: 'off', ...attributes});
-  form({title: 'Your ' + model, about: `It is recorded as ${id}.`, action: 'Save',
+  form({title: 'Your ' + model, about: 'Give it a name and a limit, and it rings when it is past that.', action: 'Save',
     fields: [field('Name', text({name: 'name', required: true}), 'Such as Freezer 1. Under the name of another sensor, both become one.'),
       field('Place (optional)', text({name: 'place', list: 'places'})),
       make('datalist', {id: 'places'}, ...[...places].map(place => new Option(place))),

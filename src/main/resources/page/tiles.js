@@ -55,7 +55,7 @@ function tile(id) {
     star: make('button', {type: 'button', class: 'star', 'aria-label': 'Favourite: ' + id}, '★'),
     age: make('span', {class: 'age'}), big: make('b'), unit: make('span'), more: make('p', {class: 'more'}), via: make('p', {class: 'via last'}),
     status: make('p', {class: 'status'}), limits: make('p', {class: 'limits'}), probes: make('p', {class: 'probes'}),
-    suggest: button('No rule: suggest', () => suggestRule(id), {class: 'link suggest'}),
+    suggest: button('Set a limit', () => suggestRule(id), {class: 'link suggest'}),
     paths: Object.fromEntries(['band', 'limits', 'line'].map(name => [name, document.createElementNS(SVG, 'path')])), sparkFor: '', sparkAt: 0,
   };
   const svg = document.createElementNS(SVG, 'svg');

@@ -91,11 +91,19 @@ final class AlarmJson {
         }
     }
 
-    static String suggestions(List<RuleSuggestion> all) {
+    static String suggestions(List<RuleSuggestion> all, TemperatureScale scale) {
         JsonWriter json = new JsonWriter().beginObject().name("suggestions").beginArray();
         all.forEach(one -> json.beginObject().member("sensor", one.sensor()).member("name", one.name()).member("rule", one.rule())
-                .member("text", one.text()).endObject());
+                .member("rule_text", one.rule() == null ? null : inWords(one, scale)).member("text", one.text()).endObject());
         return json.endArray().endObject().toString();
+    }
+
+    private static String inWords(RuleSuggestion suggestion, TemperatureScale scale) {
+        try {
+            return Sentences.describe(RuleParser.parse(suggestion.rule(), TemperatureScale.C), suggestion.name(), scale);
+        } catch (RuleException e) {
+            return suggestion.rule(); // adding it will be refused, and say why
+        }
     }
 
     private static void open(JsonWriter json, AlarmBoard.Open open, List<Told> told, Catalog catalog) {

@@ -131,7 +131,7 @@ public final class AlarmRoutes {
         TemperatureScale scale = scale(query, alarms.scale());
         String sensor = query.text("sensor", "*");
         try {
-            read(exchange, () -> AlarmJson.suggestions(alarms.suggest(sensor, scale)));
+            read(exchange, () -> AlarmJson.suggestions(alarms.suggest(sensor, scale), scale));
         } catch (RuleException e) {
             throw new Query.Refused(e.getMessage());
         }

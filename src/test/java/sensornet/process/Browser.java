@@ -152,6 +152,11 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
         await(url + " is loaded", "'" + url + "'.startsWith(location.origin + '/') && document.readyState === 'complete'");
     }
 
+    /** Runs before the scripts of every page that is opened from now on, to make this browser like another. */
+    void prepare(String script) {
+        send("Page.addScriptToEvaluateOnNewDocument", new JsonWriter().beginObject().member("source", script).endObject().toString());
+    }
+
     /** The value of a JavaScript expression: a string, number, boolean or null. */
     Object evaluate(String expression) {
         Map<?, ?> result = send("Runtime.evaluate", new JsonWriter().beginObject().member("expression", expression)

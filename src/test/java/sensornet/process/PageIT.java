@@ -91,7 +91,7 @@ class PageIT {
             leader.kill9();
             PeerProcess next = Peers.awaitOneGroup(two);
             browser.evaluate("document.getElementById('story-topic').value = 'hosts'");
-            browser.await("the loss in plain words", HEAD + ".startsWith('" + leader.id() + " has been missing since ')"
+            browser.await("the loss in plain words", HEAD + ".startsWith('The host " + leader.id() + " has been missing since ')"
                     + " && document.body.dataset.leader === '" + next.id() + "'"
                     + " && document.getElementById('story').textContent.includes('" + leader.id() + " was lost: its process ended.')");
             browser.evaluate("document.querySelector('[data-range=\"24h\"]').click()");
@@ -112,7 +112,7 @@ class PageIT {
             browser.awaitText("#done", "^" + ours.id() + " stopped answering. This page now comes from " + two.get(1).id());
             assertEquals(view, browser.evaluate("location.hash"));
             two.get(1).kill9();
-            browser.awaitText("#head", "^" + two.get(1).id() + " has not answered since ");
+            browser.awaitText("#head", "^No present values: " + two.get(1).id() + " has not answered since ");
         }
     }
 
@@ -152,7 +152,7 @@ class PageIT {
             browser.press("#hosts", "Retire");
             browser.press("dialog", "Retire");
             browser.awaitText("[data-host=pi1]", "retired Undo");
-            browser.awaitText("[data-host=pi2]", "leads.*Sends tophone .only here.");
+            browser.awaitText("[data-host=pi2]", "leads.*Sends toOnly here: phone");
             browser.awaitText("#elections", " leads");
             browser.view("Alarms");
             removeTheFirstRule(browser);
@@ -175,7 +175,7 @@ class PageIT {
         browser.fill("rule", "frezer-1 above -70");
         browser.fill("token", key.viewToken());
         browser.press("dialog", "Add");
-        browser.awaitText("dialog .problem", "does not accept the token");
+        browser.awaitText("dialog .problem", "does not accept that link");
         browser.fill("token", "http://lab.local/?token=" + key.viewToken() + "#change=" + key.changeToken());
         browser.press("dialog", "Add");
         browser.awaitText("dialog .problem", "freezer-1");
@@ -205,7 +205,8 @@ class PageIT {
         browser.size(WIDTH, 860, false);
         browser.press("#alarms", "Chart");
         browser.awaitText("#sensor", "freezer-1[^]*-58.6 °C");
-        browser.awaitText("#sensor-facts", "^LimitsTemperature ≤ -70 °CSilence limit\\d+ (min|h)Hostpi1Probefreezer-1Calibrationnone");
+        browser.awaitText("#sensor-facts", "^LimitsTemperature ≤ -70 °C Change the limitIf it falls silentit rings after \\d+ (min|h)"
+                + "Hostpi1Probefreezer-1Calibrationnone");
         browser.awaitText("figure .legend", "^freezer-1[^f]*limit -70.0-58.6$");
         browser.press("#history", "6 h");
         browser.await("six hours", "document.querySelector('[data-range=\"6h\"]').getAttribute('aria-pressed') === 'true'");

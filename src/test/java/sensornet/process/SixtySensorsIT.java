@@ -104,7 +104,7 @@ class SixtySensorsIT {
                 + " document.getElementById('history').matches('.stale')"), "no earlier chart stands under its name");
         browser.awaitText("#history:not(.stale) .legend", "^ULT-2 patient samples 2019[^U]*$");
         browser.awaitText("#sensor", "ULT-2 patient samples 2019Basement");
-        browser.awaitText("#sensor-facts", "≤ -70 °CSilence limit\\d+ min.*ProbeULT-2");
+        browser.awaitText("#sensor-facts", "≤ -70 °C.*it rings after \\d+ min.*ProbeULT-2");
         assertEquals(true, browser.evaluate("scrollY === 0 && document.documentElement.scrollWidth === 375"));
         browser.awaitText("#alarms", "^$");
         browser.await("the chart is on the screen", "document.querySelector('.plot').getBoundingClientRect().bottom < innerHeight");
@@ -146,10 +146,10 @@ class SixtySensorsIT {
         browser.awaitText("[data-sensor=Fridge-3]", "≤ 46 °F.*Acknowledged");
         browser.awaitText("#alarms", "above 46.0 °F");
         browser.view("Sensors");
-        browser.press("[data-sensor=Bench-1]", "No rule");
-        browser.awaitText("dialog", "Bench-1 .*\\dF");
+        browser.press("[data-sensor=Bench-1]", "Set a limit");
+        browser.awaitText("dialog", "Alarm when Bench-1 is .*\\d °F");
         picture("suggestion");
-        submit("Add");
+        submit("Use this");
         browser.awaitText("[data-sensor=Bench-1] .limits", "\\b[78]\\d(\\.\\d+)? °F$");
         change("ULT-3", "Calibrate", Map.of("offset", "-0.9", "certificate", "K-17", "due", "2099-03-01"));
         setUnit("C");
@@ -175,7 +175,7 @@ class SixtySensorsIT {
         browser.view("Alarms");
         browser.press("main", "Add a summary");
         submit("Add");
-        browser.awaitText("#summaries", "daily 08:00");
+        browser.awaitText("#summaries", "^Every day at 08:00Next");
         picture("cards");
         browser.press("#summaries", "Remove");
         browser.awaitText("#summaries", "^$");

@@ -118,7 +118,7 @@ class TwelveSensorsIT {
 
     private void deadHost() throws IOException {
         hosts.get(0).kill9();
-        look("host", "#health.warn", "^lab1 has been missing since .*Freezer . and 6 more are silent.$");
+        look("host", "#health.warn", "^Freezer . and 6 more are not watched. The host lab1 has been missing since ");
         awaitCounts(Map.of("#wall .quiet.old", ON_LAB1, "#wall .within", 5, "#notes li", 0));
         change("alarm", "add", "host lab1 missing for 5s");
         look("host-alarm", "#health.bad", "^Alarm: Host lab1 has been missing since .* 7 sensors unwatched.$");
@@ -138,8 +138,8 @@ class TwelveSensorsIT {
         awaitCounts(Map.of("#alarms details:not([open])", 3, "#health .main:not([hidden])", 1));
         browser.await("each is short", "[...document.querySelectorAll('#alarms li')].every(row => row.offsetHeight < 60)");
         browser.view("Hosts");
-        browser.awaitText("[data-host=lab1]", "missing for.*ReadsFreezer 1 .only here., Freezer 2");
-        browser.awaitText("[data-host=lab2]", "ReadsFreezer 8 .only here., Fridge 2 .only here., Fridge 4 .only here.Sends tontfy");
+        browser.awaitText("[data-host=lab1]", "missing for.*ReadsOnly here: Freezer 1, Freezer 2");
+        browser.awaitText("[data-host=lab2]", "ReadsOnly here: Freezer 8, Fridge 2 and Fridge 4Sends tontfy");
         browser.view("Charts");
         browser.awaitText("#h-history", "^Room 2.14$");
         awaitCounts(Map.of("#panels .legend li", 3));

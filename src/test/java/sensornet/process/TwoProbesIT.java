@@ -152,7 +152,7 @@ class TwoProbesIT {
         ask("alarm", "edit", "1", "Freezer 1 above 0");
         browser.awaitText("#health", "Freezer 1 .Cellar.: its probe top has been silent since [^.]*. The other still watches.");
         picture("dead");
-        assertFalse(((String) browser.evaluate("document.getElementById('health').textContent")).contains("cannot judge"));
+        assertFalse(((String) browser.evaluate("document.getElementById('health').textContent")).contains("not watched"));
         assertEquals(List.of("top", "bottom"), listed("id"));
         String status = peers.ask(hosts.get(1), "status").out();
         assertTrue(status.matches("(?s).*\nFreezer 1 \\(top\\) [^\n]*quiet since [^,]*, the other probe still watches.*"), status);
