@@ -21,8 +21,9 @@ test('giving a rule to one sensor says who loses it', () => {
 });
 
 test('another limit of the same quantity goes on ringing', () => {
-  assert.equal(cautionFor(known, own, {sensor: 'Fridge B', quantity}), 'Fridge B also goes on ringing below 2 °C or above 8 °C.');
-  assert.match(cautionFor(known, undefined, {sensor: 'Fridge A', quantity}), /^Fridge A also goes on ringing .*“Change the limit”/);
+  assert.equal(cautionFor(known, own, {sensor: 'Fridge B', quantity}),
+    'Fridge B has another limit, and still rings below 2 °C or above 8 °C.');
+  assert.match(cautionFor(known, undefined, {sensor: 'Fridge A', quantity}), /^Fridge A has another limit.*“Change the limit”/);
   assert.equal(cautionFor(known, undefined, {sensor: 'Fridge A', quantity: 'humidity_pct'}), '');
   assert.equal(cautionFor(known, undefined, {sensor: 'Hall', quantity}), '');
 });

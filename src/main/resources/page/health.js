@@ -80,7 +80,7 @@ function sentence(s) {
     return {level: 'good', isCalm: true, key: `${all} hold the same readings.`, head: `${all} hold the same ${held} readings.`, text: ''};
   }
   return {level: 'plain', isCalm: true, key: `${id} is the only host.`, head: `${id} is the only host, and holds ${held} readings.`,
-    text: 'Start a second host, and every reading survives the loss of one of them.'};
+    text: 'A second host would keep a copy.'};
 }
 
 function missed(s, missing, there) {

@@ -30,7 +30,7 @@ function otherRules({sensors, limits, rules}, edited, chosen, quantity) {
   const texts = rulesBehind(rules, own).map(rule => rule.limit_text);
   if (!texts.length) return '';
   const remedy = edited ? '' : ' To widen it, use “Change the limit” under ⋯ on its tile.';
-  return `${chosen} also goes on ringing ${texts.join(', and ')}.${remedy}`;
+  return `${chosen} has another limit, and still rings ${texts.join(', and ')}.${remedy}`;
 }
 
 /**

@@ -48,7 +48,7 @@ class OwnersPageIT {
         browser.awaitText("#head", "^Alarm: Fridge-1");
 
         choose("Fridge-1", "Add a rule");
-        browser.awaitText("dialog .caution", "^Fridge-1 also goes on ringing below 2 °C or above 8 °C");
+        browser.awaitText("dialog .caution", "^Fridge-1 has another limit, and still rings below 2 °C or above 8 °C");
         browser.press("dialog", "Cancel");
         choose("Fridge-1", "Change the limit");
         browser.awaitText("dialog .caution", "^This limit holds for Fridge-1, Fridge-2, Fridge-3 and Fridge-4");
@@ -61,7 +61,7 @@ class OwnersPageIT {
         browser.awaitText("[data-sensor=Fridge-3] .limits", "2 to 7 °C");
         choose("Fridge-3", "Change the limit");
         browser.press("dialog", "Temperature: above 7 °C, after 1 h");
-        browser.awaitText("dialog .caution", "^Fridge-3 also goes on ringing below 2 °C or above 10 °C.$");
+        browser.awaitText("dialog .caution", "^Fridge-3 has another limit, and still rings below 2 °C or above 10 °C.$");
         browser.press("dialog", "Cancel");
         theLogbook();
         browser.press("#menu", "Help");
