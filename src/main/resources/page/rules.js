@@ -3,8 +3,9 @@
 import {acknowledge, board, endSnooze, placed} from './alarms.js';
 import {act, done, entry, form, inform} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
+import {limitsOf} from './probes.js';
 import {addRule, delayText, editRule} from './ruleform.js';
-import {nameOf} from './sensors.js';
+import {nameOf, sensorOf} from './sensors.js';
 import {ask, attempt, changesSent, now, tell} from './server.js';
 import {degrees, length, moment} from './units.js';
 
@@ -77,7 +78,8 @@ function ruleRow(rule) {
 
 export const suggestRule = id => inform('A limit for ' + nameOf(id), async () => {
   const {suggestions} = await ask('alarms/suggest', {sensor: id, unit: degrees()});
-  return [make('ul', {class: 'list'}, ...suggestions.map(({rule, rule_text: words, text}) => rule
+  const hasLimit = sensorOf(id) && limitsOf(sensorOf(id)).length > 0;
+  return [make('p', {class: 'caution'}, hasLimit ? 'It has a limit already, which still rings if you add another.' : ''), make('ul', {class: 'list'}, ...suggestions.map(({rule, rule_text: words, text}) => rule
     ? entry(words, text, button('Use this', () => act('Set the limit', 'alarms/add', {rule, unit: 'C'}), {class: 'main'})) : entry(text))),
   button('Type my own limit', () => addRule(id))];
 });
