@@ -3,6 +3,7 @@ package sensornet.alarm;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import sensornet.base.Internal;
 
 /**
  * Rules and alarms at one moment, for people. Times are milliseconds since 1970. Those of timers, such as the end of a snooze, are on this
@@ -52,8 +53,19 @@ public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> sno
     /**
      * @param subject a sensor's id, a host or a pattern
      * @param name what people call it
+     * @param comment why, or empty
+     * @param untilRecovered it ends early when its sensor has been beyond a limit and has recovered
+     * @param wasBeyondLimit only that recovery is missing
      */
-    public record Snooze(String subject, long until, String author, String name) {
+    public record Snooze(String subject, long until, String author, String name, @Internal String comment, @Internal boolean untilRecovered,
+            @Internal boolean wasBeyondLimit) {
+        @Internal
+        public Snooze {
+        }
+
+        public Snooze(String subject, long until, String author, String name) {
+            this(subject, until, author, name, "", false, false);
+        }
     }
 
     /** A watched sensor that has missed three readings, whether or not that is an alarm yet. */

@@ -21,6 +21,7 @@ final class AlarmBook {
     static final String REMINDER = "alarm.reminder";
     static final String ACK = "alarm.ack";
     static final String SNOOZE = "alarm.snooze";
+    static final String HELD = "alarm.held";
     static final String GONE = "host.gone";
     static final String RETIRED = "retire";
     /** Each host says under its id which channels it has. */
@@ -53,6 +54,8 @@ final class AlarmBook {
     final LogbookTable<String> restartWaits = new LogbookTable<>("alarm.grace", e -> Optional.of(e.key()));
     /** The length, by the text of a selector or the id of an alarm. */
     final LogbookTable<Long> snoozes = new LogbookTable<>(SNOOZE, e -> Optional.of(Alarm.whole(e, "length")));
+    /** The alarms that a {@link Defrost} has held back. */
+    final LogbookTable<Alarm> held = new LogbookTable<>(HELD, Alarm::of);
     /** The hosts that run with {@code --keep-data}, and so are meant to stay. */
     final LogbookTable<String> permanent = hosts("host.permanent");
     /** For how long the host had been gone when this was written. */
@@ -80,7 +83,7 @@ final class AlarmBook {
 
     void read(Logbook logbook, Now now, boolean isWitness) {
         for (LogbookTable<?> table : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks,
-                lasting, memos, starts, restartWaits, losses, recorded)) {
+                lasting, memos, starts, restartWaits, losses, recorded, held)) {
             table.read(logbook, now, isWitness);
         }
     }

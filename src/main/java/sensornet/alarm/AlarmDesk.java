@@ -1,19 +1,16 @@
 package sensornet.alarm;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 import sensornet.base.text.UserText;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Edit;
@@ -25,7 +22,6 @@ import sensornet.logbook.Edit;
 public final class AlarmDesk {
     public static final int MAX_RULES = 500;
     private static final int MAX_COMMENT = 500;
-    private static final int MAX_SNOOZES = 500;
     private static final int MAX_ENDED = 1_000;
 
     /**
@@ -79,10 +75,7 @@ public final class AlarmDesk {
 
     /** The same for a person who has seen that value, on the page or in an older message; NaN if that is not known. */
     public Accepted acknowledge(String subject, String typedComment, double shown, Now now) throws RuleException {
-        String comment = UserText.line(typedComment);
-        if (comment.length() > MAX_COMMENT) {
-            throw new RuleException("the comment has " + comment.length() + " characters: shorten it to " + MAX_COMMENT);
-        }
+        String comment = comment(typedComment);
         Selector selector = selector(subject);
         List<Alarm> open = watcher.board(now).alarms().stream().map(AlarmBoard.Open::alarm).toList();
         Predicate<Alarm> isMeant = alarm -> alarm.id().equals(subject) || AlarmBook.concerns(selector, alarm.source(), names);
@@ -154,35 +147,27 @@ public final class AlarmDesk {
      * @param length such as {@code 2h}; 0 ends the snooze
      */
     public Accepted snooze(String subject, String length, Now now) throws RuleException {
-        Optional<Alarm> one = watcher.board(now).alarms().stream().map(AlarmBoard.Open::alarm).filter(alarm -> alarm.id().equals(subject))
-                .findAny();
-        long ms = Spans.parse(length);
-        Selector selector = selector(subject);
-        List<String> ids = watcher.lookback.sensors();
-        String key = ids.contains(selector.text()) || selector.isPattern() ? selector.text()
-                : ids.stream().filter(id -> names.name(id).equals(selector.text())).max(Comparator.comparing(book.snoozes::has))
-                        .orElse(selector.text());
-        if (ms == 0) {
-            if (!book.snoozes.has(key)) {
-                throw RuleSubjects.unknown("snooze", selector, book.snoozes.keys());
-            }
-            String text = "Ended the snooze for " + AlarmBook.snoozed(book.snoozes.get(key).event(), names);
-            return new Accepted(List.of(book.snoozes.remove(key, text)), text);
+        return snooze(subject, length, "", now);
+    }
+
+    /** The same with a reason, which the report quotes. */
+    @Internal
+    public Accepted snooze(String subject, String length, String typedComment, Now now) throws RuleException {
+        return new SnoozeChanges(watcher, now).snooze(subject, Spans.parse(length), comment(typedComment));
+    }
+
+    /** A snooze of each sensor that is meant, which ends early when that sensor has been beyond a limit and has recovered. */
+    @Internal
+    public Accepted defrost(String sensors, String length, String typedComment, Now now) throws RuleException {
+        return new SnoozeChanges(watcher, now).defrost(sensors, Spans.parse(length), comment(typedComment));
+    }
+
+    private static String comment(String typed) throws RuleException {
+        String comment = UserText.line(typed);
+        if (comment.length() > MAX_COMMENT) {
+            throw new RuleException("the comment has " + comment.length() + " characters: shorten it to " + MAX_COMMENT);
         }
-        Collection<String> known = new TreeSet<>(watcher.presence.known());
-        known.add("group");
-        ids.forEach(id -> known.addAll(List.of(id, names.name(id))));
-        if (one.isEmpty() && known.stream().noneMatch(selector::matches)) {
-            throw RuleSubjects.unknown("sensor or host", selector, known);
-        }
-        if (book.snoozes.keys().size() >= MAX_SNOOZES && !book.snoozes.has(key)) {
-            throw new RuleException("the group has " + MAX_SNOOZES + " snoozes, which is the limit: use a pattern such as freezer*");
-        }
-        String text = "Snoozed " + one.map(alarm -> "one alarm of " + AlarmBook.subject(alarm.source(), names)).orElse(selector.text())
-                + " for " + Spans.words(ms);
-        Map<String, String> fields = one.map(Alarm::fields).orElseGet(HashMap::new);
-        fields.putAll(Map.of("length", Long.toString(ms), Edit.SUMMARY, text));
-        return new Accepted(List.of(book.snoozes.put(key, fields)), text + ". If it is still bad then, a message comes.");
+        return comment;
     }
 
     /** A retired host may come and go without being missed. A word that means no host may mean a sensor. */

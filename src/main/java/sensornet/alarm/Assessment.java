@@ -58,6 +58,8 @@ final class Assessment {
     final Map<String, Ending> endings = new HashMap<>();
     /** The snoozes that have promised a message for an acknowledged alarm. */
     final Set<String> owedSnoozes = new HashSet<>();
+    /** Those whose time is not over. */
+    final List<Defrost> defrosts;
     /** Whether a sensor is waited for, so that the logbook has to count a {@link RestartWait}. */
     private boolean hasRestartWait;
     /** Both sides of a cut may have raised one. */
@@ -74,6 +76,7 @@ final class Assessment {
         this.names = names;
         this.zone = zone;
         this.now = now;
+        defrosts = Defrost.all(book).stream().filter(defrost -> defrost.isRunning(now)).toList();
         for (LogbookEntry<Alarm> alarm : book.raised.all()) {
             AlarmKey key = key(alarm.value());
             open.computeIfAbsent(key, t -> new ArrayList<>(1)).add(alarm);
@@ -176,6 +179,17 @@ final class Assessment {
 
     boolean isSnoozed(Alarm alarm) {
         return !isDue(snoozedUntil(alarm));
+    }
+
+    /** What it has held back and still has to recover, unless the rule has gone or the probe has left the sensor. */
+    Stream<LogbookEntry<Alarm>> heldBy(Defrost defrost) {
+        return defrost.held().stream().filter(held -> book.ruleOf(held.value().source()).isPresent())
+                .filter(held -> !hasLeftItsRule(held.value().source()) && defrost.concerns(held.value().source(), names));
+    }
+
+    /** Those of that sensor that have held nothing back yet. */
+    Stream<Defrost> coldDefrosts(Alarm.Source source) {
+        return defrosts.stream().filter(defrost -> defrost.held().isEmpty() && defrost.concerns(source, names));
     }
 
     /** Whether an ending of the key already took that reading of that id into account. */

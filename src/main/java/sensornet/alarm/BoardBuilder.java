@@ -127,8 +127,14 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
     }
 
     private List<AlarmBoard.Snooze> snoozes() {
-        return book.snoozes.all().stream().map(s -> new AlarmBoard.Snooze(s.event().key(), now.toWall(s.at(now) + s.value()),
-                s.event().author(), AlarmBook.snoozed(s.event(), names))).filter(snooze -> snooze.until() > now.wall()).toList();
+        return book.snoozes.all().stream().map(this::listed).filter(snooze -> snooze.until() > now.wall()).toList();
+    }
+
+    private AlarmBoard.Snooze listed(LogbookEntry<Long> snooze) {
+        Optional<Defrost> defrost = result.defrosts.stream().filter(each -> each.snooze() == snooze).findAny();
+        return new AlarmBoard.Snooze(snooze.event().key(), now.toWall(snooze.at(now) + snooze.value()), snooze.event().author(),
+                AlarmBook.snoozed(snooze.event(), names), snooze.event().field("comment"), defrost.isPresent(),
+                defrost.filter(each -> !each.held().isEmpty()).isPresent());
     }
 
     private List<String> troubles(String self, Set<String> channels) {

@@ -63,14 +63,20 @@ final class Decisions {
         if (result.hasRestartWait()) {
             edits.add(book.restartWaits.put(Long.toString(now.wall()), Map.of()));
         }
+        edits.addAll(new DefrostEnds(allClear).edits());
         forgetStarts(presence);
         forget();
         return edits;
     }
 
-    /** Raises and clears each at once. */
+    /** Raises and clears each at once. One that fell into a defrost only shows that its sensor has been warm. */
     List<Edit> make(List<Assessment.Late> all) {
         for (Assessment.Late late : all) {
+            List<Defrost> defrosts = result.coldDefrosts(late.raised().source()).toList();
+            if (!defrosts.isEmpty()) {
+                defrosts.forEach(defrost -> edits.add(defrost.hold(late.raised(), book)));
+                continue;
+            }
             raise(late.raised(), 0, 0, true);
             clear(late.ending(), true, Map.of("open", "0", "recovered", Boolean.toString(late.isFlapping()), "late", "true"));
         }

@@ -73,8 +73,10 @@ final class LateCheck {
             series.spans.resolveBefore(Now.NEVER);
             return now.steady();
         }
-        long snoozed = result.book.snoozedUntil(terms.get(0).rule().source(series.owner.id, ""), result.names, now);
+        Alarm.Source source = terms.get(0).rule().source(series.owner.id, "");
+        long snoozed = result.book.snoozedUntil(source, result.names, now);
         if (snoozed > now.steady()) {
+            result.coldDefrosts(source).findAny().ifPresent(defrost -> findWarmth(series, terms, defrost.snooze().at(now)));
             return Math.min(snoozed, now.steady() + Spans.MINUTE);
         }
         Pass pass = new Pass(series, terms);
@@ -97,6 +99,20 @@ final class LateCheck {
         // A sensor so fast that one pass does not cover ten minutes would keep the watcher reading for ever.
         series.spans.resolveBefore(!reachedNewest && pass.reached > pass.from + 10 * Spans.MINUTE ? pass.reached : Now.NEVER);
         return now.steady() + Sample.SETTLE_MS;
+    }
+
+    /** A logger that buffers may hand in a whole defrost at once. Its snooze has to end all the same. */
+    private void findWarmth(WatchedSeries series, List<Term> terms, long snoozedFrom) {
+        Pass pass = new Pass(series, terms);
+        if (pass.from <= pass.to) {
+            watched.record.replay(series, pass.from - pass.marginMs, pass);
+        }
+        for (Trial trial : pass.trials) {
+            List<Excursion> during = trial.ended().stream().filter(excursion -> excursion.end() > snoozedFrom).toList();
+            if (!during.isEmpty() && trial.term().rule().kind() == Alarm.Kind.LIMIT) {
+                found.add(late(series, trial.term(), during));
+            }
+        }
     }
 
     /** Its rules about values, and after them those that were edited or removed since the first of its spans. */

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.health.Overdue;
 import sensornet.internal.health.Part;
+import sensornet.internal.message.Memo;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Roster;
 
@@ -72,8 +73,8 @@ final class StandbyWatcher {
 
     /** Whether it is a message, or one waits for it. The rest only tidies up, at times on which members need not agree. */
     static boolean matters(Edit edit) {
-        return edit.kind().equals(AlarmBook.RULE)
-                || (edit.action() == Edit.Action.PUT && List.of(Notice.KIND, AlarmBook.RAISED, AlarmBook.GONE).contains(edit.kind()));
+        List<String> told = List.of(Notice.KIND, Memo.KIND, AlarmBook.RAISED, AlarmBook.GONE, AlarmBook.HELD);
+        return edit.kind().equals(AlarmBook.RULE) || (edit.action() == Edit.Action.PUT && told.contains(edit.kind()));
     }
 
     /** Notes that the watcher should make these edits. Returns the steady time from which this member makes them itself. */

@@ -34,8 +34,16 @@ final class ToldSpans {
         }
     }
 
-    /** In wall time. */
-    private record Snoozed(String subject, long from, long to) {
+    /**
+     * In wall time.
+     *
+     * @param recoveredAt see {@link Defrost#RECOVERED_AT}; 0 if no recovery has ended it
+     */
+    private record Snoozed(String subject, long from, long to, long recoveredAt) {
+        /** A defrost ends right after its excursion. By the clocks of two hosts, it could seem to have ended first. */
+        boolean endedWith(Excursion excursion, long due) {
+            return recoveredAt != 0 && from <= due && due <= to && excursion.last().time() <= recoveredAt;
+        }
     }
 
     private final Logbook logbook;
@@ -77,6 +85,9 @@ final class ToldSpans {
         return notLately(rule, source, excursions).stream().filter(excursion -> {
             long awake = now.toWall(excursion.due(rule, now));
             for (Snoozed snooze : own) {
+                if (snooze.endedWith(excursion, awake)) {
+                    return false;
+                }
                 awake = snooze.from() <= awake ? Math.max(awake, snooze.to()) : awake;
             }
             return awake <= now.toWall(excursion.end());
@@ -128,9 +139,10 @@ final class ToldSpans {
 
     private void snooze(LogbookEvent event) {
         Snoozed before = event.action() != Edit.Action.PUT ? snoozes.remove(event.key())
-                : snoozes.put(event.key(), new Snoozed(event.key(), event.timeMs(), event.timeMs() + Alarm.whole(event, "length")));
+                : snoozes.put(event.key(), new Snoozed(event.key(), event.timeMs(), event.timeMs() + Alarm.whole(event, "length"), 0));
         if (before != null) {
-            endedSnoozes.add(new Snoozed(before.subject(), before.from(), Math.min(before.to(), event.timeMs())));
+            endedSnoozes.add(new Snoozed(before.subject(), before.from(), Math.min(before.to(), event.timeMs()),
+                    Alarm.whole(event, Defrost.RECOVERED_AT)));
         }
         if (endedSnoozes.size() > MOST_EVENTS) {
             endedSnoozes.remove();

@@ -7,18 +7,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Judges the present under the rules about values: limits, and {@code unchanged}. */
 record ValueCheck(WatchList watched, Assessment result, Now now) {
     void run() {
         for (Alarm.Kind kind : List.of(Alarm.Kind.LIMIT, Alarm.Kind.UNCHANGED)) {
-            result.open(kind).forEach(open -> result.book.ruleOf(open.value().source())
-                    .ifPresent(rule -> new Recovery(watched, result, open, rule).review()));
+            result.open(kind).forEach(this::reviewRecovery);
         }
+        // What a defrost has held back recovers just as an open alarm does.
+        List<LogbookEntry<Alarm>> held = result.defrosts.stream().flatMap(result::heldBy).toList();
+        held.stream().filter(alarm -> !result.book.raised.has(alarm.value().id())).forEach(this::reviewRecovery);
+        Set<AlarmKey> heldKeys = held.stream().map(alarm -> result.key(alarm.value())).collect(Collectors.toSet());
         Map<AlarmKey, List<Breach>> breaches = new LinkedHashMap<>();
         for (WatchedSeries series : watched.counting()) {
             for (Judge judge : series.judges.all()) {
                 AlarmKey key = AlarmKey.of(judge.rule.source(series.owner.id, ""), result.names);
+                judge.noteAlarm(!result.open(key).isEmpty() || heldKeys.contains(key));
                 breach(key, series, judge).ifPresent(breach -> breaches.computeIfAbsent(key, t -> new ArrayList<>()).add(breach));
             }
             series.judges.removeIf(Judge::isIdle);
@@ -29,12 +35,15 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         watched.series().forEach(series -> series.keepWorseningsOf(result.book.raised.keys()));
     }
 
+    private void reviewRecovery(LogbookEntry<Alarm> alarm) {
+        result.book.ruleOf(alarm.value().source()).ifPresent(rule -> new Recovery(watched, result, alarm, rule).review());
+    }
+
     /** The excursion that rings now, or that an open alarm is about. */
     private Optional<Breach> breach(AlarmKey key, WatchedSeries series, Judge known) {
         Rule rule = known.rule;
         Sample newest = series.newest();
         boolean isOpen = !result.open(key).isEmpty();
-        known.noteAlarm(isOpen);
         Judge judge = known;
         if (!isOpen && known.isDoubted() && result.isDue(known.nextDecision())) {
             judge = series.judges.put(known.settleDoubt(watched.record.judge(series, rule, Now.NEVER, now)));

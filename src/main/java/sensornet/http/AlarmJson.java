@@ -38,7 +38,8 @@ final class AlarmJson {
         board.alarms().forEach(open -> open(json, open, told.getOrDefault(open.alarm().id(), List.of()), catalog));
         json.endArray().name("snoozes").beginArray();
         board.snoozes().forEach(snooze -> json.beginObject().member("sensor", snooze.subject()).member("until", time(snooze.until()))
-                .member("by", snooze.author()).member("name", snooze.name()).endObject());
+                .member("by", snooze.author()).member("name", snooze.name()).member("comment", snooze.comment())
+                .member("until_recovered", snooze.untilRecovered()).member("was_beyond_limit", snooze.wasBeyondLimit()).endObject());
         json.endArray().member("quiet_count", board.quiet().size()).name("quiet").beginArray();
         board.quiet().stream().limit(mostQuiet).forEach(quiet -> json.beginObject().member("sensor", quiet.id())
                 .member("name", quiet.name()).member("since", time(quiet.since())).endObject());

@@ -57,7 +57,15 @@ public final class AlarmRoutes {
         front.serveChange("/alarms/snooze", request -> {
             String subject = request.text("sensor");
             String length = request.text("for");
-            return routes.change(request, (desk, now) -> desk.snooze(subject, length, now));
+            String comment = request.text("comment", "");
+            return routes.change(request, (desk, now) -> desk.snooze(subject, length, comment, now));
+        });
+        // A route of its own, since an earlier release would overlook a further member and make a plain snooze.
+        front.serveChange("/alarms/defrost", request -> {
+            String sensors = request.text("sensor");
+            String length = request.text("for");
+            String comment = request.text("comment", "");
+            return routes.change(request, (desk, now) -> desk.defrost(sensors, length, comment, now));
         });
         front.serveChange("/alarms/test", request -> AlarmJson.receipts(alarms.test(request.author(), request.text("to", ""))));
         front.serveChange("/retire", request -> {

@@ -71,8 +71,9 @@ final class ReportPage {
         List<QuantityText> devices = all.stream().filter(text -> !hasSheet(text)).toList();
         Map<String, String> anchors = new HashMap<>();
         sensors.forEach(each -> anchors.put(each.get(0).sensor().name(), "s" + (anchors.size() + 1)));
+        List<Snooze> snoozes = Snooze.all(source.logbook(), period, source.now());
         out.write(all.isEmpty() ? "<p class=\"verdict\">No sensor has readings in or before this period.</p>\n"
-                : new ReportVerdict(new VerdictLines(period, source.record().catalog(), alarms)).html(sheets, devices));
+                : new ReportVerdict(new VerdictLines(period, source.record().catalog(), alarms, snoozes)).html(sheets, devices));
         if (expiredBefore > period.from()) {
             out.write("<p class=\"bad\">Readings before " + full(expiredBefore) + " have expired. They count as time without data, and a"
                     + " sensor that has no others in this period is missing.</p>\n");
@@ -91,7 +92,6 @@ final class ReportPage {
             out.write("<p class=\"bad\">Only the last " + ReportText.count(PeriodAlarms.MAX_ALARMS) + " alarms are shown.</p>\n");
         }
         out.write(METHOD);
-        List<Snooze> snoozes = Snooze.all(source.logbook(), period, source.now());
         for (List<QuantitySummary> each : sensors) {
             NamedSensor sensor = each.get(0).sensor();
             new SensorSection(out, period, sensor, alarms.of(sensor), snoozes.stream().filter(snooze -> snooze.isOf(sensor)).toList())

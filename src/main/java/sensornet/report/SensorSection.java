@@ -152,8 +152,9 @@ final class SensorSection {
     }
 
     private String noAlarm(QuantitySummary summary, Excursion excursion) {
-        if (snoozes.stream().anyMatch(each -> !each.isOfOneAlarm() && each.touches(excursion.start(), excursion.end()))) {
-            return "none (snoozed)";
+        SnoozedTime snoozed = SnoozedTime.of(snoozes, sensor, excursion.start(), excursion.end());
+        if (!snoozed.snoozes().isEmpty()) {
+            return snoozed.isWhole() ? "none (snoozed)" : "none (partly snoozed)";
         }
         return summary.hadNoRuleDuring(excursion) ? "none (before the first rule)" : "none";
     }
@@ -191,7 +192,7 @@ final class SensorSection {
         HtmlTable table = new HtmlTable(out, List.of(Column.time("From"), Column.time("To"), Column.text("Held back"), Column.text("By")));
         for (Snooze snooze : snoozes) {
             table.row(List.of(period.moment(snooze.from()), period.moment(snooze.to()), snooze.isOfOneAlarm() ? "one alarm" : "all alarms",
-                    isolated(snooze.author())));
+                    isolated(snooze.author()) + (snooze.comment().isEmpty() ? "" : ": “" + isolated(snooze.comment()) + "”")));
         }
         table.end();
     }

@@ -11,8 +11,9 @@ import sensornet.logbook.Logbook;
  *
  * @param subject an id or a pattern
  * @param isOfOneAlarm the sensor's other alarms could still ring
+ * @param comment why, or empty
  */
-record Snooze(String subject, boolean isOfOneAlarm, long from, long to, String author) {
+record Snooze(String subject, boolean isOfOneAlarm, long from, long to, String author, String comment) {
     /** Those that touch the period. */
     static List<Snooze> all(Logbook logbook, ReportPeriod period, long now) {
         return Tenure.all(logbook, Set.of("alarm.snooze"), now).stream().filter(each -> each.put().field("length").matches("\\d{1,18}"))
@@ -22,11 +23,18 @@ record Snooze(String subject, boolean isOfOneAlarm, long from, long to, String a
     private static Snooze of(Tenure tenure) {
         String sensor = tenure.put().field("sensor");
         return new Snooze(sensor.isEmpty() ? tenure.put().key() : sensor, !sensor.isEmpty(), tenure.from(),
-                Math.min(tenure.to(), tenure.from() + Long.parseLong(tenure.put().field("length"))), tenure.put().author());
+                Math.min(tenure.to(), tenure.from() + Long.parseLong(tenure.put().field("length"))), tenure.put().author(),
+                tenure.put().field("comment"));
     }
 
     boolean touches(long start, long end) {
         return from < end && to > start;
+    }
+
+    /** Whether it held back all alarms of the sensor in its part of that time. A name that came to fit its pattern later does not count. */
+    boolean heldAllOf(NamedSensor sensor, long start, long end) {
+        return !isOfOneAlarm && touches(start, end) && sensor.life().wasMeant(subject, Math.max(from, start))
+                && sensor.life().wasMeant(subject, Math.min(to, end) - 1);
     }
 
     boolean isOf(NamedSensor sensor) {

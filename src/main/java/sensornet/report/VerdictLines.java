@@ -24,8 +24,8 @@ import sensornet.query.Selection.Span;
 import sensornet.report.Excursions.Broken;
 import sensornet.report.Excursions.Excursion;
 
-/** Words the lines of the verdict: each sensor's worst excursions and its longest silence, with who acknowledged the alarm. */
-record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms) {
+/** Words the lines of the verdict: each sensor's worst excursions and its longest silence, with who acknowledged or snoozed the alarm. */
+record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, List<Snooze> snoozes) {
     /**
      * @param sensors their names
      * @param isGrave false for a state, such as a door that stood open
@@ -96,7 +96,8 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms) {
         String howFar = worst.isState() ? "" : "; the peak was " + html(peak);
         String howOften = count == 1 || !isFirstOfQuantity ? ". " : ". It had " + ReportText.count(count, "excursion") + ". ";
         boolean isBeforeRules = rung.isEmpty() && summary.hadNoRuleDuring(excursion);
-        String response = isBeforeRules ? "It came before the first rule, so there was no alarm." : handling(rung);
+        String response = isBeforeRules ? "It came before the first rule, so there was no alarm."
+                : handling(rung, SnoozedTime.of(snoozes, summary.sensor(), excursion.start(), excursion.end()));
         return what + when + howFar + howOften + response;
     }
 
@@ -130,10 +131,13 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms) {
         Optional<PastAlarm> cause = cause(first);
         List<PastAlarm> rung = new ArrayList<>(cause.stream().toList());
         together.forEach(each -> rung.addAll(alarms.aboutSilence(each.summary.sensor(), each.gap)));
+        // A snooze of one sensor does not explain the silence of several.
+        SnoozedTime snoozed = SnoozedTime.of(together.size() == 1 ? snoozes : List.of(), first.summary.sensor(), first.gap.from(),
+                first.gap.to());
         boolean hadMore = together.stream().anyMatch(each -> each.summary.silences().count() > 1);
         return ReportText.listed(together.stream().map(each -> subject(each.summary)).toList()) + " had no data"
                 + when(first.gap.from(), length(together)) + cause.map(VerdictLines::because).orElse("") + ". "
-                + (hadMore ? "There were further gaps beyond the silence limit. " : "") + handling(rung);
+                + (hadMore ? "There were further gaps beyond the silence limit. " : "") + handling(rung, snoozed);
     }
 
     /** The sensors of one host may come back at different times. The longest gap is the first. */
@@ -158,6 +162,18 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms) {
 
     private String when(long start, String length) {
         return " on " + ReportText.time(start, period.zone(), ReportText.DAY_AND_CLOCK) + ", for " + length;
+    }
+
+    /** A snooze explains only the time that it lasted. */
+    private String handling(List<PastAlarm> rung, SnoozedTime snoozed) {
+        if (snoozed.snoozes().isEmpty()) {
+            return handling(rung);
+        }
+        if (!rung.isEmpty()) {
+            return snoozed.sentence() + " " + handling(rung);
+        }
+        return snoozed.sentence() + (snoozed.isWhole() ? ""
+                : " There was no alarm in the other " + DurationText.words(snoozed.restMs()) + ", which lay outside the snooze.");
     }
 
     /** Of the first acknowledgement. The sensor's sheet has all, with their comments. */

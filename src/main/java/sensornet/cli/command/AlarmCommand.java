@@ -35,6 +35,7 @@ public final class AlarmCommand implements Subcommand {
     /** The peer reads its record or its logbook for the answer. */
     private static final int READ_MS = 300_000;
     private static final String WORDS = "add, edit, remove, list, history, ack, snooze, try, suggest and test";
+    private static final String UNTIL_RECOVERED = "--until-recovered";
     private static final String SUBJECT = "An id, a name or a pattern with *; also a host, or \"group\".";
 
     @Override
@@ -58,7 +59,11 @@ public final class AlarmCommand implements Subcommand {
         add(spec, changing("ack", "Says that somebody is on it: reminders and escalations stop.").addOption(OptionSpec.builder("--comment")
                 .type(String.class).paramLabel("TEXT").description("Kept with the alarm.").build()), "SENSOR", SUBJECT);
         add(spec, changing("snooze", "Sends no alarm and no reminder for a while."), "SENSOR", SUBJECT)
-                .addPositional(parameter(1, "D", "Such as 30m or 2d; 0 ends the snooze."));
+                .addPositional(parameter(1, "D", "Such as 30m or 2d; 0 ends the snooze."))
+                .addOption(OptionSpec.builder("--comment").type(String.class).paramLabel("TEXT")
+                        .description("Why. The report quotes it.").build())
+                .addOption(OptionSpec.builder(UNTIL_RECOVERED)
+                        .description("For a defrost or service: it ends when the sensor has been warm and is cold again.").build());
         add(spec, reading("try", "Says when a rule would have rung in the record.").addOption(OptionSpec.builder("--since")
                 .type(String.class).paramLabel("WHEN").description("A day, a time, or how far back. Default: 30d.")
                 .build()), "RULE", "In quotes.")
@@ -135,7 +140,7 @@ public final class AlarmCommand implements Subcommand {
             case "ack" -> body.member("sensor", line.matchedPositionalValue(0, "")).member("comment",
                     line.matchedOptionValue("--comment", ""));
             case "snooze" -> body.member("sensor", line.matchedPositionalValue(0, "")).member("for",
-                    span(line.matchedPositionalValue(1, "")));
+                    span(line.matchedPositionalValue(1, ""))).member("comment", line.matchedOptionValue("--comment", ""));
             case "list" -> {
                 return show(line, "/alarms", AlarmTables::list, out);
             }
@@ -150,7 +155,7 @@ public final class AlarmCommand implements Subcommand {
                 return test(line, out, err);
             }
         }
-        return change(line, "/alarms/" + word, body, out);
+        return change(line, line.hasMatchedOption(UNTIL_RECOVERED) ? "/alarms/defrost" : "/alarms/" + word, body, out);
     }
 
     private static String rule(ParseResult line) {

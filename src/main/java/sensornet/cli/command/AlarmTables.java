@@ -124,8 +124,14 @@ final class AlarmTables {
             line(text, "watched and quiet: " + quiet.stream().limit(MOST_QUIET).map(sensor -> String.valueOf(sensor.get("name")))
                     .collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : ""), false);
         }
-        objects(board, "snoozes").forEach(s -> line(text, "snoozed: " + s.get("name") + " until " + time(s.get("until")), false));
+        objects(board, "snoozes").forEach(s -> line(text, snoozed(s), false));
         return text.toString();
+    }
+
+    private static String snoozed(Map<?, ?> snooze) {
+        String comment = snooze.get("comment") instanceof String why && !why.isEmpty() ? " (" + why + ")" : "";
+        String early = Boolean.TRUE.equals(snooze.get("until_recovered")) ? ", or until it has been beyond a limit and has recovered" : "";
+        return "snoozed: " + snooze.get("name") + " until " + time(snooze.get("until")) + early + comment;
     }
 
     private static String whyHeldBack(Map<?, ?> alarm) {

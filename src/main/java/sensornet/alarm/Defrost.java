@@ -1,0 +1,62 @@
+package sensornet.alarm;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookEvent;
+
+/**
+ * A snooze of one sensor that ends when the sensor has been warm and has recovered. Earlier releases take it for a plain snooze.
+ *
+ * <p>That it has been warm is in the logbook, so it outlasts a restart and a change of the watcher. It is an entry of its own, since a
+ * watcher that rewrote the snooze could bring back one that a person has just ended.
+ *
+ * @param held the alarms for a limit that it has held back, one for each rule
+ */
+record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
+    /** Fields of the snooze. The pattern is what the person has typed, and the identity is that of a defrost which this one prolongs. */
+    static final String UNTIL_RECOVERED = "until-recovered";
+    static final String PATTERN = "pattern";
+    static final String IDENTITY = "defrost";
+    /** A field of its removal: the time of the reading that ended it, on the sensor's clock. */
+    static final String RECOVERED_AT = "recovered-at";
+
+    /** Also those whose time is over, until they are removed. */
+    static List<Defrost> all(AlarmBook book) {
+        Map<String, List<LogbookEntry<Alarm>>> held = book.held.all().stream()
+                .collect(Collectors.groupingBy(alarm -> alarm.event().field(IDENTITY)));
+        return book.snoozes.all().stream().filter(snooze -> snooze.event().field(UNTIL_RECOVERED).equals("true"))
+                .map(snooze -> new Defrost(snooze, held.getOrDefault(identity(snooze.event()), List.of()))).toList();
+    }
+
+    private static String identity(LogbookEvent snooze) {
+        return snooze.field(IDENTITY).isEmpty() ? snooze.id().toString() : snooze.field(IDENTITY);
+    }
+
+    /** Differs from that of the sensor's next defrost, which has not been warm yet. */
+    String identity() {
+        return identity(snooze.event());
+    }
+
+    /** An id of its sensor, and the key of its snooze. */
+    String sensor() {
+        return snooze.event().key();
+    }
+
+    boolean isRunning(Now now) {
+        return snooze.at(now) + snooze.value() > now.steady();
+    }
+
+    boolean concerns(Alarm.Source source, SensorNames names) {
+        return !source.sensor().isEmpty() && AlarmBook.concerns(new Selector(sensor()), source, names);
+    }
+
+    /** Notes that it holds that alarm back. Every member finds the same key. */
+    Edit hold(Alarm alarm, AlarmBook book) {
+        Map<String, String> fields = new HashMap<>(alarm.withText("Snoozed: " + alarm.text()).fields());
+        fields.put(IDENTITY, identity());
+        return book.held.put(Notice.digest(identity() + "\n" + alarm.source().rule()), fields);
+    }
+}

@@ -1,0 +1,132 @@
+package sensornet.alarm;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import sensornet.alarm.AlarmDesk.Accepted;
+import sensornet.logbook.Edit;
+
+/** Begins and ends snoozes for the {@link AlarmDesk}. */
+record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, Now now) {
+    private static final int MAX_SNOOZES = 500;
+
+    SnoozeChanges(AlarmWatcher watcher, Now now) {
+        this(watcher, watcher.book, watcher.lookback.names(), now);
+    }
+
+    Accepted snooze(String subject, long ms, String comment) throws RuleException {
+        Optional<Alarm> one = watcher.board(now).alarms().stream().map(AlarmBoard.Open::alarm).filter(alarm -> alarm.id().equals(subject))
+                .findAny();
+        Selector selector = AlarmDesk.selector(subject);
+        if (ms == 0) {
+            return end(selector);
+        }
+        Collection<String> known = new TreeSet<>(watcher.presence.known());
+        known.add("group");
+        watcher.lookback.sensors().forEach(id -> known.addAll(List.of(id, names.name(id))));
+        if (one.isEmpty() && known.stream().noneMatch(selector::matches)) {
+            throw RuleSubjects.unknown("sensor or host", selector, known);
+        }
+        String key = key(selector);
+        checkRoom(List.of(key), "use a pattern such as freezer*");
+        String text = "Snoozed " + one.map(alarm -> "one alarm of " + AlarmBook.subject(alarm.source(), names)).orElse(selector.text())
+                + " for " + Spans.words(ms);
+        return new Accepted(List.of(put(key, one.map(Alarm::fields).orElseGet(HashMap::new), ms, text, comment)),
+                text + ". If it is still bad then, a message comes.");
+    }
+
+    /** One {@link Defrost} for each sensor, since each recovers at its own time. */
+    Accepted defrost(String subject, long ms, String comment) throws RuleException {
+        watcher.refresh(now);
+        Selector selector = AlarmDesk.selector(subject);
+        if (ms == 0) {
+            return end(selector);
+        }
+        List<String> older = watcher.logbook.roster().withoutDrills();
+        if (!older.isEmpty()) {
+            throw new RuleException("a snooze cannot end with a recovery while a host runs a release before 0.9.0: upgrade "
+                    + String.join(", ", older) + ", or snooze for a fixed time");
+        }
+        Map<String, String> keys = keysByName(selector);
+        checkRoom(keys.values(), "name fewer sensors, or snooze for a fixed time");
+        String length = " for at most " + Spans.words(ms);
+        List<Edit> edits = new ArrayList<>();
+        keys.forEach((name, key) -> edits.add(put(key, defrostFields(key, selector), ms, "Snoozed " + name + length, comment)));
+        return new Accepted(edits, "Snoozed " + Sentences.some(List.copyOf(keys.keySet())) + length + ". "
+                + (keys.size() == 1 ? "It" : "Each") + " is not watched until it has been beyond a limit and has recovered, or until that"
+                + " time. If it is still bad then, a message comes.");
+    }
+
+    /** Whoever gives a running defrost more time must not have to let the freezer get warm again. */
+    private Map<String, String> defrostFields(String key, Selector selector) {
+        Map<String, String> fields = new HashMap<>(Map.of(Defrost.UNTIL_RECOVERED, "true", Defrost.PATTERN, selector.text()));
+        Defrost.all(book).stream().filter(before -> before.sensor().equals(key) && before.isRunning(now))
+                .forEach(before -> fields.put(Defrost.IDENTITY, before.identity()));
+        return fields;
+    }
+
+    /** Of the sensors that are meant and shown. */
+    private Map<String, String> keysByName(Selector selector) throws RuleException {
+        Map<String, String> keys = new TreeMap<>();
+        Set<String> known = new TreeSet<>();
+        for (String id : watcher.lookback.sensors()) {
+            if (!names.isHidden(id) && !book.isDiscarded(id, names)) {
+                known.add(names.name(id));
+                if (names.selects(selector, id)) {
+                    keys.merge(names.name(id), id, (first, next) -> book.snoozes.has(next) ? next : first);
+                }
+            }
+        }
+        if (keys.isEmpty()) {
+            throw RuleSubjects.unknown("sensor", selector, known);
+        }
+        return keys;
+    }
+
+    /** A plain snooze is ended only by the word that began it. A pattern also ends the defrosts that it has made, or that it matches. */
+    private Accepted end(Selector selector) throws RuleException {
+        Set<String> keys = new LinkedHashSet<>(List.of(key(selector)));
+        keys.retainAll(book.snoozes.keys());
+        Defrost.all(book).stream().filter(defrost -> defrost.snooze().event().field(Defrost.PATTERN).equals(selector.text())
+                || names.selects(selector, defrost.sensor())).forEach(defrost -> keys.add(defrost.sensor()));
+        if (keys.isEmpty()) {
+            throw RuleSubjects.unknown("snooze", selector, book.snoozes.keys());
+        }
+        return new Accepted(keys.stream().map(key -> book.snoozes.remove(key, "Ended the snooze for " + snoozed(key))).toList(),
+                "Ended the snooze for " + Sentences.some(keys.stream().map(this::snoozed).distinct().toList()));
+    }
+
+    private String snoozed(String key) {
+        return AlarmBook.snoozed(book.snoozes.get(key).event(), names);
+    }
+
+    /** A sensor is snoozed by an id, which outlasts its name. */
+    private String key(Selector selector) {
+        List<String> ids = watcher.lookback.sensors();
+        return ids.contains(selector.text()) || selector.isPattern() ? selector.text()
+                : ids.stream().filter(id -> names.name(id).equals(selector.text())).max(Comparator.comparing(book.snoozes::has))
+                        .orElse(selector.text());
+    }
+
+    private void checkRoom(Collection<String> keys, String remedy) throws RuleException {
+        long added = keys.stream().filter(key -> !book.snoozes.has(key)).count();
+        if (added > 0 && book.snoozes.keys().size() + added > MAX_SNOOZES) {
+            throw new RuleException("the group would have more than " + MAX_SNOOZES + " snoozes, which is the limit: " + remedy);
+        }
+    }
+
+    private Edit put(String key, Map<String, String> fields, long ms, String summary, String comment) {
+        fields.putAll(Map.of("length", Long.toString(ms), "comment", comment,
+                Edit.SUMMARY, summary + (comment.isEmpty() ? "" : " (" + comment + ")")));
+        fields.values().removeIf(String::isEmpty);
+        return book.snoozes.put(key, fields);
+    }
+}

@@ -1,0 +1,65 @@
+package sensornet.report;
+
+import static sensornet.report.ReportText.isolated;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import sensornet.base.text.DurationText;
+import sensornet.base.text.MessageText;
+import sensornet.catalog.Note;
+import sensornet.export.table.NamedSensor;
+
+/**
+ * The part of an excursion or a gap in which all alarms of its sensor were snoozed. Only what was said at the time counts, so that no later
+ * command excuses the past.
+ *
+ * @param snoozes in the order of time
+ * @param restMs how much lay outside of them
+ */
+record SnoozedTime(NamedSensor sensor, List<Snooze> snoozes, long lengthMs, long restMs) {
+    /** A note is a snooze's reason if it was written during it, or so shortly before. */
+    private static final long NOTED_BEFORE_MS = 10 * 60_000;
+    /** Many sensors give whole seconds, so their row can seem older than the snooze that came before it. */
+    private static final long ROUNDING_MS = 1_000;
+    private static final int MOST_NAMED = 3;
+    private static final int MAX_REASON = 500;
+
+    static SnoozedTime of(List<Snooze> all, NamedSensor sensor, long start, long end) {
+        List<Snooze> own = new ArrayList<>();
+        long restMs = 0;
+        long reached = start;
+        for (Snooze snooze : all.stream().sorted(Comparator.comparingLong(Snooze::from)).toList()) {
+            if (snooze.heldAllOf(sensor, start, end)) {
+                own.add(snooze);
+                restMs += Math.max(0, snooze.from() - reached);
+                reached = Math.max(reached, snooze.to());
+            }
+        }
+        return new SnoozedTime(sensor, own, end - start, restMs + Math.max(0, end - reached));
+    }
+
+    boolean isWhole() {
+        return !snoozes.isEmpty() && restMs < ROUNDING_MS;
+    }
+
+    /** Such as "Its alarms were snoozed by Anna (“defrost”) for 3 h of that time." There has to be a snooze. */
+    String sentence() {
+        List<String> who = snoozes.stream().map(snooze -> isolated(snooze.author())
+                + reason(snooze).map(why -> " (“" + isolated(why) + "”)").orElse("")).distinct().toList();
+        return "Its alarms were snoozed by " + ReportText.listed(who.stream().limit(MOST_NAMED).toList())
+                + (who.size() > MOST_NAMED ? ", among others," : "")
+                + (isWhole() ? " for all of that time." : " for " + DurationText.words(lengthMs - restMs) + " of that time.");
+    }
+
+    private Optional<String> reason(Snooze snooze) {
+        if (!snooze.comment().isEmpty()) {
+            return Optional.of(snooze.comment());
+        }
+        long from = snooze.from() - NOTED_BEFORE_MS;
+        return sensor.notes().stream().filter(note -> note.author().equals(snooze.author()) && note.touches(from, snooze.to()))
+                .filter(note -> note.written() >= from && note.written() < snooze.to()).map(Note::text).findFirst()
+                .map(text -> MessageText.line(text, MAX_REASON));
+    }
+}

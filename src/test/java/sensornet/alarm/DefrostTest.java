@@ -1,0 +1,302 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.AlarmGroup.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.internal.health.Part;
+import sensornet.internal.message.Errand;
+import sensornet.notify.delivery.ChannelSpec;
+
+/** A snooze that ends with a recovery. The rule rings after ten minutes, and clears after five. */
+class DefrostTest {
+    private static final String RULE = "freezer* above -15 for 10m until -17";
+    private static final String RECOVERED = "phone: freezer is watched again: it is back within its limits, so its snooze has ended.";
+
+    private final AlarmGroup g = new AlarmGroup();
+    private final GivenNames names = new GivenNames();
+    private final List<String> told = new ArrayList<>();
+
+    @BeforeEach
+    void install() throws RuleException {
+        g.names = names;
+        g.channels = List.of(ChannelSpec.of("phone", ChannelSpec.Kind.TELEGRAM, 0), ChannelSpec.of("siren", ChannelSpec.Kind.WEBHOOK, 0),
+                ChannelSpec.of("deputy", ChannelSpec.Kind.TELEGRAM, 20 * MINUTE));
+        g.onArrival = send -> {
+            if (send.errand() instanceof Errand.Tell tell) {
+                told.add(send.channel().name() + ": " + tell.memo().text());
+            }
+            send.notices().forEach(notice -> told.add(send.channel().name() + ": " + notice.state().word()));
+        };
+        g.start("a", "b", "c");
+        g.reports("freezer", -20);
+        g.add(RULE);
+        g.run(MINUTE);
+    }
+
+    private String defrost(String sensors, String length) throws RuleException {
+        return g.ask((desk, now) -> desk.defrost(sensors, length, "yearly", now));
+    }
+
+    private void reads(double value, long ms) {
+        g.reports("freezer", value);
+        g.run(ms);
+    }
+
+    /** A message to people waits a moment for others. */
+    private void hears(String... messages) {
+        g.run(messages.length == 0 ? 0 : MINUTE);
+        assertEquals(List.of(messages), told.stream().sorted().toList(), g.news()::toString);
+        told.clear();
+    }
+
+    private void snoozed(String... expected) {
+        assertEquals(List.of(expected), g.board("c").snoozes().stream().map(AlarmBoard.Snooze::name).toList());
+    }
+
+    private void endsAfter(long ms, String... messages) {
+        g.run(ms - SECOND);
+        snoozed("freezer");
+        hears();
+        g.run(SECOND);
+        snoozed();
+        hears(messages);
+    }
+
+    @Test
+    void itEndsAsAnAlarmWouldClearAndTheNextThawRings() throws RuleException {
+        assertTrue(defrost("freezer", "24h").startsWith("Snoozed freezer for at most 24 h. It is not watched until it has been beyond"));
+        reads(15, 3 * HOUR);
+        reads(-16, HOUR);
+        reads(-20, 4 * MINUTE);
+        reads(-10, MINUTE);
+        reads(-20, 0);
+        endsAfter(5 * MINUTE, RECOVERED);
+        g.run(HOUR);
+        hears();
+        assertEquals(List.of(), g.member("a").logbook.all(AlarmBook.HELD));
+        reads(-5, 10 * MINUTE);
+        hears("phone: raised", "siren: raised");
+    }
+
+    @Test
+    void anOpenDoorDoesNotEndItAndItsTimeEndsQuietly() throws RuleException {
+        defrost("freezer", "2h");
+        reads(-5, 9 * MINUTE);
+        reads(-20, 0);
+        endsAfter(111 * MINUTE, "phone: freezer is watched again: the time of its snooze is over.");
+    }
+
+    @Test
+    void ifItIsStillWarmAtItsEndItRings() throws RuleException {
+        defrost("freezer", "2h");
+        reads(15, 0);
+        endsAfter(2 * HOUR, "phone: raised", "siren: raised");
+        reads(-20, 5 * MINUTE);
+        hears("phone: cleared", "siren: cleared");
+    }
+
+    @Test
+    void anOpenAlarmCountsAndNoDeputyIsWokenForIt() throws RuleException {
+        reads(15, 11 * MINUTE);
+        hears("phone: raised", "siren: raised");
+        defrost("freezer", "24h");
+        g.run(HOUR);
+        reads(-20, 0);
+        endsAfter(5 * MINUTE, "phone: cleared", RECOVERED, "siren: cleared");
+    }
+
+    @Test
+    void aPlainSnoozeLastsItsTime() throws RuleException {
+        defrost("freezer", "24h");
+        reads(15, HOUR);
+        g.ask((desk, now) -> desk.snooze("freezer", "3h", "", now));
+        reads(-20, 0);
+        endsAfter(3 * HOUR);
+    }
+
+    @Test
+    void whileAnotherSnoozeHoldsNobodyReadsThatItIsWatched() throws RuleException {
+        g.ask((desk, now) -> desk.snooze("free*", "9h", now));
+        defrost("freezer", "24h");
+        reads(15, HOUR);
+        reads(-20, HOUR);
+        snoozed("free*");
+        hears();
+    }
+
+    @Test
+    void moreTimeKeepsThatItWasWarmButTheNextDefrostBeginsAnew() throws RuleException {
+        defrost("freezer", "2h");
+        reads(15, HOUR);
+        reads(-20, MINUTE);
+        defrost("freezer", "24h");
+        endsAfter(4 * MINUTE, RECOVERED);
+        defrost("freezer", "24h");
+        g.run(HOUR);
+        snoozed("freezer");
+        reads(15, HOUR);
+        reads(-20, 0);
+        endsAfter(5 * MINUTE, RECOVERED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restart", "takeover", "cut"})
+    void whatHappensToTheHostsWhileItCoolsChangesNothing(String fault) throws RuleException {
+        defrost("freezer", "24h");
+        reads(15, HOUR);
+        reads(-20, 2 * MINUTE);
+        switch (fault) {
+            case "restart" -> {
+                g.freeze("a", "b", "c");
+                g.start("a", "b", "c");
+            }
+            case "takeover" -> g.kill("a");
+            default -> g.cut(List.of("a"), List.of("b", "c"));
+        }
+        g.run(3 * MINUTE - SECOND);
+        snoozed("freezer");
+        g.run(SECOND);
+        snoozed();
+        if (fault.equals("cut")) {
+            g.merge("a", "b", "c");
+        }
+        g.run(HOUR);
+        snoozed();
+        assertEquals(List.of(RECOVERED), told.stream().filter(line -> line.contains("freezer")).toList());
+        assertEquals(List.of(), g.received.stream().filter(notice -> !notice.sensor().isEmpty()).toList());
+    }
+
+    @Test
+    void theSideThatHasOnlySeenItColdDoesNotEndIt() throws RuleException {
+        defrost("freezer", "24h");
+        g.cut(List.of("a"), List.of("b", "c"));
+        reads(15, HOUR);
+        g.merge("a", "b", "c");
+        g.run(HOUR);
+        snoozed("freezer");
+        told.clear();
+        reads(-20, 0);
+        endsAfter(5 * MINUTE, RECOVERED);
+    }
+
+    @Test
+    void anotherHostEndsItIfTheWatcherHangs() throws RuleException {
+        defrost("freezer", "24h");
+        g.member("a").hung.add(Part.ALARM);
+        reads(15, HOUR);
+        reads(-20, 10 * MINUTE);
+        snoozed();
+        hears(RECOVERED);
+    }
+
+    @Test
+    void aSensorThatFallsSilentHasNotRecovered() throws RuleException {
+        defrost("freezer", "3h");
+        reads(15, HOUR);
+        reads(-20, 0);
+        g.stops("freezer");
+        g.run(HOUR);
+        snoozed("freezer");
+        reads(-20, 5 * MINUTE);
+        snoozed();
+        hears(RECOVERED);
+    }
+
+    @Test
+    void aDefrostThatArrivesInOneUploadEndsItToo() throws RuleException {
+        defrost("freezer", "24h");
+        g.stops("freezer");
+        g.run(2 * HOUR);
+        for (int minute = 119; minute >= 0; minute--) {
+            g.record("c", "freezer", g.wall("c") - minute * MINUTE, Rule.TEMPERATURE, minute > 30 ? 15 : -20);
+        }
+        reads(-20, 2 * MINUTE);
+        snoozed();
+        g.run(HOUR);
+        hears(RECOVERED);
+    }
+
+    @Test
+    void everyLimitHasToBeKept() throws RuleException {
+        g.add("freezer below -30 for 1h");
+        defrost("freezer", "24h");
+        reads(15, HOUR);
+        reads(-35, 20 * MINUTE);
+        snoozed("freezer");
+        reads(-25, 0);
+        snoozed();
+        hears(RECOVERED);
+    }
+
+    @Test
+    void aRuleThatIsReplacedMeanwhileDoesNotKeepItGoing() throws RuleException {
+        defrost("freezer", "24h");
+        reads(15, HOUR);
+        g.ask((desk, now) -> desk.put(RULE, "freezer above -12 for 10m", null, now));
+        g.run(HOUR);
+        reads(-14, 0);
+        endsAfter(5 * MINUTE, RECOVERED);
+    }
+
+    @Test
+    void bothProbesOfAPairHaveToBeCold() throws RuleException {
+        List.of("freezer", "second").forEach(id -> names.give(id, "freezer"));
+        g.reports("b", "second", Rule.TEMPERATURE, -20);
+        g.run(HOUR);
+        assertEquals("Snoozed freezer for", defrost("*", "24h").substring(0, 19));
+        g.reports("b", "second", Rule.TEMPERATURE, 15);
+        reads(15, HOUR);
+        g.stops("second");
+        reads(-20, HOUR);
+        snoozed("freezer");
+        g.reports("b", "second", Rule.TEMPERATURE, -20);
+        endsAfter(5 * MINUTE, RECOVERED);
+    }
+
+    @Test
+    void aClockThatIsAheadMakesNoPastAlarmOfIt() throws RuleException {
+        g.ask((desk, now) -> desk.put(RULE, "freezer above -15", null, now));
+        g.clockErrors.put("b", 20 * SECOND);
+        g.clockErrors.put("c", 20 * SECOND);
+        g.run(HOUR);
+        defrost("freezer", "24h");
+        g.run(MINUTE);
+        reads(15, HOUR);
+        reads(-20, HOUR);
+        hears(RECOVERED);
+    }
+
+    @Test
+    void aPatternMakesOneForEachSensorAndEndsThemAll() throws RuleException {
+        List.of("freezer2", "freezer3", "fridge").forEach(id -> g.reports(id, -20));
+        assertTrue(defrost("freezer*", "24h").startsWith("Snoozed freezer, freezer2 and freezer3 for at most 24 h. Each is not"));
+        g.reports("freezer4", -20);
+        reads(15, HOUR);
+        reads(-20, 5 * MINUTE);
+        hears(RECOVERED);
+        snoozed("freezer2", "freezer3");
+        g.ask((desk, now) -> desk.snooze("freezer4", "1h", now));
+        assertEquals("Ended the snooze for freezer2 and freezer3", g.ask((desk, now) -> desk.snooze("freezer*", "0", now)));
+        snoozed("freezer4");
+        hears();
+    }
+
+    @Test
+    void itIsRefusedForAHostAndWhileAMemberIsOlder() {
+        assertEquals("no sensor matches b: did you mean freezer?",
+                assertThrows(RuleException.class, () -> defrost("b", "1h")).getMessage());
+        g.logbooks.noDeputies.add("b");
+        g.view("a", "b", "c");
+        assertTrue(assertThrows(RuleException.class, () -> defrost("freezer", "1h")).getMessage().contains("before 0.9.0: upgrade b"));
+    }
+}

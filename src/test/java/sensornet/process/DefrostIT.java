@@ -1,0 +1,102 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.notify.NtfyServer;
+import sensornet.notify.StandIn;
+
+/** A defrost with real peers, a real ntfy server and the last release. */
+class DefrostIT {
+    private static final String[] DEFROST = {"alarm", "snooze", "freezer", "24h", "--comment", "yearly defrost", "--until-recovered"};
+
+    @RegisterExtension
+    final Peers peers = new Peers();
+
+    private PeerProcess start(String id, PeerProcess.Launch launch, String... more) {
+        List<String> options = new ArrayList<>(Peers.QUICK);
+        options.addAll(List.of("--broadcast-port", "" + peers.broadcastPort(), "--sensor", "stdin", "--keep-data"));
+        options.addAll(List.of(more));
+        return peers.startAt(peers.dir().resolve("data"), id, launch, options);
+    }
+
+    private static Jar.Ended ask(PeerProcess peer, String... words) {
+        return Jar.run(Stream.concat(Stream.of(words), Stream.of("--data-dir", peer.dataDir().toString(), "--peer", peer.httpAddress()))
+                .toArray(String[]::new));
+    }
+
+    private static void change(PeerProcess peer, String... words) {
+        Jar.Ended ended = ask(peer, words);
+        assertEquals(0, ended.code(), ended.err());
+    }
+
+    private static void reads(PeerProcess peer, int value) throws IOException {
+        peer.feed(List.of("{\"sensor\":\"freezer\",\"temperature\":" + value + "}"));
+        Await.until("it has the value", () -> HttpIT.get(peer, "/sensors").contains("\"temperature_c\":" + value));
+    }
+
+    @Test
+    void itOutlastsAllHostsEndsQuietlyAndStandsInTheReport() throws IOException {
+        try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000"); StandIn siren = new StandIn()) {
+            String[] channels = {"--notify", "anna=ntfy://" + ntfy.address() + "/lab", "--notify", "siren=http://" + siren.address() + "/"};
+            Instant begin = Instant.now().minusSeconds(60);
+            List<PeerProcess> all = Stream.of("a", "b").map(id -> start(id, PeerProcess.Launch.PLAIN, channels)).toList();
+            Peers.awaitOneGroup(all);
+            PeerProcess first = all.get(0);
+            reads(first, -20);
+            change(first, "alarm", "add", "freezer above -15");
+            change(first, DEFROST);
+            reads(first, 15);
+            all.forEach(peer -> Await.until("it has been warm", () -> HttpIT.get(peer, "/alarms").contains("\"was_beyond_limit\":true")));
+            assertTrue(ask(first, "alarm", "list").out().contains("and has recovered (yearly defrost)"));
+
+            all.forEach(PeerProcess::terminate);
+            List<PeerProcess> again = Stream.of("a", "b").map(id -> start(id, PeerProcess.Launch.PLAIN, channels)).toList();
+            Peers.awaitOneGroup(again);
+            reads(again.get(0), -19);
+            Await.until("the quiet message", () -> !ntfy.titled("Watched again: freezer").isEmpty());
+            Map<?, ?> message = ntfy.titled("Watched again: freezer").get(0);
+            assertEquals(2.0, message.get("priority"));
+            String report = HttpIT.get(again.get(1), "/report?from=" + begin + "&to=" + Instant.now().plusSeconds(60));
+            assertTrue(report.contains("yearly defrost</bdi>”) for all of that time.") && !report.contains("There was no alarm"), report);
+
+            reads(again.get(0), -5);
+            Await.until("the next thaw rings", () -> !ntfy.titled("Alarm: freezer").isEmpty());
+            assertFalse(siren.requests().stream().anyMatch(request -> request.body().contains("atched again")));
+        }
+    }
+
+    @Test
+    void theLastReleaseOpensTheDirectoryAndWhileItRunsNoDefrostBegins() throws IOException {
+        PeerProcess present = start("a", PeerProcess.Launch.PLAIN);
+        Peers.awaitOneGroup(List.of(present));
+        reads(present, -20);
+        change(present, "alarm", "add", "freezer above -15");
+        change(present, "instruct", "freezer", "Move the boxes.");
+        change(present, DEFROST);
+        reads(present, 15);
+        Await.until("it has been warm", () -> HttpIT.get(present, "/alarms").contains("\"was_beyond_limit\":true"));
+        present.terminate();
+
+        PeerProcess old = start("a", OldRelease.V0_8_0.launch());
+        Peers.awaitOneGroup(List.of(old));
+        Await.until("it is a plain snooze there", () -> HttpIT.get(old, "/alarms").contains("\"snoozes\":[{\"sensor\":\"freezer\""));
+        assertTrue(HttpIT.get(old, "/logbook").contains("Move the boxes."));
+        Jar.Ended refused = ask(old, DEFROST);
+        assertTrue(refused.code() != 0 && refused.err().contains("upgrade"), refused.err());
+
+        PeerProcess other = start("b", PeerProcess.Launch.PLAIN);
+        Peers.awaitOneGroup(List.of(old, other));
+        assertTrue(ask(other, DEFROST).err().contains("before 0.9.0: upgrade a"));
+        Await.until("the text has outlasted it", () -> HttpIT.get(other, "/sensors").contains("\"instruction\":\"Move the boxes.\""));
+    }
+}
