@@ -4,10 +4,11 @@ import {drawn} from './charts.js';
 import {field, form, select} from './dialog.js';
 import {$, color, make, names} from './dom.js';
 import {recordBegin} from './overview.js';
+import {periodFields, periodParameters} from './periods.js';
 import {nameOf} from './sensors.js';
 import {address, now, preflight} from './server.js';
 import {charted} from './state.js';
-import {degrees, moment, month, plain, zone, zoneId} from './units.js';
+import {degrees, moment, plain, zone, zoneId} from './units.js';
 
 const MARGIN = 20, TITLE = 28, FONT = 'system-ui, sans-serif';
 /** The value of `every`, its words, and the longest time in days for which it is offered first. */
@@ -37,13 +38,11 @@ function table({panels, data}) {
 function report() {
   const {panels, data} = drawn(), hasCharts = panels.length > 0 && !$('history').closest('[hidden]');
   const today = new Date(now());
-  const months = Array.from({length: 13}, (_, back) => new Date(today.getFullYear(), today.getMonth() - back, 15)).map(day => [plain(day).slice(0, 7), month(day)]);
-  const periods = hasCharts ? [...months, ['', 'The times in the charts']] : months;
   const isFirstMonth = recordBegin() >= new Date(today.getFullYear(), today.getMonth(), 1).getTime();
   form({title: 'Report', about: 'A page to print, with the lowest and highest value of each day, excursions and notes.', action: 'Open', isChange: false,
-    fields: [field('For', select('month', periods, months[isFirstMonth ? 0 : 1][0])), ...hasCharts ? [sensorField('all')] : []],
+    fields: [...periodFields(today, isFirstMonth, hasCharts ? [['', 'The times in the charts']] : []), ...hasCharts ? [sensorField('all')] : []],
     send: values => make('a', {target: '_blank', href: address('report', {...values.sensors === 'charted' ? {sensor: charted()} : {},
-      ...values.month ? {month: values.month} : shownTimes(data), ...zoneParameter, unit: degrees()})}).click()});
+      ...values.month ? periodParameters(values) : shownTimes(data), ...zoneParameter, unit: degrees()})}).click()});
 }
 
 /** The charts below each other, with their legends as text. */

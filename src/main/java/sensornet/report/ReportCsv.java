@@ -14,7 +14,7 @@ import sensornet.internal.series.Figures;
 
 /** A report as CSV: a row for each sensor, quantity and day. */
 final class ReportCsv {
-    private static final String HEADER = "day,sensor,quantity,min,max,mean,minutes_out_of_range,minutes_without_data,minutes_excluded,"
+    static final String HEADER = "day,sensor,quantity,min,max,mean,minutes_out_of_range,minutes_without_data,minutes_excluded,"
             + "minutes,min_time,max_time,mean_kinetic_temperature_c,readings,readings_excluded,limits,sensor_ids,notes,"
             + "mean_of_readings,kind,amount,counted_state,openings,minutes_open,limits_note\n";
 

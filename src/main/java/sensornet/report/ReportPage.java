@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +19,7 @@ import sensornet.internal.quantity.TemperatureScale;
 
 /** A report as one HTML file that needs no other, and no script: the verdict, an overview, a section for each sensor, and the hash. */
 final class ReportPage {
+    static final String NO_READINGS = "<p class=\"verdict\">No sensor has readings in or before this period.</p>\n";
     private static final String METHOD = """
             <h2 class="front">How to read this report</h2>
             <ul class="method">
@@ -72,7 +71,7 @@ final class ReportPage {
         Map<String, String> anchors = new HashMap<>();
         sensors.forEach(each -> anchors.put(each.get(0).sensor().name(), "s" + (anchors.size() + 1)));
         List<Snooze> snoozes = Snooze.all(source.logbook(), period, source.now());
-        out.write(all.isEmpty() ? "<p class=\"verdict\">No sensor has readings in or before this period.</p>\n"
+        out.write(all.isEmpty() ? NO_READINGS
                 : new ReportVerdict(new VerdictLines(period, source.record().catalog(), alarms, snoozes)).html(sheets, devices));
         if (expiredBefore > period.from()) {
             out.write("<p class=\"bad\">Readings before " + full(expiredBefore) + " have expired. They count as time without data, and a"
@@ -92,10 +91,11 @@ final class ReportPage {
             out.write("<p class=\"bad\">Only the last " + ReportText.count(PeriodAlarms.MAX_ALARMS) + " alarms are shown.</p>\n");
         }
         out.write(METHOD);
+        ProbeSerials serials = ProbeSerials.of(source, period);
         for (List<QuantitySummary> each : sensors) {
             NamedSensor sensor = each.get(0).sensor();
             new SensorSection(out, period, sensor, alarms.of(sensor), snoozes.stream().filter(snooze -> snooze.isOf(sensor)).toList())
-                    .write(anchors.get(sensor.name()), sheets.stream().filter(text -> each.contains(text.summary())).toList());
+                    .write(anchors.get(sensor.name()), sheets.stream().filter(text -> each.contains(text.summary())).toList(), serials);
         }
         overview.firstLimits(all);
         out.write("</main>\n<footer><p>sha256 of " + html(fingerprint.subject()) + ": <code>" + fingerprint.sha256() + "</code></p>\n<p>"
@@ -115,10 +115,7 @@ final class ReportPage {
 
     private void head() throws IOException {
         String span = full(period.from()) + " to " + full(period.to());
-        LocalDate first = period.days().get(0).date().withDayOfMonth(1);
-        boolean isMonth = first.atStartOfDay(period.zone()).toInstant().equals(Instant.ofEpochMilli(period.from()))
-                && first.plusMonths(1).atStartOfDay(period.zone()).toInstant().equals(Instant.ofEpochMilli(period.to()));
-        String what = "Sensor report, " + (isMonth ? ReportText.MONTH.format(first) : span);
+        String what = "Sensor report, " + period.wholeMonths().orElse(span);
         String title = groupTitle.isEmpty() ? what : groupTitle + ": " + what;
         try (InputStream style = ReportPage.class.getResourceAsStream("/report/report.css")) {
             out.write("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n"

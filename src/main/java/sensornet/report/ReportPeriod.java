@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import sensornet.export.table.Intervals;
 
 /**
@@ -34,6 +35,20 @@ record ReportPeriod(long from, long to, ZoneId zone, List<Day> days) {
 
     boolean contains(long time) {
         return time >= from && time < to;
+    }
+
+    /** Such as "July 2026" or "July 2026 to September 2026"; empty if it begins or ends within a month. */
+    Optional<String> wholeMonths() {
+        if (!beginsMonth(from) || !beginsMonth(to)) {
+            return Optional.empty();
+        }
+        String first = ReportText.MONTH.format(days.get(0).date());
+        String last = ReportText.MONTH.format(days.get(days.size() - 1).date());
+        return Optional.of(first.equals(last) ? first : first + " to " + last);
+    }
+
+    private boolean beginsMonth(long time) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(time), zone).withDayOfMonth(1).atStartOfDay(zone).toEpochSecond() * 1_000 == time;
     }
 
     private boolean spansYears() {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import sensornet.base.Internal;
 import sensornet.export.table.Intervals;
 import sensornet.export.table.NamedSensor;
 import sensornet.export.table.RecordView;
@@ -117,6 +118,12 @@ public final class SensorReport {
 
     private SensorRows rows(NamedSensor sensor, long from, long to) throws IOException {
         return record.rows(List.of(sensor), from, to).get(0);
+    }
+
+    /** Whether the report that begins with this text has no sensor. Such a report has only a few kilobytes. */
+    @Internal
+    public static boolean isEmpty(String beginning) {
+        return beginning.contains(ReportPage.NO_READINGS) || beginning.equals(ReportCsv.HEADER);
     }
 
     /** Leaves the stream open. */

@@ -40,7 +40,7 @@ final class SensorSection {
     }
 
     /** @param sheets none for a sensor that has only a battery */
-    void write(String anchor, List<QuantityText> sheets) throws IOException {
+    void write(String anchor, List<QuantityText> sheets, ProbeSerials serials) throws IOException {
         out.write("<section id=\"" + anchor + "\">\n");
         if (sheets.isEmpty() && !(alarms.isEmpty() && snoozes.isEmpty() && sensor.notes().isEmpty())) {
             out.write("<h2>" + isolated(sensor.name()) + "</h2>\n");
@@ -51,6 +51,7 @@ final class SensorSection {
             out.write("<h2" + (isEmpty ? ">" : " class=\"page\">") + isolated(sensor.name()) + ": " + html(text.title())
                     + "</h2>\n<p>" + facts(text) + "</p>\n");
             if (text.equals(sheets.get(0))) {
+                out.write(serials.paragraphs(sensor.ids()));
                 calibrations(text.scale());
             }
             if (total.readings() > 0) {

@@ -188,7 +188,7 @@ class SixtySensorsIT {
         browser.view("Sensors");
         browser.evaluate("HTMLAnchorElement.prototype.click = function () { window.opened = this.href; }");
         browser.press("#menu", "Report");
-        browser.await("only months are offered", "document.querySelectorAll('dialog[open] option').length === 13");
+        browser.await("no chart is offered", "document.querySelector('dialog[open] select')?.innerText.match(/charts/) === null");
         submit("Open");
         browser.await("the report opens without a chart", "/report.month=/.test(window.opened)");
         browser.evaluate("delete HTMLAnchorElement.prototype.click");

@@ -107,13 +107,15 @@ final class Download {
         return output != null;
     }
 
-    /** Asks for that route, and writes the answer. */
-    void run(String route, PrintStream out) throws UsageException, IOException {
+    /** Asks for that route, and writes the answer. Returns its first {@link #BUFFER} bytes as text. */
+    String run(String route, PrintStream out) throws UsageException, IOException {
         StringJoiner path = new StringJoiner("&", route + "?", "");
         values.forEach((name, given) -> given.forEach(value -> path.add(name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8))));
         try (OutputFile file = output == null ? null : new OutputFile(output); HttpText.Stream answer = open(path.toString())) {
             byte[] buffer = new byte[BUFFER];
-            for (int n = read(answer.body(), buffer); n > 0; n = read(answer.body(), buffer)) {
+            int n = read(answer.body(), buffer);
+            String beginning = new String(buffer, 0, n, StandardCharsets.UTF_8);
+            for (; n > 0; n = read(answer.body(), buffer)) {
                 if (file != null) {
                     file.write(buffer, n);
                 } else {
@@ -129,6 +131,7 @@ final class Download {
                     out.println("Wrote " + Table.printable(output.toString()) + '.');
                 }
             }
+            return beginning;
         }
     }
 

@@ -2,6 +2,7 @@ package sensornet.cli.command;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.YearMonth;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -10,6 +11,7 @@ import sensornet.cli.UsageException;
 import sensornet.export.table.RequestRefused;
 import sensornet.http.ExportRoutes;
 import sensornet.report.ReportRequest;
+import sensornet.report.SensorReport;
 
 /** {@code report}: days, excursions and gaps of each sensor, as a page to print or as CSV. */
 public final class ReportCommand implements Subcommand {
@@ -35,12 +37,18 @@ public final class ReportCommand implements Subcommand {
     @Override
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
         Download download = new Download(line, ReportRequest.OPTIONS, FORMATS);
+        ReportRequest request;
         try {
-            ReportRequest.of(download.options(), System.currentTimeMillis());
+            request = ReportRequest.of(download.options(), System.currentTimeMillis());
         } catch (RequestRefused e) {
             throw new UsageException(e.getMessage());
         }
-        download.run(ExportRoutes.REPORT, out);
+        String beginning = download.run(ExportRoutes.REPORT, out);
+        boolean hasPeriod = line.hasMatchedOption("--month") || line.hasMatchedOption("--from");
+        if (!hasPeriod && SensorReport.isEmpty(beginning)) { // as in a new group's first weeks
+            err.println("This report is of last month, which has no readings. For this month so far, add --month "
+                    + YearMonth.now(request.zone()) + ".");
+        }
         return OK;
     }
 }

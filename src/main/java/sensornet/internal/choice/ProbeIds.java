@@ -1,6 +1,7 @@
 package sensornet.internal.choice;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import sensornet.base.Internal;
 import sensornet.logbook.LogbookEvent;
 import sensornet.payload.Ids;
 
@@ -20,7 +23,7 @@ public final class ProbeIds {
     private final List<ProbeClaim> claims;
     private final Map<String, ProbeClaim> bySerial = new HashMap<>();
 
-    /** @param events the newest of each key */
+    /** @param events the newest of each key; for {@link #succession}, the earlier ones too */
     public ProbeIds(Collection<LogbookEvent> events) {
         claims = events.stream().flatMap(event -> ProbeClaim.of(event).stream()).sorted(ProbeClaim.RANK).toList();
         Set<String> given = new HashSet<>();
@@ -53,6 +56,20 @@ public final class ProbeIds {
     /** The claim that holds for that id. */
     public Optional<ProbeClaim> ofId(String id) {
         return bySerial.values().stream().filter(claim -> claim.has(id)).findAny();
+    }
+
+    /**
+     * The probes that had that id one after the other, each with the time at which it took over.
+     * That needs all events of the logbook, and not only the newest of each key.
+     */
+    @Internal
+    public List<ProbeClaim> succession(String id) {
+        List<ProbeClaim> own = claims.stream().filter(claim -> claim.has(id)).toList();
+        Set<Long> skipped = own.stream().filter(claim -> claim.mistakenUntil() != 0).map(ProbeClaim::since)
+                .collect(Collectors.toCollection(HashSet::new));
+        // A claim is written again when its probe moves to another host, and keeps its time.
+        return own.stream().filter(claim -> skipped.add(claim.since()))
+                .sorted(Comparator.comparingLong(ProbeClaim::generation).thenComparingLong(ProbeClaim::since)).toList();
     }
 
     /** Whether a probe has that id or had it. Its name, limits and calibration then belong to that probe's freezer. */

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -192,6 +194,41 @@ class FirstReportTest {
         fridge(i -> "5");
         record.expired = 1;
         assertEquals(isNew, report("").contains("recorded since"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"html", "csv"})
+    void anEmptyReportOfLastMonthNamesTheOptionForThisOne(String format) throws IOException, UsageException {
+        String hint = "add --month " + YearMonth.now(ZoneOffset.UTC);
+        record.add("p1", Instant.now().toString(), "5");
+        assertTrue(record.run(new ReportCommand(), "--format", format).contains(hint));
+        assertFalse(report("--format " + format).contains(hint), "she has chosen that month");
+        record.add("p2", INSTALLED, "5");
+        assertFalse(record.run(new ReportCommand(), "--format", format).contains(hint));
+    }
+
+    @Test
+    void aReportGivesTheSerialNumbersOfItsOwnTime() throws IOException, UsageException {
+        fridge(i -> "5");
+        assertFalse(report("").contains("Serial number"));
+        probe("28-00000000000a", 0, BEFORE, 0);
+        probe("28-00000000000b", 1, "2025-05-01T00:00:00Z", 0);
+        probe("28-00000000000f", 1, "2025-06-14T00:00:00Z", 0);
+        probe("28-00000000000f", 1, "2025-06-14T00:00:00Z", 1); // its host had not met the group
+        probe("28-00000000000c", 2, "2025-06-20T08:00:00Z", 0);
+        probe("28-00000000000b", 3, "2025-08-01T00:00:00Z", 0);
+        assertTrue(report("").contains("<p>Serial number of p1: 28-00000000000b, then 28-00000000000c (from 20 Jun 08:00).</p>"));
+    }
+
+    private void probe(String serial, int generation, String since, int mistakenUntil) {
+        record.change(since, "", Edit.put("probe", "p1 " + serial, Map.of("id", "p1", "serial", serial, "generation", "" + generation,
+                "since", "" + Instant.parse(since).toEpochMilli(), "mistaken_until", "" + mistakenUntil)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2025-07-01, April 2025 to June 2025", "2025-05-01, April 2025", "2025-06-30, 1 Apr 2025 00:00 to 30 Jun 2025 00:00"})
+    void wholeMonthsAreNamedInTheTitle(String to, String title) throws IOException, UsageException {
+        assertTrue(record.run(new ReportCommand(), "--from", "2025-04-01", "--to", to).contains("<h1>Sensor report, " + title + "</h1>"));
     }
 
     @ParameterizedTest

@@ -1,0 +1,38 @@
+package sensornet.report;
+
+import static sensornet.report.ReportText.html;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import sensornet.internal.choice.ProbeClaim;
+import sensornet.internal.choice.ProbeIds;
+import sensornet.internal.past.Tenure;
+
+/** The serial numbers of the probes that measured in the period, by which an auditor finds their certificates. */
+record ProbeSerials(ProbeIds probes, ReportPeriod period) {
+    /** Reads the logbook's file, since a probe that was replaced later still belongs in the report. */
+    static ProbeSerials of(ReportSource source, ReportPeriod period) {
+        List<Tenure> claims = Tenure.all(source.logbook(), Set.of(ProbeClaim.KIND), source.now());
+        return new ProbeSerials(new ProbeIds(claims.stream().map(Tenure::put).toList()), period);
+    }
+
+    /** A paragraph for each of those ids whose probe has a serial number. */
+    String paragraphs(List<String> ids) {
+        return ids.stream().map(this::paragraph).collect(Collectors.joining());
+    }
+
+    private String paragraph(String id) {
+        List<String> serials = new ArrayList<>();
+        for (ProbeClaim claim : probes.succession(id)) {
+            if (claim.since() <= period.from()) {
+                serials.clear(); // those before it were gone when the period began
+                serials.add(claim.serial());
+            } else if (claim.since() < period.to()) {
+                serials.add(claim.serial() + " (from " + period.moment(claim.since()) + ")");
+            }
+        }
+        return serials.isEmpty() ? "" : "<p>Serial number of " + html(id) + ": " + html(String.join(", then ", serials)) + ".</p>\n";
+    }
+}

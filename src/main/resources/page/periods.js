@@ -1,0 +1,64 @@
+// The periods that the Report dialog offers, and what /report is asked for each.
+
+import {field} from './dialog.js';
+import {make} from './dom.js';
+import {Refusal} from './server.js';
+import {month, plain} from './units.js';
+
+/** @typedef {[string, string]} Choice a value, which is a month or two days with a slash between them, and its words */
+
+const MONTHS = 13, QUARTERS = 5, YEARS = 2;
+const DATES = 'dates';
+
+/** @type {(year: number, monthFromZero: number, day?: number) => string} a month or day may run over into another year */
+const dayOf = (year, monthFromZero, day = 1) => plain(new Date(year, monthFromZero, day, 12)).slice(0, 10);
+
+/** @type {(count: number, choice: (back: number) => Choice) => Choice[]} the running one comes first */
+const latest = (count, choice) => Array.from({length: count}, (_, back) => choice(back))
+  .map(([value, words], back) => [value, back ? words : words + ', so far']);
+
+/** @type {(today: Date) => {Quarter: Choice[], Year: Choice[], Month: Choice[]}} */
+export function periods(today) {
+  const year = today.getFullYear(), thisMonth = today.getMonth();
+  return {
+    Quarter: latest(QUARTERS, back => {
+      const begin = new Date(year, thisMonth - thisMonth % 3 - 3 * back, 1), itsYear = begin.getFullYear(), first = begin.getMonth();
+      return [`${dayOf(itsYear, first)}/${dayOf(itsYear, first + 3)}`, `Quarter ${first / 3 + 1} of ${itsYear}`];
+    }),
+    Year: latest(YEARS, back => [`${dayOf(year - back, 0)}/${dayOf(year - back + 1, 0)}`, `The year ${year - back}`]),
+    Month: latest(MONTHS, back => [dayOf(year, thisMonth - back).slice(0, 7), month(new Date(year, thisMonth - back, 15))]),
+  };
+}
+
+/**
+ * @param {Date} today
+ * @param {boolean} isFirstMonth last month has no readings then
+ * @param {Choice[]} further what else the list offers
+ * @returns {HTMLElement[]} the list, and two dates that show once they are chosen in it
+ */
+export function periodFields(today, isFirstMonth, further) {
+  const {Quarter, Year, Month} = periods(today), [chosen] = Month[isFirstMonth ? 0 : 1];
+  const groups = Object.entries({Other: [[DATES, 'From one day to another'], ...further], Year, Quarter, Month});
+  const list = make('select', {name: 'month'}, ...groups.map(([label, choices]) =>
+    make('optgroup', {label}, ...choices.map(([value, words]) => make('option', {value, selected: value === chosen}, words)))));
+  const day = plain(today).slice(0, 10);
+  const dates = [field('First day', make('input', {name: 'first', type: 'date', required: true, max: day})),
+    field('Last day', make('input', {name: 'last', type: 'date', required: true, value: day}))];
+  const row = make('div', {class: 'row', hidden: true});
+  list.addEventListener('change', () => {
+    row.hidden = list.value !== DATES;
+    row.replaceChildren(...row.hidden ? [] : dates); // a date that is only hidden would still have to be valid
+  });
+  return [field('For', list), row];
+}
+
+/** @type {(values: {month: string, first: string, last: string}) => {month: string} | {from: string, to: string}} `to` is not included */
+export function periodParameters({month: chosen, first, last}) {
+  if (chosen !== DATES) {
+    const [from, to] = chosen.split('/');
+    return to ? {from, to} : {month: chosen};
+  }
+  if (last < first) throw new Refusal('The last day is before the first: choose a later one.', 0);
+  const [year, number, day] = last.split('-').map(Number);
+  return {from: first, to: dayOf(year, number - 1, day + 1)};
+}
