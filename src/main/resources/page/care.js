@@ -8,6 +8,7 @@ import {$, button, make, refill, say} from './dom.js';
 import {addNote} from './notes.js';
 import {polled} from './poll.js';
 import {isPair, limitsOf} from './probes.js';
+import {retire, retiredEntry} from './retire.js';
 import {addRule, changeLimit} from './ruleform.js';
 import {suggestRule} from './rules.js';
 import {allSensors, canonical, nameOf, sensorOf} from './sensors.js';
@@ -46,6 +47,7 @@ export function showMenu(id) {
     ['Place', () => place(name, sensorOf(id)?.place), 'place'],
     ...ids.length < 2 ? [] : ids.map(one => separation(one, name)),
     ['Hide', () => hide(id, name), 'hide'],
+    ['Retire', () => retire(id, name), 'retire'],
   ];
   menu(name, sensorOf(id)?.place ?? '', common, [['Alarms and readings', watching], ['This sensor', itself]]);
 }
@@ -87,13 +89,17 @@ export async function refresh() {
 
 const declined = () => recall('declined').split(' ');
 
+const called = pattern => catalog.names.find(({id}) => id === pattern)?.name ?? pattern;
+/** A retired sensor has an entry for each of its probes, and they come back together. */
+const isRepeated = (one, i, all) => one.retired && all.slice(0, i).some(other => other.retired && called(other.pattern) === called(one.pattern));
+
 function show() {
-  const {hidden} = catalog, open = catalog.suggestions.filter(({id, before}) => !declined().includes(before + '>' + id));
+  const hidden = catalog.hidden.filter((one, i, all) => !isRepeated(one, i, all)), open = catalog.suggestions.filter(({id, before}) => !declined().includes(before + '>' + id));
   refill($('suggestions'), JSON.stringify(open), () => open.map(suggestion));
   $('hidden').parentNode.hidden = !hidden.length;
-  say($('hidden').previousElementSibling, `Hidden (${hidden.length})`);
-  refill($('hidden'), JSON.stringify(hidden), () => hidden.map(({pattern, stop_recording: stops, by}) => make('li', {},
-    make('p', {}, catalog.names.find(({id}) => id === pattern)?.name ?? pattern, make('small', {}, `${stops ? 'Hidden and not recorded' : 'Hidden'}, by ${by}`)),
+  say($('hidden').previousElementSibling, `${hidden.some(one => one.retired) ? 'Retired or hidden' : 'Hidden'} (${hidden.length})`);
+  refill($('hidden'), JSON.stringify(hidden), () => hidden.map(({pattern, stop_recording: stops, by, retired}) => retired ? retiredEntry(pattern, called(pattern), by) : make('li', {},
+    make('p', {}, called(pattern), make('small', {}, `${stops ? 'Hidden and not recorded' : 'Hidden'}, by ${by}`)),
     button('Show again', () => act('Show again', 'hide', {pattern, undo: true}, ['hide', {pattern, stop_recording: stops}])))));
 }
 

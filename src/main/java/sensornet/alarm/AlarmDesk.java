@@ -183,7 +183,7 @@ public final class AlarmDesk {
         List<String> hosts = known.stream().filter(selector::matches).toList();
         if (hosts.isEmpty()) {
             SensorRetirement sensor = new SensorRetirement(watcher, toRetire(selector, undo ? "retired host" : "host", known));
-            return undo ? sensor.undo() : sensor.retire();
+            return undo ? sensor.undo() : sensor.retireByCommand();
         }
         List<Edit> edits = new ArrayList<>();
         for (String id : hosts) {
@@ -197,6 +197,28 @@ public final class AlarmDesk {
         return new Accepted(edits, (undo ? "No longer retired: " : "Retired, and so never missed: ") + Sentences.some(hosts));
     }
 
+    /** Unlike {@link #retire}, it never takes a host or a channel of the same name. */
+    @Internal
+    public Accepted retireSensor(String idOrName, boolean undo, Now now) throws RuleException {
+        watcher.refresh(now);
+        Selector selector = selector(idOrName);
+        Map<String, String> ids = idsByIdAndName();
+        if (!ids.containsKey(selector.text())) {
+            throw RuleSubjects.unknown("sensor", selector, ids.keySet());
+        }
+        SensorRetirement sensor = new SensorRetirement(watcher, ids.get(selector.text()));
+        return undo ? sensor.undo() : sensor.retire();
+    }
+
+    private Map<String, String> idsByIdAndName() {
+        Map<String, String> ids = new TreeMap<>();
+        watcher.lookback.sensors().forEach(id -> {
+            ids.put(id, id);
+            ids.putIfAbsent(names.name(id), id);
+        });
+        return ids;
+    }
+
     private List<Edit> forgetLostChannel(String channel) {
         return watcher.logbook.all(AlarmBook.LOST_CHANNEL).stream().filter(lost -> lost.field("channel").equals(channel))
                 .map(lost -> Edit.remove(lost.kind(), lost.key(), Map.of(Edit.SUMMARY, "Retired channel " + channel))).toList();
@@ -204,11 +226,7 @@ public final class AlarmDesk {
 
     /** An id of that sensor. A slip in a pattern would leave many freezers unwatched, so none is taken. */
     private String toRetire(Selector selector, String kindOfHost, Set<String> hosts) throws RuleException {
-        Map<String, String> ids = new TreeMap<>();
-        watcher.lookback.sensors().forEach(id -> {
-            ids.put(id, id);
-            ids.putIfAbsent(names.name(id), id);
-        });
+        Map<String, String> ids = idsByIdAndName();
         if (ids.containsKey(selector.text())) {
             return ids.get(selector.text());
         }

@@ -31,10 +31,17 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
         all.addAll(own);
         List<Edit> edits = new ArrayList<>();
         names.ids(id).forEach(each -> edits.add(Edit.put(HIDE, each, Map.of(RULES, String.join("\n", all), Edit.SUMMARY, "Retired " + name,
+                "retired", "true",
                 "stop-recording", watcher.logbook.get(HIDE, each).map(hiding -> hiding.field("stop-recording")).orElse("false")))));
-        own.forEach(rule -> edits.add(book.rules.remove(rule, "Removed the rule " + rule)));
+        own.forEach(rule -> edits.add(book.rules.remove(rule, "Removed a rule of " + name + ": " + rule)));
         return new AlarmDesk.Accepted(edits, "Retired " + name + ": it is hidden, and rings no more. Its readings and past reports stay."
-                + lines("Removed", own) + "\nTo watch it again: peer retire " + new Selector(name) + " --undo");
+                + lines("Removed", own));
+    }
+
+    /** The same with the command that takes it back. */
+    AlarmDesk.Accepted retireByCommand() {
+        AlarmDesk.Accepted done = retire();
+        return new AlarmDesk.Accepted(done.edits(), done.text() + "\nTo watch it again: peer retire " + new Selector(name) + " --undo");
     }
 
     AlarmDesk.Accepted undo() throws RuleException {
@@ -47,7 +54,8 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
             throw new RuleException("the rules of " + name + " would pass the limit of " + AlarmDesk.MAX_RULES + ": remove some others");
         }
         List<Edit> edits = new ArrayList<>();
-        back.forEach(rule -> edits.add(book.rules.put(rule, Map.of(Edit.SUMMARY, "Added the rule " + rule, "bearer", id))));
+        back.forEach(rule -> edits.add(book.rules.put(rule,
+                Map.of(Edit.SUMMARY, "Brought back a rule of " + name + ": " + rule, "bearer", id))));
         hidden.forEach(each -> edits.add(Edit.remove(HIDE, each, Map.of(Edit.SUMMARY, name + " is no longer retired"))));
         return new AlarmDesk.Accepted(edits, "No longer retired: " + name + lines("Added", back));
     }

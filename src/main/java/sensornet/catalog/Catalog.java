@@ -142,6 +142,13 @@ public final class Catalog {
         return hidings;
     }
 
+    /** Whether {@code retire} has made it. Before 0.9.0, only the rules that it removed showed that. */
+    @Internal
+    public boolean isRetirement(Hiding hiding) {
+        return logbook().flatMap(all -> all.get(Hiding.KIND, hiding.pattern().text()))
+                .filter(event -> event.field("retired").equals("true") || !event.field(Hiding.RULES).isEmpty()).isPresent();
+    }
+
     /** A sensor with several ids is hidden by its name, or when all its ids are. */
     public boolean isHidden(String id) {
         return !hidings.isEmpty() && ids(id).stream().allMatch(each -> hidings.stream().anyMatch(hiding -> hides(hiding, each)));

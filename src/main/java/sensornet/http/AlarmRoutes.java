@@ -14,7 +14,7 @@ import sensornet.catalog.Catalog;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.json.JsonWriter;
 
-/** {@code /alarms} and the paths below it, and {@code /retire}. */
+/** {@code /alarms}, {@code /retire}, and the paths below them. */
 public final class AlarmRoutes {
     private static final int MOST_SENSORS = 100;
     private static final int HISTORY = 100;
@@ -72,6 +72,11 @@ public final class AlarmRoutes {
             String host = request.text("host");
             boolean undo = request.flag("undo");
             return routes.change(request, (desk, now) -> desk.retire(host, undo, now));
+        });
+        front.serveChange("/retire/sensor", request -> {
+            String sensor = request.text("sensor");
+            boolean undo = request.flag("undo");
+            return routes.change(request, (desk, now) -> desk.retireSensor(sensor, undo, now));
         });
     }
 

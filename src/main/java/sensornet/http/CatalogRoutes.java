@@ -105,7 +105,8 @@ public final class CatalogRoutes {
         json.endArray().name("hidden").beginArray();
         for (Hiding hiding : now.hidings()) {
             json.beginObject().member("pattern", hiding.pattern().text()).member("stop_recording", hiding.stopsRecording())
-                    .member("by", hiding.author()).member("since", iso(hiding.since())).endObject();
+                    .member("by", hiding.author()).member("since", iso(hiding.since())).member("retired", now.isRetirement(hiding))
+                    .endObject();
         }
         json.endArray();
         for (GroupSetting setting : GroupSetting.values()) {
