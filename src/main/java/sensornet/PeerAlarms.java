@@ -216,7 +216,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     private Finding cannotJudge(String why) {
         String self = logbook.roster().self();
-        return Finding.trouble("cannot_judge", self, self + ": " + why, "read its log, and restart it");
+        return Finding.trouble("cannot_judge", self, why, "read its log, and restart it").meaning(self + " may miss an alarm");
     }
 
     @Override

@@ -14,38 +14,50 @@ import sensornet.store.Store;
 
 /** What the parts of a peer warn of. Any thread; nothing here blocks. */
 record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card, PeerLogbook logbook, PeerServices services) {
+    /** {@code /status} has only the cause, and a finding begins with what that means for the owner. */
+    private record Warning(Finding cause, String meaning) {
+    }
 
     /** The {@code warnings} of {@code /status}. Each makes {@code status} exit with 3, so this list takes no new kind. */
     List<String> lines() {
-        return Stream.concat(ofHost(""), ofSharing()).map(Finding::text).toList();
+        return all().map(warning -> warning.cause().text()).toList();
     }
 
     /** @param name null without {@code --mdns} */
     List<Finding> findings(GroupView group, GroupName name) {
-        List<Finding> found = new ArrayList<>(Stream.concat(ofHost(host + ": "), ofSharing()).toList());
+        List<Finding> found = new ArrayList<>(all().map(warning -> warning.cause().meaning(warning.meaning())).toList());
         found.addAll(card.list());
         found.addAll(logbook.findings(group));
-        Optional.ofNullable(name).flatMap(GroupName::conflict)
-                .ifPresent(conflict -> found.add(Finding.advice("name_taken", "", conflict, "peer link prints the present address")));
+        Optional.ofNullable(name).flatMap(GroupName::conflict).ifPresent(conflict -> found.add(
+                Finding.advice("name_taken", "", conflict, "peer link prints the present address").meaning("the page has moved")));
         return found;
     }
 
-    private Stream<Finding> ofHost(String prefix) {
-        DiskSpace.Room room = space.room();
-        return Stream.of(trouble("disk_filling", prefix, room == null ? null : room.warning(),
-                        "free some space, or keep fewer readings with peer setup --keep-for"),
-                trouble("expiry", prefix, Sandbox.explain(store.trimTrouble()), "check its clock, --keep-for and --archive"),
-                trouble("sensors_refused", prefix, services.limit().warning(), "see its log"),
-                trouble("logbook_unwritable", prefix, logbook.trouble(), "free some space, or replace its disk")).flatMap(Optional::stream);
+    private Stream<Warning> all() {
+        return Stream.concat(ofHost(), ofSharing());
     }
 
-    private Optional<Finding> trouble(String kind, String prefix, String warning, String remedy) {
-        return Optional.ofNullable(warning).map(text -> Finding.trouble(kind, host, prefix + text, remedy));
+    private Stream<Warning> ofHost() {
+        DiskSpace.Room room = space.room();
+        return Stream.of(
+                trouble("disk_filling", " is running out of room for readings", room == null ? null : room.warning(),
+                        "free some space, or keep fewer readings with peer setup --keep-for"),
+                trouble("expiry", " keeps old readings too long, or has removed some too early", Sandbox.explain(store.trimTrouble()),
+                        "check its clock, --keep-for and --archive"),
+                trouble("sensors_refused", " does not record or watch new sensors", services.limit().warning(), "see its log"),
+                trouble("logbook_unwritable", " cannot save alarms and changes", logbook.trouble(), "free some space, or replace its disk"))
+                .flatMap(Optional::stream);
+    }
+
+    /** @param meaning goes on after the host's name */
+    private Optional<Warning> trouble(String kind, String meaning, String warning, String remedy) {
+        return Optional.ofNullable(warning).map(text -> new Warning(Finding.trouble(kind, host, text, remedy), host + meaning));
     }
 
     /** Without the host's name, since all hosts say the same. */
-    private Stream<Finding> ofSharing() {
+    private Stream<Warning> ofSharing() {
         return services.sharingReport().warnings().stream()
-                .map(warning -> Finding.trouble("shared_sensor", "", warning, "the page shows which hosts get it"));
+                .map(warning -> new Warning(Finding.trouble("shared_sensor", "", warning, "the page shows which hosts get it"),
+                        "a sensor that several hosts share may get gaps or doubled readings"));
     }
 }

@@ -38,9 +38,7 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
         Set<String> told = Stream.concat(board.alarms().stream().map(AlarmBoard.Open::name), pastLimits.stream().map(Finding::subject))
                 .collect(Collectors.toSet());
         found.addAll(silences(board.quiet().stream().filter(one -> !told.contains(result.names.name(one.id()))).toList(), states.all()));
-        board.rules().stream().filter(listed -> listed.sensors() == 0).map(listed -> listed.rule().text())
-                .forEach(rule -> found.add(Finding.trouble("rule_without_sensor", rule, "the rule '" + rule + "' watches no sensor",
-                        "connect the sensor, or correct the rule with peer alarm edit")));
+        board.rules().stream().filter(listed -> listed.sensors() == 0).forEach(listed -> found.add(withoutSensor(listed.rule())));
         watched.sensors().stream().sorted(Comparator.comparing(sensor -> sensor.name)).forEach(sensor -> {
             if (!sensor.hasLimits() && sensor.series().stream().anyMatch(t -> t.lastSign() != null && isThermometer.test(t.owner.id))) {
                 found.add(Finding.trouble("no_limit", sensor.name, sensor.name + " has rules, but no limit, so no temperature rings",
@@ -56,7 +54,8 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
         List<String> unwatched = board.unwatched().stream().map(result.names::name)
                 .filter(name -> !BluetoothIds.isThermometer(name)).sorted().toList();
         if (!unwatched.isEmpty()) {
-            found.add(Finding.advice(Finding.UNWATCHED, Sentences.some(unwatched), "no rule watches " + Sentences.some(unwatched),
+            found.add(Finding.advice(Finding.UNWATCHED, Sentences.some(unwatched),
+                    "no rule watches " + Sentences.some(unwatched) + ", so no value there rings an alarm",
                     "add limits with peer alarm add (peer alarm suggest has some), or peer hide what does not matter"));
         }
         int unnamed = board.unwatched().size() - unwatched.size();
@@ -67,12 +66,18 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
         return found;
     }
 
+    private Finding withoutSensor(Rule rule) {
+        return Finding.trouble("rule_without_sensor", rule.text(), "the rule '" + rule.text() + "' watches no sensor",
+                "connect the sensor, or correct the rule with peer alarm edit")
+                .meaning("a rule for " + rule.subject().presentName(result.names) + " cannot ring, since it watches no sensor");
+    }
+
     /** A sensor that is well although one of its ids is quiet has another probe. */
     private List<Finding> silences(List<AlarmBoard.QuietSensor> quiet, Map<String, PresentState> states) {
         Map<Boolean, List<String>> hasOtherProbe = quiet.stream().sorted(Comparator.comparing(AlarmBoard.QuietSensor::name))
                 .collect(Collectors.partitioningBy(one -> states.get(result.names.name(one.id())) == PresentState.OK,
                         Collectors.mapping(AlarmBoard.QuietSensor::name, Collectors.toList())));
-        return Stream.of(silence("no rule can judge what has fallen silent: ", hasOtherProbe.get(false)),
+        return Stream.of(silence("silent, and so not watched: ", hasOtherProbe.get(false)),
                 silence("one probe is silent, and the other still watches: ", hasOtherProbe.get(true))).flatMap(Optional::stream).toList();
     }
 
@@ -135,8 +140,8 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
             return Optional.empty();
         }
         return Optional.of(new Finding("limit_far", isSlip ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, name,
-                name + " can hardly ring, since it is far from "
-                        + Sentences.some(rules.stream().map(rule -> "'" + rule.textFor(name) + "'").toList()),
+                name + " can hardly ring, since it is far from its limit: "
+                        + Sentences.some(rules.stream().map(rule -> Sentences.limit(rule, result.scale)).toList()),
                 "check sign and unit with peer alarm edit, or add a nearer limit"));
     }
 }

@@ -61,8 +61,8 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         broken.removeAll(watched);
         return listed("\nIt now matches ", rule.subject().isPattern() ? watched : Set.of(), ".")
                 + listed("\nIt judges ", shown(judged, scale), ".") + listed("\nIt does not judge ", shown(others, scale), ".")
-                + listed("\nWarning: it does not watch ", lacking, ": no " + rule.quantity() + ".")
-                + listed("\nWarning: no " + rule.quantity() + " comes from ", broken, ", which will ring as silent.")
+                + listed("\nWarning: it does not watch ", lacking, ": no " + spoken(rule.quantity()) + ".")
+                + listed("\nWarning: no " + spoken(rule.quantity()) + " comes from ", broken, ", which will ring as silent.")
                 + distance(rule, values);
     }
 
@@ -83,8 +83,15 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
             Optional<String> state = meaning.states().filter(words -> value == 0 || value == 1)
                     .map(words -> value == 0 ? words.zero() : words.one());
             String reading = state.orElseGet(() -> meaning.reading(value, scale));
-            return probe.column() + " of " + probe.sensor() + " (" + when + " " + reading + ")";
+            return "the " + spoken(probe.column()) + " of " + probe.sensor() + " (" + when + " " + reading + ")";
         }).toList();
+    }
+
+    /** A further temperature keeps its column, by which a rule tells it from the usual one. */
+    private static String spoken(String column) {
+        ColumnMeaning meaning = ColumnMeaning.of(column);
+        boolean isFurther = meaning.isTemperature() && !meaning.topic().isEmpty();
+        return isFurther ? "temperature '" + column + "'" : meaning.label();
     }
 
     private static String listed(String before, Collection<String> some, String after) {
@@ -122,7 +129,7 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
                 + (rule.isAboutHosts() && rule.forMs() > RuleParser.MISSING_MS
                         ? "\nWatched sensors that go with the host still ring at their own time, which a rule \"silent for\" sets." : "")
                 + listed("\nWarning: upgrade ", watcher.logbook.roster().older(), ". An older release ignores rules in newer spellings.")
-                + (hasChannel ? "" : "\nNo host has --notify, so an alarm shows only on the page and in status.")
+                + (hasChannel ? "" : "\nAn alarm shows only on the page and in status, since no host has --notify.")
                 + delay(rule)
                 + (watcher.own.keepsData || !watcher.book.permanent.keys().isEmpty() ? ""
                         : "\nWarning: " + who + " a power cut erases this rule.");

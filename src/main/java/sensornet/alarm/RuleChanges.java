@@ -20,7 +20,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         Rule old = which == null ? null : find(which).get(0);
         Rule rule = read(text, seen);
         TemperatureScale scale = seen == null ? watcher.scale() : seen;
-        String words = Sentences.describe(rule, rule.subject().text(), scale);
+        String words = Sentences.describe(rule, rule.isAboutHosts() ? rule.subject().text() : names().name(rule.subject().text()), scale);
         List<Rule> all = new ArrayList<>(book.ruleList());
         if (all.stream().anyMatch(rule::means) || all.stream().map(this::shown).anyMatch(rule::means)) {
             if (old != null && !old.means(rule) && !shown(old).means(rule)) {
@@ -46,10 +46,19 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
 
     /** @param old null if the rule replaces none */
     private List<Edit> edits(Rule old, Rule rule, String bearer) {
+        String words = quoted(rule.withBearer(bearer));
         if (old != null) {
-            return RuleEdit.edits(book, book.rules.get(old.text()), rule, bearer);
+            return RuleEdit.edits(book, book.rules.get(old.text()), rule, bearer, "Changed the rule " + quoted(old) + " to " + words);
         }
-        return List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, "Added the rule " + rule.text(), "bearer", bearer)));
+        return List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, "Added the rule " + words, "bearer", bearer)));
+    }
+
+    private String quoted(Rule rule) {
+        return Sentences.quoted(rule, names(), watcher.scale());
+    }
+
+    private SensorNames names() {
+        return watcher.lookback.names();
     }
 
     /** The lines of the answer that say which sensors or hosts the rule watches. */
@@ -100,12 +109,13 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
     AlarmDesk.Accepted remove(String which) throws RuleException {
         List<Rule> chosen = find(which);
         List<Rule> left = book.ruleList().stream().filter(rule -> !chosen.contains(rule)).toList();
-        return new AlarmDesk.Accepted(chosen.stream().map(Rule::text).map(text -> book.rules.remove(text, "Removed the rule " + text))
-                .toList(), "Removed the rule " + chosen.get(0).text() + advice.hours(chosen.get(0), left));
+        return new AlarmDesk.Accepted(chosen.stream().map(rule -> book.rules.remove(rule.text(), "Removed the rule " + quoted(rule)))
+                .toList(), "Removed the rule " + quoted(chosen.get(0)) + ".\nIt was written as: " + chosen.get(0).text()
+                + advice.hours(chosen.get(0), left));
     }
 
     private Rule shown(Rule rule) {
-        String name = rule.subject().presentName(watcher.lookback.names());
+        String name = rule.subject().presentName(names());
         return new Rule(rule.textFor(name), new Selector(name), rule.quantity(), rule.condition(), rule.forMs(), rule.during(),
                 rule.channel());
     }

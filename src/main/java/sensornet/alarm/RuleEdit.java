@@ -15,9 +15,9 @@ final class RuleEdit {
     }
 
     /** The new rule comes first, so that a crash between the two leaves no sensor unwatched. */
-    static List<Edit> edits(AlarmBook book, LogbookEntry<Rule> old, Rule rule, String bearer) {
+    static List<Edit> edits(AlarmBook book, LogbookEntry<Rule> old, Rule rule, String bearer, String summary) {
         String was = old.value().text();
-        return List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, "Changed the rule " + was + " to " + rule.text(), "bearer", bearer,
+        return List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, summary, "bearer", bearer,
                 WAS, was, "place", Long.toString(AlarmBook.place(old)))), book.rules.forget(was));
     }
 

@@ -63,7 +63,7 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
     List<Finding> lostProbes() {
         return watched.ids().stream().filter(id -> id.pairing().state() == Pairing.State.LOST)
                 .sorted(Comparator.comparing(WatchedId::name))
-                .map(id -> Finding.advice("probe_missing", id.name(), "the probe " + id.id + " of " + id.sensor().name + " is missing",
+                .map(id -> Finding.advice("probe_missing", id.name(), id.sensor().name + " has lost a probe. It reported as " + id.id,
                         "mend it, give a new probe the same name, or do without it: peer name " + id.id + " --undo")).toList();
     }
 

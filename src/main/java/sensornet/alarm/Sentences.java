@@ -46,6 +46,11 @@ public final class Sentences {
                 + (rule.channel() == null ? "." : "; tell only " + some(rule.channels()) + ".");
     }
 
+    /** For a line about the rule itself, in quotes and with the present name of its sensor. */
+    static String quoted(Rule rule, SensorNames names, TemperatureScale scale) {
+        return "'" + describe(rule, rule.subject().presentName(names), scale).replaceFirst("\\.$", "'");
+    }
+
     /** What the rule calls bad, for a table that has its sensor and its delay in other columns: "humidity above 80 %", or "open". */
     @Internal
     public static String limit(Rule rule, TemperatureScale scale) {

@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ public final class CatalogDesk {
     @Internal
     public static final int MAX_INSTRUCTION = 200;
     private static final int MAX_LISTED = 5;
+    private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("d MMM uuuu HH:mm z", Locale.ENGLISH);
 
     /** @param text what has happened, for people */
     public record Decision(String text, List<Edit> edits) {
@@ -75,7 +77,9 @@ public final class CatalogDesk {
         }
         List<String> others = Stream.concat(catalog.resolve(name, Set.of()).stream(), all.stream()).distinct()
                 .filter(id -> !ids.contains(id)).toList();
-        return new Decision(theyAre(ids) + " now called " + name + (others.isEmpty() ? "" : ", and is one sensor with " + listed(others))
+        boolean isWholeSensor = ids.containsAll(catalog.ids(ids.get(0)));
+        String who = isWholeSensor ? catalog.name(ids.get(0)) + " is" : theyAre(ids);
+        return new Decision(who + " now called " + name + (others.isEmpty() ? "" : ", and is one sensor with " + listed(others))
                 + warnings(catalog.named(all, name)),
                 all.stream().map(id -> Edit.put(Catalog.NAME, id, Map.of(Catalog.NAME, name, Edit.SUMMARY, id + " is called " + name)))
                         .toList());
@@ -240,7 +244,7 @@ public final class CatalogDesk {
         boolean byName = !selector.isPattern() && catalog.name(key).equals(selector.text());
         Note note = new Note(key, stretch.start(), stretch.end(), text, exclude, "", now);
         String summary = described(note) + (exclude ? "; these readings are left out of charts and means" : "");
-        return new Decision("Noted " + summary, List.of(note.put("note " + summary, byName)));
+        return new Decision("Noted " + summary, List.of(note.put("Note " + summary, byName)));
     }
 
     private Stretch stretch(Long from, Long to, boolean exclude, long now) {
@@ -278,7 +282,7 @@ public final class CatalogDesk {
         }
         String what = "the note " + described(meant.get(0));
         return new Decision("Removed " + what,
-                List.of(Edit.remove(Note.KIND, meant.get(0).key(), Map.of(Edit.SUMMARY, "removed " + what))));
+                List.of(Edit.remove(Note.KIND, meant.get(0).key(), Map.of(Edit.SUMMARY, "Removed " + what))));
     }
 
     private String howToChoose(List<Note> notes) {
@@ -287,8 +291,12 @@ public final class CatalogDesk {
     }
 
     private String described(Note note) {
-        return "on " + catalog.name(note.sensor()) + (note.to() == note.from() ? " at " + shown(note.from())
-                : " from " + shown(note.from()) + " to " + shown(note.to())) + ": " + note.text();
+        return "on " + catalog.name(note.sensor()) + (note.to() == note.from() ? " at " + spoken(note.from())
+                : " from " + spoken(note.from()) + " to " + spoken(note.to())) + ": " + note.text();
+    }
+
+    private String spoken(long millis) {
+        return MOMENT.format(Instant.ofEpochMilli(millis).atZone(zone));
     }
 
     private String shown(long millis) {

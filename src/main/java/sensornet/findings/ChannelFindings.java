@@ -29,7 +29,7 @@ public final class ChannelFindings {
             found.add(ofCutOff(cutOff, consequence));
         }
         channels.stream().filter(channel -> !cutOff.contains(channel) && !isSpareModem(channel, channels))
-                .forEach(channel -> found.addAll(of(channel, isPing(channel) ? "" : consequence)));
+                .forEach(channel -> found.addAll(ofOne(channel, reachesNobody && !isPing(channel))));
         found.addAll(ofLack("the group", hasRules, !channels.stream().allMatch(ChannelFindings::isPing),
                 channels.stream().anyMatch(channel -> isPing(channel) || channel.darkMs() > 0)));
         return found;
@@ -69,11 +69,12 @@ public final class ChannelFindings {
     }
 
     /** One cause is one line: a host's own fault is listed only if the finding about the whole channel does not cover it. */
-    private static List<Finding> of(ChannelHealth channel, String consequence) {
+    private static List<Finding> ofOne(ChannelHealth channel, boolean reachesNobody) {
         List<Finding> found = new ArrayList<>(channel.finding().stream().toList());
         if (isDown(channel) && !channel.hosts().isEmpty()) {
             Finding whole = found.get(0);
-            return List.of(Finding.trouble(whole.kind(), whole.subject(), whole.text() + consequence.replace(':', ';'), whole.remedy()));
+            String text = reachesNobody ? "alarms cannot reach you, since nothing gets through to " + channel.receiver() : whole.text();
+            return List.of(Finding.trouble(whole.kind(), whole.subject(), text, whole.remedy()));
         }
         if (channel.isBeingChecked() && onlyLacksAnswers(channel)) {
             return List.of(beingChecked(channel));
@@ -88,7 +89,8 @@ public final class ChannelFindings {
             if (fault != null && !channel.problem().contains(fault)) {
                 found.add(Finding.trouble("channel_unreachable", channel.name(),
                         "host " + host + " cannot reach channel " + channel.name() + " (" + fault + ")", "check the network of " + host
-                        + ", compare the channel's address there with that on the others, and then try it with peer alarm test"));
+                        + ", compare the channel's address there with that on the others, and then try it with peer alarm test")
+                        .meaning("messages would not reach " + channel.receiver() + " if only " + host + " were left"));
             }
         }
         return found;
@@ -112,7 +114,7 @@ public final class ChannelFindings {
     /** As its owner knows it, who has never seen a name such as {@code ntfy-618df2}. */
     private static String server(ChannelHealth channel) {
         if (isPing(channel)) {
-            return "the service that notices a power cut";
+            return channel.receiver();
         }
         return channel.kind().equals("ntfy") ? "the phone's server" : "the " + channel.kind() + " server";
     }
@@ -136,8 +138,8 @@ public final class ChannelFindings {
         String name = channel.name();
         String text = "channel " + name + " is on " + String.join(", ", channel.hosts()) + ", but not on " + String.join(", ", without);
         String remedy = "take the join line of the host where you added or removed it, and give it to peer setup --join on the others";
-        return channel.hosts().size() == 1 ? Finding.advice(Finding.CHANNEL_ON_ONE_HOST, name, text, remedy)
-                : Finding.advice(Finding.CHANNELS_DIFFER, name, text, remedy);
+        return Finding.advice(channel.hosts().size() == 1 ? Finding.CHANNEL_ON_ONE_HOST : Finding.CHANNELS_DIFFER, name, text, remedy)
+                .meaning("not every host can send messages to " + ChannelSpec.spoken(name));
     }
 
     /** A group without rules only records, and needs no channel. */

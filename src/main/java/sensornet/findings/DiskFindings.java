@@ -38,7 +38,8 @@ public final class DiskFindings {
         damages.values().removeIf(at -> nanos.getAsLong() - at >= TOLD_FOR.toNanos());
         if (!damages.isEmpty()) {
             found.add(Finding.trouble("disk_damaged", host, "host " + host + " " + String.join("; it ", damages.keySet()),
-                    "its card or disk may be worn: replace it, unless a power cut explains this"));
+                    "replace its card or disk, unless a power cut explains this")
+                    .meaning(host + " may lose readings, since its card or disk may be worn"));
         }
         if (isSlow.getAsBoolean()) {
             found.add(Finding.trouble("disk_slow", host,

@@ -21,7 +21,9 @@ public final class LogbookFindings {
             if (state.bytes(share) * 100 > share.limit() * NEARLY_FULL_PERCENT) {
                 boolean endangersAlarms = share == LogbookShare.ALARMS || share == LogbookShare.STARTS;
                 found.add(new Finding("logbook_full", endangersAlarms ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, share.content(),
-                        "the logbook has used more than " + NEARLY_FULL_PERCENT + " % of its room for " + share.content(), share.remedy()));
+                        "the logbook has used more than " + NEARLY_FULL_PERCENT + " % of its room for " + share.content(), share.remedy())
+                        .meaning(endangersAlarms ? "there may soon be no room for new alarms"
+                                : "there may soon be no room for more " + share.content()));
             }
         }
         return found;

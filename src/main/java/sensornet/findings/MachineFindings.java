@@ -23,8 +23,8 @@ public final class MachineFindings {
     /** @param built when this program was made; null if that is unknown */
     public static Optional<Finding> clock(String host, Instant now, Instant built) {
         return built == null || !now.isBefore(built) ? Optional.empty() : Optional.of(Finding.trouble("clock_unset", host,
-                host + ": the clock says " + LocalDate.ofInstant(now, ZoneOffset.UTC) + ", which is before this program was made",
-                "sudo timedatectl set-ntp true"));
+                "its clock says " + LocalDate.ofInstant(now, ZoneOffset.UTC) + ", which is before this program was made",
+                "run sudo timedatectl set-ntp true").meaning(host + " gives its readings a wrong date"));
     }
 
     /** A single look; a peer keeps its {@link VoltageWatch}. */

@@ -39,19 +39,21 @@ public final class MemberFindings {
         List<Member> members = state.view().members();
         if (!state.view().quorate()) {
             found.add(Finding.trouble("below_quorum", "", "the group does not accept readings: below --quorum " + state.quorum() + ": "
-                    + members.size() + " peers", "start the other hosts, or repair the network between them"));
+                    + members.size() + " peers", "start the other hosts, or repair the network between them")
+                    .meaning("new readings are not recorded, since too few hosts are there"));
         }
         if (!roster.caughtUp()) {
-            found.add(Finding.trouble(CATCHING_UP, self, self + " does not have all of the group's rules and alarms yet",
-                    "if that lasts, see the logs of the hosts"));
+            found.add(Finding.trouble(CATCHING_UP, self, "it does not have all of the group's rules and alarms yet",
+                    "if that lasts, see the logs of the hosts").meaning(self + " may not show all that is wrong yet"));
         }
         if (members.size() == 1) {
-            found.add(Finding.advice(ALONE, self, self + " is alone, so no host takes over when it dies", toMeet));
+            found.add(Finding.advice(ALONE, self, self + " is alone, so nothing watches your sensors when it dies", toMeet));
         }
         members.stream().filter(member -> !reports(member)).map(Member::id).forEach(id -> found.add(
                 hasRules && roster.older().contains(id) && roster.keepers().indexOf(id) == 0
-                        ? Finding.trouble("old_release", id, id + " judges the alarms with release 0.3.0, which ignores rules in newer"
-                                + " spellings, such as with weekdays, and misses late excursions", "upgrade " + id)
+                        ? Finding.trouble("old_release", id, "host " + id + " judges the alarms with release 0.3.0, which ignores rules"
+                                + " in newer spellings, such as with weekdays, and misses late excursions", "upgrade " + id)
+                                .meaning("some alarms may not ring, since " + id + " runs an old release")
                         : oldRelease(id)));
         return found;
     }
@@ -109,17 +111,18 @@ public final class MemberFindings {
     }
 
     private static Finding oldRelease(String host) {
-        return Finding.advice("old_release", host, host + " runs an earlier release, which reports no findings to the group",
-                "upgrade it");
+        return Finding.advice("old_release", host, host + " runs an earlier release, so you may not see what is wrong with it",
+                "upgrade it, since that release reports no findings to the group");
     }
 
     private static Finding notRecording(String host, String why) {
-        return Finding.trouble("not_recording", host, host + " does not accept readings: " + why, "if that lasts, see its log");
+        return Finding.trouble("not_recording", host, "it does not accept readings: " + why, "if that lasts, see its log")
+                .meaning(host + " records no readings at present");
     }
 
     private static Finding unreachable(String host, String why) {
-        return Finding.trouble("host_unreachable", host, host + " cannot be reached by other hosts: " + why,
-                "check its cable or Wi-Fi, or choose its network with peer setup");
+        return Finding.trouble("host_unreachable", host, why, "check its cable or Wi-Fi, or choose its network with peer setup")
+                .meaning(host + " cannot be reached by other hosts, so they may lack its readings");
     }
 
     public static Finding deaf(String host, String source, String remedy) {
@@ -135,8 +138,9 @@ public final class MemberFindings {
         if (sensor.source().equals(BluetoothRadio.SOURCE)) {
             return deaf(host, sensor.id(), sensor.reason() == null ? "sudo peer doctor on " + host + " says why" : sensor.reason());
         }
-        return Finding.trouble("no_value", sensor.id(), host + ": sensor " + names.apply(sensor.id()) + " (" + sensor.source()
-                + ") has never given a value" + (sensor.reason() == null ? "" : ": " + sensor.reason()),
-                "check the device and the log of " + host + "; peer sensors lists what is attached, and peer setup changes what is read");
+        return Finding.trouble("no_value", sensor.id(), "host " + host + " reads it from " + sensor.source()
+                + (sensor.reason() == null ? "" : ": " + sensor.reason()),
+                "check the device and the log of " + host + "; peer sensors lists what is attached, and peer setup changes what is read")
+                .meaning("sensor " + names.apply(sensor.id()) + " has never given a value, so it is not watched");
     }
 }

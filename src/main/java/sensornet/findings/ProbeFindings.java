@@ -51,15 +51,16 @@ public final class ProbeFindings {
         List<Finding> found = new ArrayList<>();
         for (ProbeClaim claim : holding) {
             if (logbook.get(Calibration.KIND, claim.id()).filter(event -> event.id().toString().equals(claim.inherited())).isPresent()) {
-                found.add(Finding.trouble("probe_calibration", names.name(claim.id()), names.name(claim.id()) + " has the new probe "
-                        + claim.serial() + ", but the calibration of the old one",
-                        "calibrate it, or run peer calibrate " + claim.id() + " --undo"));
+                found.add(Finding.trouble("probe_calibration", names.name(claim.id()), "the new probe is " + claim.serial(),
+                        "calibrate it, or run peer calibrate " + claim.id() + " --undo")
+                        .meaning(names.name(claim.id()) + " has a new probe, but the calibration of the old one"));
             }
             String older = missed.stream().filter(old -> old.host().equals(claim.host()) && old.since() < claim.since())
                     .map(old -> '"' + names.name(old.id()) + '"').distinct().collect(Collectors.joining(" or "));
             if (!older.isEmpty() && speaking.contains(claim.id()) && !isWatched.test(claim.id())) {
-                found.add(Finding.trouble("probe_unwatched", names.name(claim.id()), "no rule watches the new probe " + claim.id() + " on "
-                        + claim.host() + ", which may replace " + older,
+                // The id stays in the text, since the page has a remedy of its own, and she has to find that tile.
+                found.add(Finding.trouble("probe_unwatched", names.name(claim.id()), "no rule watches a new probe, which may replace "
+                        + older + ". It reports as " + claim.id() + " on " + claim.host(),
                         "if it does, run peer name " + claim.id() + ' ' + older + "; otherwise give it a rule, or hide it"));
             }
         }
@@ -88,7 +89,8 @@ public final class ProbeFindings {
             if (!options.isEmpty() && !watched.contains(column)) {
                 found.add(Finding.trouble("probe_unwatched", name, "no rule watches the new probe " + probe.group(1) + " of " + name
                         + ", which may replace one that is gone", "if it does, run sudo peer setup " + options
-                        + " on each host that receives it; otherwise give " + column + " a rule"));
+                        + " on each host that receives it; otherwise give " + column + " a rule")
+                        .meaning(name + " may be unwatched, since it has a new probe"));
             }
         }
         return found;
@@ -105,6 +107,7 @@ public final class ProbeFindings {
         return Finding.trouble("probe_mistaken", name, "before " + claim.host() + " had found its group, it recorded the probe "
                 + claim.serial() + " as " + name, "leave that out with peer note " + claim.id() + " 'another probe' --exclude --from "
                 + Instant.ofEpochMilli(claim.since()).minus(FIRST_WAIT).truncatedTo(ChronoUnit.SECONDS)
-                + " --to " + Instant.ofEpochMilli(claim.mistakenUntil()).truncatedTo(ChronoUnit.SECONDS));
+                + " --to " + Instant.ofEpochMilli(claim.mistakenUntil()).truncatedTo(ChronoUnit.SECONDS))
+                .meaning("some readings of " + name + " came from another probe");
     }
 }

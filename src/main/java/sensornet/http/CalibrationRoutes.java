@@ -54,7 +54,7 @@ final class CalibrationRoutes {
         CalibrationChange change = change(request);
         LogbookChanges.awaitCatchUp(logbook);
         String id = id(UserText.line(request.text("sensor")));
-        String sensor = catalog.name(id).equals(id) ? id : catalog.name(id) + " (" + id + ")";
+        String sensor = catalog.name(id) + (catalog.get().ids(id).size() > 1 ? " (" + id + ")" : ""); // which of its probes
         Calibration before = logbook.get(Calibration.KIND, id).map(Calibration::of).orElse(Calibration.none(id));
         Calibration after = change.appliedTo(before, scale());
         if (change.isEmpty() || (before.isRemoved() && after.isRemoved())) {
@@ -74,7 +74,7 @@ final class CalibrationRoutes {
         if (!hasNewOffset) {
             return summary;
         }
-        return summary + ". New values of " + after.column() + " get this offset, in place of any earlier one"
+        return summary + ". New temperatures get this offset, in place of any earlier one"
                 + (after.isOnMainColumn() ? " and of a host's temperature-offset" : "") + ". Recorded rows stay as they are";
     }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 import sensornet.notify.channel.Problems;
+import sensornet.notify.delivery.ChannelSpec;
 
 /**
  * One channel of the group, for the page and {@code status}. Holds no secret.
@@ -25,8 +26,11 @@ import sensornet.notify.channel.Problems;
 public record ChannelHealth(String name, String kind, long afterMs, List<String> hosts, int waiting, String problem, boolean broken,
         long darkMs, @Internal Map<String, String> faults, @Internal boolean isBeingChecked, @Internal boolean hasButtons,
         @Internal String person) {
+    // A problem names the background task that has failed, if it is no failure to send.
+    private static final String LISTENING = "listening for buttons: ";
+    private static final String DARK = "dark=: ";
     /** A proxy that buffers passes messages on, but holds back the stream of taps, which never ends. */
-    private static final String NO_STREAM = "listening for buttons: " + Problems.TIMEOUT;
+    private static final String NO_STREAM = LISTENING + Problems.TIMEOUT;
 
     @Internal
     public ChannelHealth {
@@ -51,10 +55,37 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
 
     /** What people should know about it in one line, or empty if all is well. */
     public String warning() {
-        return finding().map(found -> hosts.isEmpty() || problem.isEmpty() ? found.line() : found.text()).orElse("");
+        return cause().map(found -> hosts.isEmpty() || problem.isEmpty() ? found.line() : found.text()).orElse("");
     }
 
     public Optional<Finding> finding() {
+        return cause().map(found -> found.meaning(meaning()));
+    }
+
+    /** Whom its messages are for, in the owner's words. */
+    @Internal
+    public String receiver() {
+        if (kind.equals("ping")) {
+            return "the service that notices a power cut";
+        }
+        return person.isEmpty() ? ChannelSpec.spoken(name) : person;
+    }
+
+    private String meaning() {
+        String lack = receiver() + (kind.equals("ping") ? " gets no sign of life" : " gets no alarms");
+        if (faults.keySet().containsAll(hosts)) {
+            return lack;
+        }
+        if (problem.isEmpty()) {
+            return lack + " when " + hosts.get(0) + " dies";
+        }
+        if (problem.contains(LISTENING)) {
+            return "buttons such as Acknowledge may not work for " + receiver();
+        }
+        return problem.contains(DARK) ? "you may not hear of a power cut" : "messages may not reach " + receiver();
+    }
+
+    private Optional<Finding> cause() {
         String what = "channel " + name;
         if (hosts.isEmpty()) {
             return Optional.of(Finding.trouble("channel_gone", name, "no running host has " + what,
@@ -76,7 +107,8 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
 
     /** What helps a person whose base no running host has. */
     static String newCode(String person) {
-        return "if the owner's topic was replaced, press New code on the page, or run peer person set " + person + " --new-code";
+        return "start a host that has the owner's channel. Only if the owner's topic was replaced, press New code on the page,"
+                + " or run peer person set " + person + " --new-code";
     }
 
     private String howItFails() {

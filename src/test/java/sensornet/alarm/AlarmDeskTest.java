@@ -63,11 +63,13 @@ class AlarmDeskTest {
         g.reports("c", "fz", "dew_point_c", 3);
         g.reports("c", "fz", "door", 1);
         g.reports("fz", 21.5);
-        assertEquals(List.of("It judges temperature_c of fz (now 21.5 °C).", "It does not judge probe_f of fz (2 h ago -4 °F)."),
+        assertEquals(List.of("It judges the temperature of fz (now 21.5 °C).",
+                "It does not judge the temperature 'probe_f' of fz (2 h ago -4 °F)."),
                 judging("fz above 25"));
-        assertEquals(List.of("It judges probe_f of fz (2 h ago -4 °F).", "It does not judge temperature_c of fz (now 21.5 °C)."),
+        assertEquals(List.of("It judges the temperature 'probe_f' of fz (2 h ago -4 °F).",
+                "It does not judge the temperature of fz (now 21.5 °C)."),
                 judging("f* probe_f above 5"));
-        assertEquals(List.of("It judges door of fz (now open)."), judging("fz open"));
+        assertEquals(List.of("It judges the door of fz (now open)."), judging("fz open"));
         assertEquals(List.of(), judging("fz silent for 1h"));
     }
 
@@ -75,7 +77,7 @@ class AlarmDeskTest {
     void theValueThatANewRuleShowsIsTheNewest() throws RuleException {
         g.record("c", "fz", BEGIN - 2 * HOUR, "temperature_c", -19);
         g.reports("fz", -3);
-        assertEquals(List.of("It judges temperature_c of fz (now -3 °C)."), judging("fz above 0"));
+        assertEquals(List.of("It judges the temperature of fz (now -3 °C)."), judging("fz above 0"));
     }
 
     private List<String> judging(String rule) throws RuleException {
@@ -125,7 +127,7 @@ class AlarmDeskTest {
         other.names = names;
         other.withoutKeepData.add("c");
         other.start("c").reports("p1", 4);
-        assertEquals("Alarm when Cold room is above 8 °C.\nIt judges temperature_c of Cold room (now 4 °C)."
+        assertEquals("Alarm when Cold room is above 8 °C.\nIt judges the temperature of Cold room (now 4 °C)."
                 + "\nWarning: no host has --keep-data, so a power cut erases this rule.", other.add("Cold room above 8"));
     }
 

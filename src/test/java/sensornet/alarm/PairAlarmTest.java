@@ -15,7 +15,7 @@ import sensornet.internal.health.Finding;
 
 /** A freezer with the probe p1 on host b and p2 on host c. Each test begins at 03:01. */
 class PairAlarmTest extends FreezerScenario {
-    private static final String MISSING = "the probe p1 of freezer is missing: "
+    private static final String MISSING = "freezer has lost a probe. It reported as p1: "
             + "mend it, give a new probe the same name, or do without it: peer name p1 --undo";
 
     @BeforeEach

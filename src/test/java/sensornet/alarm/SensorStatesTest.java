@@ -49,7 +49,7 @@ class SensorStatesTest extends FreezerScenario {
         g.run(2 * SECOND);
         assertEquals(0, g.board("a").withinLimits());
         assertEquals(minutes == 3 ? PresentState.SILENT : PresentState.ALARM, state("freezer"));
-        assertEquals(minutes == 3 ? List.of("sensor_quiet: no rule can judge what has fallen silent: freezer: check power, cable or radio")
+        assertEquals(minutes == 3 ? List.of("sensor_quiet: silent, and so not watched: freezer: check power, cable or radio")
                 : List.of(), troubles());
         assertEquals(minutes == 3 ? 0 : 1, g.news().size());
         assertEquals(minutes * MINUTE, g.member("a").watcher.silenceLimit("freezer"), "a chart finds its gaps alike");
@@ -154,7 +154,7 @@ class SensorStatesTest extends FreezerScenario {
         assertEquals(PresentState.OK, state("freezer"));
         assertTrue(troubles().get(0).contains("the other still watches: freezer (bottom)"), troubles()::toString);
         g.run(4 * MINUTE);
-        assertTrue(troubles().get(0).contains("no rule can judge what has fallen silent"), troubles()::toString);
+        assertTrue(troubles().get(0).contains("silent, and so not watched"), troubles()::toString);
         assertEquals(PresentState.SILENT, state("freezer"));
     }
 

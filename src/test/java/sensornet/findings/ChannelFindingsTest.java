@@ -1,8 +1,11 @@
 package sensornet.findings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,11 +29,23 @@ class ChannelFindingsTest {
     @CsvSource({"ntfy,a b,'[channel x is on a, b, but not on c]'", "ntfy,a,'[channel x is on a, but not on b, c]'", "text,a,[only a]",
         "run,a,[only a]"})
     void aHostThatDiffersIsNamedUnlessItIsRetired(String kind, String hosts, String expected) {
-        FindingList group = new FindingList(List.of(Finding.advice("channel_on_one_host", "x", "only a", "")));
+        FindingList group = new FindingList(List.of(Finding.advice("channel_on_one_host", "x", "advice", "only a")));
         AlarmStatus alarms = new AlarmStatus(List.of(), List.of(new AlarmStatus.Channel("x", kind, List.of(hosts.split(" ")))), List.of(),
                 false, List.of("laptop"));
         assertEquals(expected, ChannelFindings.withDifferences(group, List.of("a", "b", "c", "laptop"), alarms).all().stream()
-                .map(Finding::text).toList().toString());
+                .map(each -> each.remedy().split(";")[0]).toList().toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ntfy-618df2,,,,the phone gets no alarms", "Ben,Ben,,,Ben gets no alarms", "sms,,,,channel sms gets no alarms",
+        "mail-618df2,,a,,the mail channel gets no alarms when a dies", "ntfy-618df2,,a,HTTP 500,messages may not reach the phone",
+        "ntfy-618df2,,a,dark=: HTTP 500,you may not hear of a power cut",
+        "Ben,Ben,a,listening for buttons: HTTP 500,buttons such as Acknowledge may not work for Ben"})
+    void theTextSaysWhatItMeansAndTheRemedyNamesTheChannel(String id, String person, String host, String problem, String expected) {
+        Finding finding = new ChannelHealth(id, "ntfy", 0, Stream.ofNullable(host).toList(), 0, Objects.toString(problem, ""), false, 0,
+                Map.of(), false, true, Objects.toString(person, "")).finding().orElseThrow();
+        assertEquals(expected, finding.text());
+        assertTrue(finding.remedy().contains("channel " + id), finding.remedy());
     }
 
     @ParameterizedTest

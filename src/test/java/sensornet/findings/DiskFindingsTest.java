@@ -16,10 +16,14 @@ class DiskFindingsTest {
         card.onDamage("lost rows");
         nanos.addAndGet(Duration.ofHours(24).toNanos());
         card.onDamage("repaired a file");
-        assertEquals(List.of("host attic lost rows; it repaired a file"), card.list().stream().map(Finding::text).toList());
+        assertEquals(List.of("host attic lost rows; it repaired a file"), causes(card));
         nanos.addAndGet(Duration.ofHours(24).toNanos());
-        assertEquals(List.of("host attic repaired a file"), card.list().stream().map(Finding::text).toList());
+        assertEquals(List.of("host attic repaired a file"), causes(card));
         nanos.addAndGet(Duration.ofHours(24).toNanos());
         assertEquals(List.of(), card.list());
+    }
+
+    private static List<String> causes(DiskFindings card) {
+        return card.list().stream().map(Finding::remedy).map(remedy -> remedy.replaceFirst("; replace its card.*", "")).toList();
     }
 }

@@ -71,7 +71,7 @@ class CalibrateTest {
     void theOffsetReplacesTheOptionAndStaysWithItsId() throws IOException {
         run("name", "old", "fridge");
         assertTrue(run("calibrate", "fridge", "--offset", "-0,4", "--certificate", "K-17").startsWith("0 "));
-        assertEquals("0 fridge (old) is calibrated: offset -0.4 °C, certificate K-17, due 2027-03-01",
+        assertEquals("0 fridge is calibrated: offset -0.4 °C, certificate K-17, due 2027-03-01",
                 run("calibrate", "fridge", "--due", "2027-03-01"));
         peer.record(List.of("old,2026-03-01T11:00:00Z,4.0,,", "fridge,,4.0,,"));
         assertEquals(List.of("4.0"), temperatures("fridge"));

@@ -72,7 +72,7 @@ class CareOfTheRecordTest {
         assertEquals("2026-03-01T00:00:00Z,3,43,10,99", day("temperature_c"));
 
         assertTrue(run("note", "Freezer <1>", "on the bench", "--from", "2026-03-01T11:00Z", "--to", "2026-03-01T12:00Z", "--exclude")
-                .startsWith("0 Noted on Freezer <1> from 2026-03-0"));
+                .matches("0 Noted on Freezer <1> from . Mar 2026 ..:.. .*"));
         assertEquals("2026-03-01T00:00:00Z,2,15,10,20", day("temperature_c"));
         assertEquals("2026-03-01T00:00:00Z,1,9.26,9.26,9.26", day("dew_point_c"));
         assertTrue(peer.get("/history?sensor=new" + DAY).contains("\"text\":\"on the bench\",\"exclude\":true"));
@@ -165,8 +165,9 @@ class CareOfTheRecordTest {
     void aChangeThatLeavesASensorUnwatchedSaysSo() {
         run("name", "new", "Freezer 1");
         assertTrue(run("alarm", "add", "Freezer* above 30").startsWith("0 "));
-        assertEquals("0 new is now called Freezer 2", run("name", "new", "Freezer 2"));
-        assertEquals("0 new is now called Seeds\nThe rule 'Freezer* above 30' no longer watches Seeds.", run("name", "new", "Seeds"));
+        assertEquals("0 Freezer 1 is now called Freezer 2", run("name", "new", "Freezer 2"));
+        assertEquals("0 Freezer 2 is now called Seeds\nThe rule 'Freezer* above 30' no longer watches Seeds.",
+                run("name", "new", "Seeds"));
         run("name", "new", "Freezer 2");
         assertTrue(run("hide", "n*").endsWith("\nThe rule 'Freezer* above 30' no longer watches Freezer 2."));
         run("hide", "n*", "--undo");

@@ -66,7 +66,7 @@ class FindingsIT {
 
     static Stream<Row> rows() {
         return Stream.of(
-                new Row("buttons_local", "point to localhost", true, 0, lab -> lab.start(-20, RULE)),
+                new Row("buttons_local", "uttons on the phone, such as Acknowledge, may not work", true, 0, lab -> lab.start(-20, RULE)),
                 new Row("no_value", "has never given a value", false, 3,
                         lab -> lab.start(-20, RULE, "--sensor", "fz9=exec:echo bad password hunter2 >&2; exit 1")),
                 new Row("channel_failing", "503", false, 0, lab -> {
@@ -96,7 +96,7 @@ class FindingsIT {
                     lab.change("alarm", "add", "fz1 silent for 1s");
                     Await.until("it is acknowledged", () -> lab.peers.ask(lab.hosts.get(0), "alarm", "ack", "fz1").code() == 0);
                 }),
-                new Row("old_release", "z judges the alarms with release 0.3.0", false, 0, lab -> {
+                new Row("old_release", "alarms may not ring, since z runs an old release", false, 0, lab -> {
                     lab.peers.startAt(lab.peers.dir().resolve("data"), "z", OldRelease.V0_3_0.launch(),
                             lab.options("--sensor", "none")).awaitLogged("leader=z");
                     lab.start(-20, RULE + " during Mon-Fri UTC");

@@ -87,7 +87,7 @@ class FirstChoicesIT {
         List<String> said = Stream.of("frame above 40", "frame box_temp_c above 50").map(rule -> Jar.run("alarm", "add", rule, "--peer",
                 again.peer().httpAddress(), "--data-dir", again.peer().dataDir().toString()).out()).toList();
         assertTrue(said.get(0).contains("bed_temp") && !said.get(0).contains("does not judge"), said.get(0));
-        assertTrue(said.get(1).contains("does not judge bed_temp") && !said.get(1).contains("temperature_c of"), said.get(1));
+        assertTrue(said.get(1).contains("not judge the temperature 'bed_temp") && !said.get(1).contains("the temperature of"), said.get(1));
     }
 
     @Test
@@ -121,7 +121,7 @@ class FirstChoicesIT {
         change(present, "hide", "shed");
         Await.until("of two hidden sensors only the watched one is in doubt, under its name", () -> {
             String findings = HttpIT.get(present.peer(), "/findings");
-            return findings.contains("Seedlings still records") && !findings.contains("shed:map");
+            return findings.contains("Seedlings may show wrong values") && !findings.contains("shed:map");
         });
         present.peer().terminate();
         assertEquals(0, present.peer().exitCode());

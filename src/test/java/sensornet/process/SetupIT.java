@@ -196,7 +196,7 @@ class SetupIT {
             setup.await("Waiting up to a minute").await("b has given no value", Await.PATIENCE.multipliedBy(2)).await("no probe")
                     .await("has not read them since: b-2.").await("now lacks them: sms.").awaitExit(0);
         }
-        assertTrue(doctor().contains("no running host has channel sms: b had it"));
+        assertTrue(doctor().contains("channel sms gets no alarms: no running host has channel sms; b had it"));
         Jar.Ended retired = Jar.run("retire", "sms", "--data-dir", etc.resolve("data").toString());
         assertTrue(retired.out().contains("Channel sms is no longer missed"), retired::toString);
         assertFalse(doctor().contains("has channel sms"));

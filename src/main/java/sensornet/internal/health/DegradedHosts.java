@@ -67,16 +67,17 @@ public record DegradedHosts(Logbook logbook) {
 
     private static Finding finding(LogbookEvent event) {
         String host = event.key();
-        String text = event.field(Edit.SUMMARY);
+        String text = "host " + event.field(Edit.SUMMARY);
         String findTheHost = "read the logs of the hosts, and restart the one that reports a fault";
         if (event.kind().equals(RELIEVED)) {
-            return Finding.trouble("host_relieved", host, text, findTheHost);
+            return Finding.trouble("host_relieved", host, text, findTheHost)
+                    .meaning("an alarm or a message was late, so another host stepped in for " + host);
         }
         boolean onlyLags = List.of("", Part.CATCH_UP.name()).contains(event.field("parts"));
         if (onlyLags) {
-            return Finding.trouble("logbook_lags", host, text, findTheHost);
+            return Finding.trouble("logbook_lags", host, text, findTheHost).meaning("some hosts may not know your newest limits");
         }
-        return Finding.trouble("host_stalled", host, text, "read its log, and restart it");
+        return Finding.trouble("host_stalled", host, text, "read its log, and restart it").meaning("alarms from " + host + " may be late");
     }
 
     List<LogbookEvent> all() {

@@ -2,14 +2,15 @@ package sensornet.internal.health;
 
 import java.util.Locale;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 
 /**
  * One thing that is wrong, or could be better. It reaches every host, so it holds no secret, and names a host where it means one.
  *
  * @param kind a fixed word for programs, such as {@code channel_failing}. It is no enum, since a later release may report further kinds
  * @param subject the sensor, host, channel or rule; empty for the whole group
- * @param text what is the case, without a full stop
- * @param remedy what to do, without a full stop
+ * @param text what it means for the owner's sensors, without a full stop. Its first sentence names no id, option or column
+ * @param remedy what to do, perhaps after the technical cause; without a full stop
  */
 public record Finding(String kind, Severity severity, String subject, String text, String remedy) {
     // The kinds that more than one class names.
@@ -54,6 +55,12 @@ public record Finding(String kind, Severity severity, String subject, String tex
     /** Both the group's membership and the alarms notice it. In the same words, it is listed once. */
     public static Finding hostMissing(String host) {
         return trouble(HOST_MISSING, host, "host " + host + " is missing", "start it, or run peer retire " + host);
+    }
+
+    /** Puts the owner's words first. The present text, which only an admin understands, then begins the remedy. */
+    @Internal
+    public Finding meaning(String plain) {
+        return new Finding(kind, severity, subject, plain, remedy.isEmpty() ? text : text + "; " + remedy);
     }
 
     /** Text and remedy in one line. */

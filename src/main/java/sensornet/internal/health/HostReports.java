@@ -24,6 +24,8 @@ public final class HostReports {
     /** For a text that has only another number, such as the free space. */
     private static final long REWORDING_MS = 6 * 3_600_000;
     private static final int MAX_PART = 350;
+    /** It may hold the cause too, and a command at its end must not be cut. */
+    private static final int MAX_REMEDY = 2 * MAX_PART;
     private static final int PARTS = 5;
     /** What is left of an event after its key, its names and the line on those that do not fit. */
     private static final int ROOM_BYTES = Edit.MAX_BYTES - 1_000;
@@ -79,7 +81,7 @@ public final class HostReports {
         int room = ROOM_BYTES;
         for (Finding whole : new FindingList(found).all()) {
             Finding finding = new Finding(whole.kind(), whole.severity(), MessageText.line(whole.subject(), MAX_PART),
-                    MessageText.line(whole.text(), MAX_PART), MessageText.line(whole.remedy(), MAX_PART));
+                    MessageText.line(whole.text(), MAX_PART), MessageText.line(whole.remedy(), MAX_REMEDY));
             room -= field(finding).getBytes(StandardCharsets.UTF_8).length;
             if (room < 0 || kept.size() == Edit.MAX_FIELDS - 1 || finding.kind().equals(MORE)) {
                 kept.add(new Finding(MORE, finding.severity(), host, host + " has more findings than it can report",

@@ -126,8 +126,9 @@ final class NtfySender extends ReadableSender {
     public List<Finding> findings(String channel) {
         List<Finding> found = new ArrayList<>(check.findings(channel));
         if (!priority.matches("max|urgent|5")) {
-            found.add(Finding.advice("low_priority", channel, "alarms on channel " + channel + " have a priority below 5, and do not pass"
-                    + " Do Not Disturb", "write priority=5 into its URL, and allow that in the app"));
+            found.add(Finding.advice("low_priority", channel, "alarms on channel " + channel + " have a priority below 5",
+                    "write priority=5 into its URL, and allow that in the app")
+                    .meaning("an alarm does not ring on a phone that is set to Do Not Disturb"));
         }
         return found;
     }

@@ -1,6 +1,7 @@
 package sensornet.notify.delivery;
 
 import java.util.Locale;
+import sensornet.base.Internal;
 
 /**
  * What the group may know of a channel: no address and no secret.
@@ -22,5 +23,15 @@ public record ChannelSpec(String id, String name, Kind kind, long delayMs) {
 
     public static ChannelSpec of(String name, Kind kind, long delayMs) {
         return new ChannelSpec(name, name, kind, delayMs);
+    }
+
+    /** The channel with that id as its owner knows it, who has never seen an id such as {@code ntfy-618df2}. */
+    @Internal
+    public static String spoken(String id) {
+        String service = id.replaceFirst("-[0-9a-f]{6}(#\\d+)?$", "");
+        if (service.equals(id)) {
+            return "channel " + id;
+        }
+        return service.equals(Kind.NTFY.word()) ? "the phone" : "the " + service + " channel";
     }
 }

@@ -227,8 +227,8 @@ final class ChannelState {
         String sides = byTopic.values().stream().map(hosts -> String.join(", ", new TreeSet<>(hosts))).sorted()
                 .collect(Collectors.joining(" and another on "));
         return Optional.of(Finding.advice(Finding.CHANNELS_DIFFER, spec.id(), "channel " + spec.id() + " has one topic or server on "
-                + sides + ", so alarms may go where no phone listens",
-                "take the join line of a host that has the right one, and give it to peer setup --join on the others"));
+                + sides, "take the join line of a host that has the right one, and give it to peer setup --join on the others")
+                .meaning("alarms may go where no phone listens"));
     }
 
     Receipt receipt(Notice notice) {

@@ -77,8 +77,9 @@ final class DarkMessageTask implements BackgroundTask {
     /** What the owner should know if the message would come later than asked. */
     Optional<Finding> delay(LocalChannel local) {
         return on(local.traits.target()).stream().filter(message -> message.renewMs() > 0).findFirst().map(message -> Finding.trouble(
-                "dark_stretched", local.spec.id(), "the daily quota of channel " + local.spec.id() + " is short, so dark= is stretched, and"
-                + " a power cut is told only after up to 3 h", "keep dark= on one topic only; the quota is back at midnight UTC"));
+                "dark_stretched", local.spec.id(), "the daily quota of channel " + local.spec.id() + " is short, so dark= is stretched",
+                "keep dark= on one topic only; the quota is back at midnight UTC")
+                .meaning("you would hear of a power cut only after up to 3 h"));
     }
 
     @Override

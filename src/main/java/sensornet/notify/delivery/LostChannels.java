@@ -61,6 +61,7 @@ public final class LostChannels {
         return logbook.all(KIND).stream().filter(lost -> !known.contains(lost.field(CHANNEL)))
                 .map(lost -> Finding.trouble("channel_gone", lost.field(CHANNEL), "no running host has channel " + lost.field(CHANNEL),
                         lost.host() + " had it before it started without its data, so add it there again with peer setup,"
-                                + " or run peer retire " + lost.field(CHANNEL) + " if it was removed on purpose")).toList();
+                                + " or run peer retire " + lost.field(CHANNEL) + " if it was removed on purpose")
+                        .meaning(ChannelSpec.spoken(lost.field(CHANNEL)) + " gets no alarms")).toList();
     }
 }

@@ -79,9 +79,9 @@ final class KeptColumns {
     void doubt(String sensor, String recorded, String other, String keeping, String changing) {
         String option = "--sensor-option " + sensor + ":map=";
         group.doubt(changing, Finding.trouble("reading_in_doubt", sensor,
-                sensor + " still records " + recorded + ", but it may be " + other,
+                "it still records " + recorded + ", but it may be " + other,
                 "on each host that receives it, run sudo peer setup " + option + keeping + " for the first, or " + option + changing
-                        + " for the second"));
+                        + " for the second").meaning(sensor + " may show wrong values"));
     }
 
     /** @param fields none to forget the choice */

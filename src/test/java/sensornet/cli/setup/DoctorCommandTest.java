@@ -126,7 +126,7 @@ class DoctorCommandTest {
     void aClockBeforeTheBuildAKeyOfRootAndAFileInTheWayAreFound() throws IOException {
         Needs.unix("the owners of files");
         Instant built = Instant.parse("2026-12-01T00:00:00Z");
-        assertTrue(MachineFindings.clock("a", Instant.EPOCH, built).orElseThrow().text().contains("1970"));
+        assertTrue(MachineFindings.clock("a", Instant.EPOCH, built).orElseThrow().line().contains("1970"));
         assertEquals(Optional.empty(), MachineFindings.clock("a", built.plusSeconds(1), built));
         GroupKey.random().write(dir.resolve("key"));
         assertTrue(HostFindings.readableByService(dir.resolve("key")).orElseThrow().contains("chgrp sensornet"));

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.alarm.Notice;
-import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
@@ -147,7 +146,8 @@ class ErrandsTest {
     }
 
     private List<String> findings(String host) {
-        return Stream.concat(group.nodes.get(host).state.findings().stream(), group.troubles(host).stream()).map(Finding::text).toList();
+        return Stream.concat(group.nodes.get(host).state.findings().stream(), group.troubles(host).stream())
+                .map(finding -> finding.remedy().split(";")[0]).toList(); // the cause
     }
 
     @Test

@@ -61,7 +61,8 @@ class FaultsTest {
         start(MAIL, PING);
         assertFalse(pingsAfter(2 * MINUTE));
         assertTrue(mail().broken());
-        assertEquals(List.of("channel_failing mail: channel mail is broken: on a, SMTP 535; alarms cannot reach you"), troubles());
+        assertEquals(List.of("channel_failing mail: alarms cannot reach you, since nothing gets through to channel mail"), troubles());
+        assertTrue(group.troubles("a").get(0).remedy().startsWith("channel mail is broken: on a, SMTP 535; "));
         assertTrue(pingsAfter(2 * HOUR));
         assertEquals(List.of(List.of(), List.of()), List.of(troubles(), group.any().logbook.all(SendFault.KIND)));
     }
@@ -152,7 +153,8 @@ class FaultsTest {
         group.service = (host, send) -> send.channel().equals(MAIL) ? NO_LOGIN : SendResult.SENT;
         group.hand(Notice.test("t", 0, "test"));
         group.run(HOUR);
-        assertEquals(List.of("channel_failing mail: channel mail is broken: on old, SMTP 535"), troubles());
+        assertEquals(List.of("channel_failing mail: channel mail gets no alarms"), troubles());
+        assertTrue(group.troubles("a").get(0).remedy().startsWith("channel mail is broken: on old, SMTP 535; "));
         group.any().logbook.append("", Edit.put(SendFault.KIND, "odd", Map.of("channel", "phone", "offer", "of a later release")));
         group.hand(raised("f"));
         group.run(MINUTE);

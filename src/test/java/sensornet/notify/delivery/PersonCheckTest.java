@@ -105,7 +105,8 @@ class PersonCheckTest {
             return checksOfHer[0]++ == 0 ? NO_WAY : SendResult.refused("HTTP 403");
         };
         group.run(DAY);
-        assertEquals(List.of("channel Anna is broken: on a, HTTP 403"), group.troubles("b").stream().map(Finding::text).toList());
+        assertEquals(List.of("Anna gets no alarms: channel Anna is broken: on a, HTTP 403"),
+                group.troubles("b").stream().map(finding -> finding.line().split(";")[0]).toList());
     }
 
     @Test
@@ -166,8 +167,8 @@ class PersonCheckTest {
         assertEquals(List.of(), group.any().state.differences());
         group.traits.put("owner", new ChannelTraits("ntfy", "other", true, 0));
         group.start("b", OWNER);
-        assertEquals(List.of("ADVICE channels_differ: channel owner has one topic or server on a, c and another on b,"
-                + " so alarms may go where no phone listens"), group.any().state.differences().stream()
-                .map(finding -> finding.severity() + " " + finding.kind() + ": " + finding.text()).toList());
+        assertEquals(List.of("ADVICE channels_differ: alarms may go where no phone listens:"
+                + " channel owner has one topic or server on a, c and another on b"), group.any().state.differences().stream()
+                .map(finding -> finding.severity() + " " + finding.kind() + ": " + finding.line().split(";")[0]).toList());
     }
 }

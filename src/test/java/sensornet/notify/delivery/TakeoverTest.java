@@ -48,7 +48,7 @@ class TakeoverTest {
     }
 
     private List<String> findings() {
-        return new DegradedHosts(group.any().logbook).findings().stream().map(Finding::text).toList();
+        return new DegradedHosts(group.any().logbook).findings().stream().map(Finding::remedy).map(cause -> cause.split(";")[0]).toList();
     }
 
     @Test
@@ -62,7 +62,7 @@ class TakeoverTest {
         assertEquals(List.of("f raised"), group.received("phone"));
         assertEquals(List.of("a", "b"), hosts(Errand.Listen.class));
         assertEquals(2, group.received("ping").size());
-        assertEquals(List.of("b had to take over from a, since a message to phone was overdue"), findings());
+        assertEquals(List.of("host b had to take over from a, since a message to phone was overdue"), findings());
     }
 
     @Test

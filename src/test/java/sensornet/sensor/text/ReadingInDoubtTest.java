@@ -76,7 +76,7 @@ class ReadingInDoubtTest {
         assertEquals(kept, temperature(lines));
         assertEquals(1, choices.doubts().size());
         Finding trouble = choices.doubts().get(0);
-        assertTrue(trouble.text().contains(kept) && trouble.text().contains(other), trouble.text());
+        assertTrue(trouble.remedy().split(";")[0].contains(kept) && trouble.remedy().split(";")[0].contains(other), trouble.line());
         List<String> options = Pattern.compile("own:map=\\S+").matcher(trouble.remedy()).results().map(MatchResult::group).toList();
         List<Edit> before = logbook.all(FirstChoices.KIND).stream().map(event -> event.edit()).toList();
         assertSure(kept, lines, options.get(0));
