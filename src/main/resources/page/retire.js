@@ -8,7 +8,7 @@ const ROUTE = 'retire/sensor';
 /** @type {(id: string, name: string) => void} */
 export function retire(id, name) {
   form({title: 'Retire ' + name, action: 'Retire',
-    about: `${name} is no longer watched, and leaves the page. An alarm that it has now ends. Its readings and past reports stay, `
+    about: `${name} will no longer be watched, and leaves the page. Its open alarms end. Its readings and past reports stay, `
       + 'and you can bring it back with its limits.',
     send: () => commit(ROUTE, {sensor: id}, [ROUTE, {sensor: id, undo: true}])});
 }

@@ -54,7 +54,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
     }
 
     private String quoted(Rule rule) {
-        return Sentences.quoted(rule, names(), watcher.scale());
+        return Sentences.quoted(rule, rule.subject().presentName(names()), watcher.scale());
     }
 
     private SensorNames names() {

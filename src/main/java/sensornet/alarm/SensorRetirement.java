@@ -33,7 +33,7 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
         names.ids(id).forEach(each -> edits.add(Edit.put(HIDE, each, Map.of(RULES, String.join("\n", all), Edit.SUMMARY, "Retired " + name,
                 "retired", "true",
                 "stop-recording", watcher.logbook.get(HIDE, each).map(hiding -> hiding.field("stop-recording")).orElse("false")))));
-        own.forEach(rule -> edits.add(book.rules.remove(rule, "Removed a rule of " + name + ": " + rule)));
+        own.forEach(rule -> edits.add(book.rules.remove(rule, "Removed the rule " + quoted(rule))));
         return new AlarmDesk.Accepted(edits, "Retired " + name + ": it is hidden, and rings no more. Its readings and past reports stay."
                 + lines("Removed", own));
     }
@@ -54,8 +54,7 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
             throw new RuleException("the rules of " + name + " would pass the limit of " + AlarmDesk.MAX_RULES + ": remove some others");
         }
         List<Edit> edits = new ArrayList<>();
-        back.forEach(rule -> edits.add(book.rules.put(rule,
-                Map.of(Edit.SUMMARY, "Brought back a rule of " + name + ": " + rule, "bearer", id))));
+        back.forEach(rule -> edits.add(book.rules.put(rule, Map.of(Edit.SUMMARY, "Added the rule " + quoted(rule), "bearer", id))));
         hidden.forEach(each -> edits.add(Edit.remove(HIDE, each, Map.of(Edit.SUMMARY, name + " is no longer retired"))));
         return new AlarmDesk.Accepted(edits, "No longer retired: " + name + lines("Added", back));
     }
@@ -66,7 +65,15 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
                 .flatMap(hiding -> hiding.field(RULES).lines()).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private static String lines(String verb, List<String> rules) {
-        return rules.stream().map(rule -> "\n" + verb + " the rule " + rule).collect(Collectors.joining());
+    private String lines(String verb, List<String> rules) {
+        return rules.stream().map(rule -> "\n" + verb + " the rule " + quoted(rule) + ".").collect(Collectors.joining());
+    }
+
+    private String quoted(String rule) {
+        try {
+            return Sentences.quoted(RuleParser.parse(rule), name, watcher.scale());
+        } catch (RuleException e) {
+            return "'" + rule + "'"; // of a later release
+        }
     }
 }

@@ -46,9 +46,9 @@ public final class Sentences {
                 + (rule.channel() == null ? "." : "; tell only " + some(rule.channels()) + ".");
     }
 
-    /** For a line about the rule itself, in quotes and with the present name of its sensor. */
-    static String quoted(Rule rule, SensorNames names, TemperatureScale scale) {
-        return "'" + describe(rule, rule.subject().presentName(names), scale).replaceFirst("\\.$", "'");
+    /** For a line about the rule itself, as when it is added. */
+    static String quoted(Rule rule, String subject, TemperatureScale scale) {
+        return "'" + describe(rule, subject, scale).replaceFirst("\\.$", "'");
     }
 
     /** What the rule calls bad, for a table that has its sensor and its delay in other columns: "humidity above 80 %", or "open". */

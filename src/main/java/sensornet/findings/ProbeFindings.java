@@ -59,8 +59,8 @@ public final class ProbeFindings {
                     .map(old -> '"' + names.name(old.id()) + '"').distinct().collect(Collectors.joining(" or "));
             if (!older.isEmpty() && speaking.contains(claim.id()) && !isWatched.test(claim.id())) {
                 // The id stays in the text, since the page has a remedy of its own, and she has to find that tile.
-                found.add(Finding.trouble("probe_unwatched", names.name(claim.id()), "no rule watches a new probe, which may replace "
-                        + older + ". It reports as " + claim.id() + " on " + claim.host(),
+                found.add(Finding.trouble("probe_unwatched", names.name(claim.id()), older + " may be unwatched. No rule watches the new"
+                        + " probe " + claim.id() + " on " + claim.host() + ", which may replace it",
                         "if it does, run peer name " + claim.id() + ' ' + older + "; otherwise give it a rule, or hide it"));
             }
         }
