@@ -63,7 +63,7 @@ function channel({name, kind, after_seconds: after, problem, broken, hosts, pers
 
 function reach({name, sensor_count: count}) {
   if (count === 0) return 'watches nothing: there is no such sensor';
-  return name?.includes('*') ? 'all with such a name' : '';
+  return name?.includes('*') ? `${count} ${count === 1 ? 'sensor' : 'sensors'}` : '';
 }
 
 /** A row of the table. What is unusual about the rule stands in small print. */

@@ -173,7 +173,7 @@ class SixtySensorsIT {
         browser.awaitText("#panels", "ULT-3-80.\\d to -78.5");
         assertEquals(2L, browser.evaluate(all("#story [data-kind$=raised]") + ".length"), "the edit is no new alarm");
         browser.view("Alarms");
-        browser.press("main", "Add a summary");
+        browser.press("[aria-labelledby=h-summaries]", "Add");
         submit("Add");
         browser.awaitText("#summaries", "^Every day at 08:00Next");
         picture("cards");
