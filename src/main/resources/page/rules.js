@@ -3,7 +3,7 @@
 import {acknowledge, board, endSnooze, placed} from './alarms.js';
 import {act, done, entry, form, inform} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
-import {limitsOf} from './probes.js';
+import {knownLimits, limitsOf} from './probes.js';
 import {addRule, delayText, editRule} from './ruleform.js';
 import {nameOf, sensorOf} from './sensors.js';
 import {ask, attempt, changesSent, now, tell} from './server.js';
@@ -32,7 +32,7 @@ const isUnseen = alarm => !alarm.acknowledgements.length && !alarm.cut_off;
 
 export function showRules() {
   const {rules, snoozes, channels} = board, ended = past.filter(alarm => alarm.until && (alarm.outage || !alarm.cut_off));
-  refill($('rules'), JSON.stringify(rules), () => rules.map(ruleRow));
+  refill($('rules'), JSON.stringify([rules, rules.map(reach)]), () => rules.map(ruleRow));
   $('rules').parentNode.hidden = !rules.length;
   $('no-rules').hidden = rules.length > 0;
   refill($('snoozes'), JSON.stringify(snoozes), () => snoozes.map(one =>
@@ -61,9 +61,12 @@ function channel({name, kind, after_seconds: after, problem, broken, hosts, pers
   return entry(name, state, tag, hosts.length ? null : newCode, edit);
 }
 
-function reach({name, sensor_count: count}) {
-  if (count === 0) return 'watches nothing: there is no such sensor';
-  return name?.includes('*') ? `${count} ${count === 1 ? 'sensor' : 'sensors'}` : '';
+/** The peer's count has each probe, and the owner counts freezers. */
+function reach({rule, name, sensor_count: probes}) {
+  if (probes === 0) return 'watches nothing: there is no such sensor';
+  const ids = knownLimits().filter(limit => limit.rule === rule).map(limit => limit.sensor);
+  const count = new Set(ids.map(id => Object.hasOwn(board.names, id) ? board.names[id] : id)).size;
+  return name?.includes('*') && count ? `${count} ${count === 1 ? 'sensor' : 'sensors'}` : '';
 }
 
 /** A row of the table. What is unusual about the rule stands in small print. */
