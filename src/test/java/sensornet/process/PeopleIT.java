@@ -215,7 +215,8 @@ class PeopleIT {
         assertEquals(1, peers.ask(host(), "person", "test", "Anna").code());
         ntfy.administer("access", "hosts", "sensornet-*", "rw");
         String said = ask("person", "test", "Anna");
-        assertTrue(said.startsWith("A test message was sent to Anna.\nWarning: the server refuses the buttons of channel Anna"), said);
+        assertTrue(said.matches("(?s)A test message was sent to Anna.\nWarning: you cannot ack.* refuses the buttons of channel Anna.*"),
+                said);
         ntfy.administer("access", "everyone", "sensornet-*-reply", "write");
         assertEquals("A test message was sent to Anna.\n", ask("person", "test", "Anna"));
     }
