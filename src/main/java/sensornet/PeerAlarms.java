@@ -56,16 +56,19 @@ import sensornet.notify.Notifier;
 import sensornet.notify.NotifySettings;
 import sensornet.notify.Receipt;
 import sensornet.notify.Told;
+import sensornet.notify.delivery.ChannelSpec;
 
 /** Joins a peer's watcher to its logbook, its feed, its channels and its routes. */
 final class PeerAlarms implements AlarmService, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAlarms.class);
     private static final long TEST_MS = 25_000;
     private static final long LAST_MESSAGE_MS = 10_000;
+    private static final long OFFER_MS = 5_000;
     private static final long LOOK_MS = 50;
 
     private final Logbook logbook;
     private final Lookback lookback;
+    private final List<String> ownChannels;
     private final Notifier notifier;
     private final AlarmWatcher watcher;
     private final AlarmThread thread;
@@ -77,6 +80,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     PeerAlarms(Logbook logbook, Lookback lookback, OwnHost own, NotifySettings channels, Supplier<String> link, WatchedSite site) {
         this.logbook = logbook;
         this.lookback = lookback;
+        ownChannels = channels.specs().stream().map(ChannelSpec::id).toList();
         watcher = new AlarmWatcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());
         notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::vouches, site);
         watcher.askForDelays(notifier::firstDelayMs);
@@ -310,9 +314,19 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return test(author, "");
     }
 
+    /** Right after a start, the notifier has not yet told the group of them. */
+    private void awaitOwnChannels() {
+        long deadline = thread.now().steady() + OFFER_MS;
+        boolean goesOn = true;
+        while (goesOn && !channels().stream().map(ChannelHealth::name).toList().containsAll(ownChannels)) {
+            goesOn = thread.now().steady() < deadline && Threads.sleep(LOOK_MS);
+        }
+    }
+
     @Override
     public List<Receipt> test(String author, String to) throws IOException {
         LogbookChanges.awaitCatchUp(logbook);
+        awaitOwnChannels();
         if (channels().isEmpty()) {
             throw new ChangeRefused(409, "no host of the group has a channel: start the peers with --notify URL");
         }

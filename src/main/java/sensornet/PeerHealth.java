@@ -39,6 +39,7 @@ import sensornet.sensor.device.Sysfs;
 import sensornet.sensor.guard.BuildTime;
 import sensornet.shared.threads.PeerSharing;
 import sensornet.status.Snapshot;
+import sensornet.summary.DrillBook;
 
 /**
  * Gathers the findings of all parts into the group's list. What every member can tell from the view, the record and the logbook is
@@ -152,6 +153,7 @@ final class PeerHealth implements AutoCloseable {
         found.addAll(ChannelFindings.of(channels, hasRules));
         found.addAll(alarms.notifier().differences());
         found.addAll(PeopleDesk.findings(logbook));
+        found.addAll(DrillBook.of(logbook, alarms.notifier()).findings(System.currentTimeMillis()));
         found.addAll(LostChannels.findings(logbook, channels.stream().map(ChannelHealth::name).toList()));
         members.stream().filter(MemberFindings::reports).forEach(member -> found.addAll(reports.of(member.id())));
         // A report may be older than the view, and than a retirement.

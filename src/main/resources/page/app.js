@@ -4,6 +4,7 @@ import {cameFrom, moveIfDead, setGroupName} from './move.js';
 import {isWall} from './access.js';
 import * as alarms from './alarms.js';
 import * as care from './care.js';
+import * as channels from './channels.js';
 import * as charts from './charts.js';
 import * as dialog from './dialog.js';
 import * as download from './download.js';
@@ -59,6 +60,8 @@ async function round(isFirst) {
 
 async function details(status) {
   await summary.refresh();
+  await channels.refresh();
+  channels.show();
   await rules.refreshPast();
   rules.showRules();
   await charts.refresh();
@@ -74,7 +77,7 @@ function soon() {
 }
 
 onChange(soon);
-(isWall ? [await import('./wall.js')] : [views, menus, alarms, overview, tiles, sensor, charts, download, dialog, notes, rules, settings, summary, story, homescreen]).forEach(module => module.listen());
+(isWall ? [await import('./wall.js')] : [views, menus, alarms, overview, tiles, sensor, channels, charts, download, dialog, notes, rules, settings, summary, story, homescreen]).forEach(module => module.listen());
 if (isWall) setInterval(() => !document.hidden && Math.abs(Date.now() - shownAt) > STALE_MS && showOffline(''), 1000);
 document.addEventListener('visibilitychange', soon);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { charts.redraw(); soon(); });

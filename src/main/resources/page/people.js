@@ -12,6 +12,7 @@ import {invitation, qrCode} from './settings.js';
 /** @typedef {{bases: string[], obstacle: string, public_server: boolean}} Group */
 
 const USUAL_DELAY = '30m';
+const LOOK_MS = 1_000;
 const NO_ANSWER = 'this host did not answer';
 const QUOTA = 'On ntfy.sh all topics share 250 messages a day, and a message counts once for each. With two people who are told at once, '
   + 'one power cut can use them up.';
@@ -58,6 +59,28 @@ function topicToCopy(topic) {
   return make('p', {class: 'copy'}, shown, copyButton);
 }
 
+/** @type {(title: string, ...content: Element[]) => Element} */
+const step = (title, ...content) => make('li', {}, make('b', {}, title), ...content);
+
+/**
+ * Looks for a new answer of her phone for as long as the dialog shows `tick`.
+ *
+ * @type {(name: string, tick: HTMLElement, isNew: boolean) => Promise<void>}
+ */
+async function awaitTap(name, tick, isNew) {
+  /** @type {string | null | undefined} her answer from before the dialog; undefined until the host has said it */
+  let before = isNew ? null : undefined;
+  do {
+    await attempt(async () => {
+      const answered = (await ask('people')).people.find((/** @type {{name: string}} */ one) => one.name === name)?.answered ?? null;
+      if (before === undefined) before = answered;
+      tick.classList.toggle('good', answered !== before);
+    });
+    if (tick.classList.contains('good')) return say(tick, `✓ The phone of ${name} has answered.`);
+    await new Promise(resolve => { setTimeout(resolve, LOOK_MS); });
+  } while (tick.closest('dialog[open]'));
+}
+
 /**
  * @param {Code} code
  * @param {boolean} isNew a new topic is tested at once, so that the owner sees it if the server refuses
@@ -74,9 +97,13 @@ function instructions({name, text, topic, server, advice, link, rows}, isNew) {
     ringButton.disabled = false;
   }
   if (isNew) ring();
-  const steps = make('p', {}, 'Install the app ntfy. On Android, scan this code or ', make('a', {href: link}, 'open it'),
-    `. On an iPhone, subscribe in the app to this topic on ${server}. Then ring the phone.`);
-  return [qrCode(rows), steps, topicToCopy(topic), ringButton, outcome, ...advice.map(paragraph => make('p', {}, paragraph)),
+  const scan = make('p', {}, 'Install the app ntfy. On Android, scan this code or ', make('a', {href: link}, 'open it'),
+    `. On an iPhone, subscribe in the app to this topic on ${server}.`);
+  const tick = make('p', {class: 'tick'}, 'Waiting for the tap …');
+  awaitTap(name, tick, isNew);
+  const steps = make('ol', {class: 'steps'}, step('Scan', qrCode(rows), scan, topicToCopy(topic)), step('Ring', ringButton, outcome),
+    step('Tap “I hear it” in the message', tick));
+  return [steps, ...advice.map(paragraph => make('p', {}, paragraph)),
     make('small', {class: 'lines'}, text)];
 }
 

@@ -1,13 +1,13 @@
-// The card "Alarm rules": rules, snoozes, channels and past alarms.
+// The card "Alarm rules": rules, snoozes and past alarms.
 
 import {acknowledge, board, endSnooze, placed} from './alarms.js';
 import {act, done, entry, form, inform} from './dialog.js';
-import {$, button, make, names, refill, say} from './dom.js';
+import {$, button, make, refill, say} from './dom.js';
 import {knownLimits, limitsOf} from './probes.js';
 import {addRule, delayText, editRule} from './ruleform.js';
 import {nameOf, sensorOf} from './sensors.js';
 import {ask, attempt, changesSent, now, tell} from './server.js';
-import {degrees, length, moment} from './units.js';
+import {degrees, moment} from './units.js';
 
 const MOST_PAST = 200, PAST_EVERY_MS = 300_000;
 let pastFor = null, pastAt = 0;
@@ -31,34 +31,18 @@ export async function refreshPast() {
 const isUnseen = alarm => !alarm.acknowledgements.length && !alarm.cut_off;
 
 export function showRules() {
-  const {rules, snoozes, channels} = board, ended = past.filter(alarm => alarm.until && (alarm.outage || !alarm.cut_off));
+  const {rules, snoozes} = board, ended = past.filter(alarm => alarm.until && (alarm.outage || !alarm.cut_off));
   refill($('rules'), JSON.stringify([rules, rules.map(reach)]), () => rules.map(ruleRow));
   $('rules').parentNode.hidden = !rules.length;
   $('no-rules').hidden = rules.length > 0;
   refill($('snoozes'), JSON.stringify(snoozes), () => snoozes.map(one =>
     entry(`${one.name} is snoozed until ${at(one.until)}.`, 'by ' + one.by, button('End snooze', () => endSnooze(one.sensor)))));
-  refill($('channels'), JSON.stringify(channels), () => channels.length ? channels.map(channel)
-    : [entry('No host sends messages, so an alarm shows only here.', 'Run peer setup on each host to be told on your phone.')]);
-  $('test').hidden = !channels.length;
   $('past').parentNode.hidden = !ended.length;
   const unseen = ended.filter(isUnseen).length;
   say($('past').previousElementSibling, 'Past alarms' + (unseen ? ` (${unseen} not acknowledged)` : ''));
   refill($('past'), ended.map(alarm => alarm.alarm + alarm.acknowledgements.length).join(), () => ended.map(alarm => entry(`${at(alarm.since)}: ${alarm.outage ?? placed(alarm.ending, alarm)}`,
     alarm.acknowledgements.map(ack => `Acknowledged by ${ack.by}${ack.comment ? ': “' + ack.comment + '”' : '.'}`).join(' '),
     isUnseen(alarm) ? button('Acknowledge', () => acknowledge(alarm)) : null)));
-}
-
-const people = () => import('./people.js');
-
-function channel({name, kind, after_seconds: after, problem, broken, hosts, person}) {
-  const [level, word] = broken || !hosts.length ? ['bad', 'broken'] : problem ? ['warn', 'failing'] : hosts.length < 2 ? ['warn', 'one host only'] : ['good', 'ready'];
-  const state = (hosts.length ? 'From ' + names(hosts) : 'No host has it')
-    + (after ? `, if nobody acknowledges in ${length(after)}` : '') + (problem ? '. Last try: ' + problem : '') + '.';
-  const tag = make('span', {class: 'tag ' + level}, word);
-  if (!person) return entry(name === kind ? name : `${name} (${kind})`, state + ' Change it with peer setup on each host.', tag);
-  const newCode = button('New code', async () => (await people()).newCode(person), {class: 'main'});
-  const edit = button('Edit', async () => (await people()).edit(person, after), {'aria-label': 'Edit ' + name});
-  return entry(name, state, tag, hosts.length ? null : newCode, edit);
 }
 
 /** The peer's count has each probe, and the owner counts freezers. */
@@ -96,6 +80,5 @@ function testChannels() {
 
 export function listen() {
   $('add-rule').addEventListener('click', () => addRule());
-  $('add-person').addEventListener('click', async () => (await people()).add());
   $('test').addEventListener('click', testChannels);
 }

@@ -29,6 +29,7 @@ import sensornet.sensor.SourceProgress;
 import sensornet.status.StatusJson;
 import sensornet.status.StatusSource;
 import sensornet.store.TimedDisk;
+import sensornet.summary.DrillBook;
 import sensornet.summary.Summaries;
 
 /** The list of all routes of a peer. A new route, or a class with the routes of one feature, is one line here. */
@@ -125,7 +126,7 @@ public final class PeerPages {
     @Internal
     public static void servePeople(HttpFront front, Sources sources, Logbook logbook, NotifySettings own, Notifier notifier) {
         PeopleDesk desk = new PeopleDesk(logbook, own, () -> UUID.randomUUID().toString());
-        new PeopleRoutes(desk, logbook, sources.alarms(), notifier::channelFindings).serve(front);
+        new PeopleRoutes(desk, logbook, sources.alarms(), DrillBook.of(logbook, notifier), notifier::channelFindings).serve(front);
     }
 
     /** Tells setup which of this host's sources have given a reading. */

@@ -2,6 +2,7 @@ package sensornet.http;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,14 +14,17 @@ import sensornet.logbook.Logbook;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.PeopleDesk;
 import sensornet.notify.PersonText;
+import sensornet.notify.Phone;
 import sensornet.notify.Receipt;
 import sensornet.notify.delivery.Person;
+import sensornet.summary.DrillBook;
 
 /** {@code /people} and the paths below it. Whoever knows a topic can acknowledge alarms, so even {@code show} needs the change token. */
 final class PeopleRoutes {
     private final PeopleDesk desk;
     private final Logbook logbook;
     private final AlarmService alarms;
+    private final DrillBook drills;
     /** Those of this host, which are fresh after a test. */
     private final Supplier<List<Finding>> findings;
 
@@ -29,10 +33,11 @@ final class PeopleRoutes {
         PeopleDesk.Decision decide() throws ChangeRefused;
     }
 
-    PeopleRoutes(PeopleDesk desk, Logbook logbook, AlarmService alarms, Supplier<List<Finding>> findings) {
+    PeopleRoutes(PeopleDesk desk, Logbook logbook, AlarmService alarms, DrillBook drills, Supplier<List<Finding>> findings) {
         this.desk = desk;
         this.logbook = logbook;
         this.alarms = alarms;
+        this.drills = drills;
         this.findings = findings;
     }
 
@@ -63,8 +68,12 @@ final class PeopleRoutes {
         for (Person person : desk.people()) {
             String problem = channels.stream().filter(channel -> channel.person().equals(person.name())).map(ChannelHealth::warning)
                     .filter(warning -> !warning.isEmpty()).findFirst().orElse("");
+            Phone phone = Phone.of(logbook, person.name(), true, person.traits().target());
             json.beginObject().member("name", person.name()).member("after_seconds", person.afterMs() / 1000.0)
-                    .member("told", PersonText.when(person.afterMs())).member("problem", problem).endObject();
+                    .member("told", PersonText.when(person.afterMs())).member("problem", problem)
+                    .member("phone", phone.text(System.currentTimeMillis(), drills.zone()))
+                    .member("answered", phone.answer().map(answer -> Instant.ofEpochMilli(answer.at()).toString()).orElse(null))
+                    .endObject();
         }
         json.endArray().name("bases").beginArray();
         desk.bases().forEach(json::value);

@@ -6,12 +6,13 @@ import java.util.concurrent.Semaphore;
 import sensornet.catalog.CatalogDesk;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
+import sensornet.summary.DrillStatus;
 import sensornet.summary.Summaries;
 import sensornet.summary.SummaryBook;
 import sensornet.summary.SummaryList;
 import sensornet.summary.SummaryText;
 
-/** {@code /summary} and the paths below it. */
+/** {@code /summary}, {@code /drill} and the paths below them. */
 final class SummaryRoutes {
     @FunctionalInterface
     private interface Request {
@@ -35,6 +36,14 @@ final class SummaryRoutes {
         front.serveChange("/summary/remove", r -> change(r, () -> summaries.book().remove(r.text("schedule").replaceFirst("\\.0$", ""))));
         front.serveChange("/summary/check", r -> change(r,
                 () -> SummaryBook.check(r.text("by", "").isBlank() ? r.author() : r.text("by"), System.currentTimeMillis())));
+        front.serve("/drill", this::drill);
+        front.serveChange("/drill/set", r -> change(r, () -> summaries.drills().set(r.text("schedule"), System.currentTimeMillis())));
+        front.serveChange("/drill/off", r -> change(r, () -> summaries.drills().off()));
+    }
+
+    private void drill(HttpExchange exchange) throws IOException {
+        LogbookChanges.awaitCatchUp(logbook);
+        Answers.json(exchange, DrillStatus.json(summaries.drills(), System.currentTimeMillis()));
     }
 
     private String change(ChangeRequest request, Request what) throws ChangeRefused {

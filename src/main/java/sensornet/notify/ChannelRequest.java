@@ -130,7 +130,7 @@ final class ChannelRequest implements Errand.Context {
     @Override
     public void tapped(ButtonTap tap) {
         busySince = System.nanoTime();
-        around.taps.tapped(send.channel(), tap);
+        around.taps.tapped(send.channel(), sender.traits(), tap);
         restIfListening();
     }
 

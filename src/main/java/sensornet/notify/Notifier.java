@@ -158,6 +158,18 @@ public final class Notifier implements AutoCloseable {
         return state.health(hushed, now());
     }
 
+    /** Those of the group's channels that have buttons. */
+    @Internal
+    public List<Phone> phones() {
+        return state.phones(logbook);
+    }
+
+    /** Whether an alarm waits for its acknowledgement. */
+    @Internal
+    public boolean isAnyRinging() {
+        return state.isAnyRinging(hushed);
+    }
+
     /** See {@link DeliveryState#told}. */
     @Internal
     public Map<String, List<Told>> told() {

@@ -11,6 +11,7 @@ import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 import sensornet.base.RateLimitedLog;
 import sensornet.internal.message.ButtonTap;
+import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.SummaryHooks;
 import sensornet.internal.message.WatchedSite;
@@ -18,10 +19,11 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.DoneMark;
+import sensornet.notify.delivery.PhoneAnswer;
 
 /**
  * Acts when somebody taps a button of a message on their phone. This class then acknowledges an alarm, answers a test or a request for the
- * status, or marks a summary as checked.
+ * status, or marks a summary as checked. It also records that the phone is heard.
  *
  * <p>A tap cannot be trusted. The push service ntfy delivers taps through a topic, a named mailbox to which anybody who knows the name can
  * post, and ntfy also delivers old taps again. So each tap takes effect at most once. A tap that is repeated, is unreadable or concerns
@@ -53,22 +55,44 @@ final class TapHandler {
      *
      * @throws sensornet.logbook.LogbookFullException the errand then fails, and the service gives the tap again
      */
-    void tapped(ChannelSpec channel, ButtonTap tap) {
+    void tapped(ChannelSpec channel, ChannelTraits traits, ButtonTap tap) {
         String by = tap.device().isEmpty() ? channel.id() : tap.device() + " (" + channel.id() + ")";
         SummaryHooks hooks = summaries.get();
+        boolean isOfTest = !tap.ids().isEmpty() && wasSent(tap.ids().get(0), State.TEST);
         boolean taken = switch (tap.button()) {
-            case ACKNOWLEDGE -> wasSent(tap.ids().get(0), State.TEST)
-                    ? answer(channel, tap, "Test", () -> "The button works.") : acknowledge(tap, by);
+            // The test of a host before 0.9.0 has Acknowledge.
+            case ACKNOWLEDGE -> isOfTest ? answerTest(channel, tap) : acknowledge(tap, by);
+            case HEARD -> isOfTest && answerTest(channel, tap);
             case STATUS -> answer(channel, tap, "Status", site::status);
             case CHECKED -> hooks != null && hooks.checked(tap.ids().get(0), by, tap.timeMs());
             case UNKNOWN -> false;
         };
+        taken |= traits.hasButtons() && showsThatItIsHeard(tap, isOfTest) && confirm(traits.target(), tap);
         if (!taken) {
             site.count("replies_ignored");
         }
         if (!taken && tap.isFresh()) {
             limited.info(channel.id(), "Ignored a reply on " + channel.id() + ": it is about nothing open, or came too soon after another");
         }
+    }
+
+    /** A tap on an old message says nothing about today. But one on an alarm counts although a colleague was faster. */
+    private boolean showsThatItIsHeard(ButtonTap tap, boolean isOfTest) {
+        return switch (tap.button()) {
+            case HEARD -> true;
+            case ACKNOWLEDGE -> isOfTest || tap.ids().stream().anyMatch(id -> wasSent(id, State.RAISED));
+            case STATUS, CHECKED, UNKNOWN -> false;
+        };
+    }
+
+    private boolean confirm(String target, ButtonTap tap) {
+        Optional<PhoneAnswer> answer = PhoneAnswer.ofTap(logbook, target, tap.ids().get(0), tap.timeMs());
+        answer.ifPresent(first -> logbook.append("", first.edit()));
+        return answer.isPresent();
+    }
+
+    private boolean answerTest(ChannelSpec channel, ButtonTap tap) {
+        return answer(channel, tap, "Test", () -> "The button works.");
     }
 
     private boolean wasSent(String alarm, State state) {

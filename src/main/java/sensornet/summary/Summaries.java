@@ -80,7 +80,7 @@ public class Summaries implements SummaryHooks, AutoCloseable {
     }
 
     private void run() {
-        SummaryTimer timer = new SummaryTimer(logbook, this::compose);
+        SummaryTimer timer = new SummaryTimer(logbook, drills(), this::compose);
         try {
             while (!stopping) {
                 if (work.tryAcquire(step(timer), TimeUnit.MILLISECONDS)) {
@@ -137,6 +137,10 @@ public class Summaries implements SummaryHooks, AutoCloseable {
 
     public SummaryBook book() {
         return new SummaryBook(logbook);
+    }
+
+    public DrillBook drills() {
+        return DrillBook.of(logbook, notifier);
     }
 
     public CatalogDesk.Decision add(String schedule) {

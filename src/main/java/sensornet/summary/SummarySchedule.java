@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,22 +53,31 @@ public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime 
 
     /** @throws IllegalArgumentException with one line */
     public static SummarySchedule parse(String typed) {
+        String text = tidy(typed);
+        return read(text).orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no schedule: write 'daily 08:00 ZONE',"
+                + " 'weekly Mon 08:00 ZONE' or 'monthly 08:00 ZONE', and perhaps 'to CHANNEL'"));
+    }
+
+    static String tidy(String typed) {
         if (typed.length() > MAX_LENGTH) {
             throw new IllegalArgumentException("the schedule has " + typed.length() + " characters: shorten it to " + MAX_LENGTH);
         }
-        String text = UserText.line(typed).replaceAll("\\h+", " ").replaceAll(" ?, ?", ",");
+        return UserText.line(typed).replaceAll("\\h+", " ").replaceAll(" ?, ?", ",");
+    }
+
+    /** Empty if the text does not have the form of a schedule. A wrong word in it is an IllegalArgumentException with one line. */
+    static Optional<SummarySchedule> read(String text) {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no schedule: write 'daily 08:00 ZONE', 'weekly Mon 08:00 ZONE' or"
-                    + " 'monthly 08:00 ZONE', and perhaps 'to CHANNEL'");
+            return Optional.empty();
         }
         List<String> channels = form.group("to") == null ? List.of() : List.of(form.group("to").split(",", -1));
         if (channels.contains("")) {
             throw new IllegalArgumentException("'to " + form.group("to") + "' lacks a channel beside a comma: write such as to anna,bob");
         }
-        return new SummarySchedule(Frequency.valueOf(form.group("how").split(" ")[0].toUpperCase(Locale.ROOT)),
+        return Optional.of(new SummarySchedule(Frequency.valueOf(form.group("how").split(" ")[0].toUpperCase(Locale.ROOT)),
                 form.group("day") == null ? DayOfWeek.MONDAY : weekday(form.group("day")), time(form.group("time")),
-                zone(form.group("zone")), channels);
+                zone(form.group("zone")), channels));
     }
 
     private static DayOfWeek weekday(String word) {

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.alarm.Now;
 import sensornet.internal.message.Memo;
@@ -19,7 +21,7 @@ import sensornet.logbook.Roster;
 import sensornet.summary.SummaryBook.Scheduled;
 
 /**
- * Decides when this member writes a summary. Pure; one thread.
+ * Decides when this member writes a summary, or begins a drill. Pure; one thread.
  *
  * <p>Each member notes its clock in the logbook when it passes a due time. The middle one of these clocks says which period is due, so one
  * wrong clock among three changes nothing. Members whose clocks agree write the summary unless it is there, each a little after
@@ -53,7 +55,12 @@ final class SummaryTimer {
     private record OwnPeriod(LocalDate day, boolean isInTurn) {
     }
 
+    /** What one member does for the group in each period of a schedule. */
+    private record Duty(SummarySchedule schedule, Predicate<OwnPeriod> isOwed, Consumer<OwnPeriod> action) {
+    }
+
     private final Logbook logbook;
+    private final DrillBook drills;
     private final SummaryBook book;
     private final Composer composer;
     private Map<String, NotedClock> clocks = Map.of();
@@ -63,15 +70,16 @@ final class SummaryTimer {
     private List<String> keepers = List.of();
     private long settledAt = Long.MIN_VALUE;
 
-    SummaryTimer(Logbook logbook, Composer composer) {
+    SummaryTimer(Logbook logbook, DrillBook drills, Composer composer) {
         this.logbook = logbook;
+        this.drills = drills;
         this.composer = composer;
         book = new SummaryBook(logbook);
     }
 
     /** Whether an event of that kind calls for a step. Each roster does too. */
     static boolean dependsOn(String kind) {
-        return kind.equals(SummaryBook.SCHEDULE) || kind.equals(CLOCK);
+        return kind.equals(SummaryBook.SCHEDULE) || kind.equals(DrillBook.KIND) || kind.equals(CLOCK);
     }
 
     /**
@@ -80,15 +88,15 @@ final class SummaryTimer {
      * @throws sensornet.logbook.LogbookFullException the next step tries again
      */
     long step(Now now) {
-        List<Scheduled> schedules = book.schedules();
+        List<Duty> duties = duties(now.wall());
         Roster roster = logbook.roster();
-        boolean hasNewSchedule = follow(schedules, now.wall());
+        boolean hasNewSchedule = follow(duties, now.wall());
         boolean isNew = hasNewSchedule || !roster.keepers().equals(keepers);
         if (isNew || !roster.caughtUp()) {
             keepers = roster.keepers();
             settledAt = now.steady() + SETTLE_MS;
         }
-        if (schedules.isEmpty() || !roster.caughtUp()) {
+        if (duties.isEmpty() || !roster.caughtUp()) {
             return Long.MAX_VALUE;
         }
         readClocks(now);
@@ -100,27 +108,37 @@ final class SummaryTimer {
         }
         Map<SummarySchedule, Long> before = owedSince;
         owedSince = new HashMap<>();
-        return now.steady() < settledAt ? settledAt - now.steady() : writeWhatIsOwed(schedules, before, now);
+        return now.steady() < settledAt ? settledAt - now.steady() : writeWhatIsOwed(duties, before, now);
     }
 
-    private long writeWhatIsOwed(List<Scheduled> schedules, Map<SummarySchedule, Long> owedBefore, Now now) {
+    /** A drill rings, so only a host that has run into its time begins it, and none that has just started. */
+    private List<Duty> duties(long wall) {
+        Stream<Duty> drill = drills.plan().stream().map(plan -> new Duty(plan.schedule().daily(),
+                period -> period.isInTurn() && drills.isOwed(plan, period.day(), wall),
+                period -> logbook.append("", drills.begin(plan, period.day(), wall))));
+        Stream<Duty> summaries = book.schedules().stream()
+                .map(each -> new Duty(each.schedule(), period -> isOwed(each, period), period -> write(each, period)));
+        return Stream.concat(drill, summaries).toList();
+    }
+
+    private long writeWhatIsOwed(List<Duty> duties, Map<SummarySchedule, Long> owedBefore, Now now) {
         Map<String, NotedClock> usable = new LinkedHashMap<>(clocks);
         usable.values().removeIf(clock -> clock.wall() < EARLIEST || now.steady() - clock.seenAt() > RENEW_MS + 2 * LOOK_MS);
         int place = List.copyOf(usable.keySet()).indexOf(logbook.roster().self());
         // Of two clocks the later counts, since one without a battery falls behind.
         long middle = usable.values().stream().map(NotedClock::wall).sorted().skip(usable.size() / 2).findFirst().orElse(0L);
         long wait = LOOK_MS;
-        for (Scheduled each : schedules) {
+        for (Duty each : duties) {
             SummarySchedule schedule = each.schedule();
             wait = Math.min(wait, schedule.next(now.wall()) - now.wall());
-            if (place >= 0 && agrees(schedule, middle) && isOwed(each)) {
+            if (place >= 0 && agrees(schedule, middle) && each.isOwed().test(periods.get(schedule))) {
                 long since = owedBefore.getOrDefault(schedule, now.steady());
                 long left = since + place * STAGGER_MS - now.steady();
                 if (left > 0) {
                     owedSince.put(schedule, since);
                     wait = Math.min(wait, left);
                 } else {
-                    write(each);
+                    each.action().accept(periods.get(schedule));
                 }
             }
         }
@@ -128,10 +146,10 @@ final class SummaryTimer {
     }
 
     /** Returns whether a schedule is new. */
-    private boolean follow(List<Scheduled> schedules, long wall) {
+    private boolean follow(List<Duty> duties, long wall) {
         Map<SummarySchedule, OwnPeriod> before = periods;
         periods = new HashMap<>();
-        for (Scheduled each : schedules) {
+        for (Duty each : duties) {
             LocalDate day = each.schedule().lastDay(wall);
             OwnPeriod last = before.getOrDefault(each.schedule(), new OwnPeriod(day, false));
             periods.put(each.schedule(),
@@ -154,8 +172,7 @@ final class SummaryTimer {
     }
 
     /** Only the newest period ever is, so an outage ends with one summary. */
-    private boolean isOwed(Scheduled each) {
-        OwnPeriod period = periods.get(each.schedule());
+    private boolean isOwed(Scheduled each, OwnPeriod period) {
         List<LocalDate> sent = book.sent(each.schedule());
         List<Long> daysAhead = Stream.concat(sent.stream(), Stream.of(each.after()))
                 .map(done -> ChronoUnit.DAYS.between(period.day(), done)).toList();
@@ -164,11 +181,11 @@ final class SummaryTimer {
     }
 
     /** The memo comes before the mark: a crash between them repeats a key, and loses nothing. */
-    private void write(Scheduled each) {
+    private void write(Scheduled each, OwnPeriod period) {
         SummarySchedule schedule = each.schedule();
-        LocalDate day = periods.get(schedule).day();
+        LocalDate day = period.day();
         SummaryText text = composer.compose(schedule, day);
-        if (!isOwed(each) || logbook.get(SummaryBook.SCHEDULE, schedule.text()).isEmpty()) {
+        if (!isOwed(each, period) || logbook.get(SummaryBook.SCHEDULE, schedule.text()).isEmpty()) {
             return; // changed while the record was read
         }
         String report = schedule.frequency() == SummarySchedule.Frequency.MONTHLY

@@ -36,6 +36,8 @@ final class AlarmGroup {
     final Set<String> offline = new HashSet<>();
     /** As a relay might that passes on only messages. */
     boolean failsChecks;
+    /** Whether the ntfy channels of the hosts that start from now on have buttons. */
+    boolean hasButtons;
     /** What an ntfy server says of its daily quota. */
     double quotaLeft = 1;
     /** Is told of each request that arrives. */
@@ -71,7 +73,8 @@ final class AlarmGroup {
     private void boot(String id) {
         long started = time;
         running.put(id, new AlarmMember(logbooks.restart(id, true), lookback(id),
-                new OwnHost(!withoutKeepData.contains(id), () -> diskWarnings.get(id)), channels, () -> new Now(time - started, wall(id))));
+                new OwnHost(!withoutKeepData.contains(id), () -> diskWarnings.get(id)), channels, hasButtons,
+                () -> new Now(time - started, wall(id))));
     }
 
     Lookback lookback(String id) {
@@ -203,6 +206,8 @@ final class AlarmGroup {
         onArrival.accept(send);
         if (send.errand() instanceof Errand.AskQuota) {
             member(host).finished(send, new SendResult(new ServiceAnswer.Quota(quotaLeft)));
+        } else if (send.errand() instanceof Errand.Tell tell && tell.memo().isDrill()) {
+            member(host).finished(send, new SendResult(new ServiceAnswer.Taken(wall(""))));
         } else if (!(send.errand() instanceof Errand.Listen)) { // a stream stays open
             member(host).finished(send, SendResult.SENT);
         }

@@ -18,7 +18,10 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Delivery;
+import sensornet.notify.delivery.DeliveryState;
 import sensornet.notify.delivery.SendResult;
+import sensornet.summary.DrillBook;
+import sensornet.summary.DrillTimer;
 
 /**
  * The watcher and the delivery of one process, with this in place of their threads. As there, each steps only when it has asked to or
@@ -30,25 +33,35 @@ public final class AlarmMember implements Logbook.Listener {
     /** The threads that do nothing any more. */
     public final Set<Part> hung = EnumSet.noneOf(Part.class);
     public BooleanSupplier canJudge = () -> true;
+    final DrillBook drills;
+    private final DrillTimer drillTimer;
     private final Delivery delivery;
     private final Supplier<Now> clock;
     private final Map<String, SensorClock> sensorClocks = new HashMap<>();
-    private Set<String> channelNames = Set.of();
+    private DeliveryState state = DeliveryState.empty();
     private long watchAt;
     private long deliverAt;
     private int steps;
 
     public AlarmMember(Logbook logbook, Lookback lookback, OwnHost own, List<ChannelSpec> channels, Supplier<Now> clock) {
+        this(logbook, lookback, own, channels, false, clock);
+    }
+
+    /** @param hasButtons whether its ntfy channels have */
+    AlarmMember(Logbook logbook, Lookback lookback, OwnHost own, List<ChannelSpec> channels, boolean hasButtons, Supplier<Now> clock) {
         this.logbook = logbook;
         this.clock = clock;
-        watcher = new AlarmWatcher(logbook, lookback, () -> channelNames, own, ZoneOffset.UTC);
+        watcher = new AlarmWatcher(logbook, lookback, () -> state.channelNames(), own, ZoneOffset.UTC);
         // Only a channel with traits gets errands, such as the quiet lines.
         Map<String, ChannelTraits> traits = channels.stream()
                 .filter(channel -> channel.kind() == ChannelSpec.Kind.TELEGRAM || channel.kind() == ChannelSpec.Kind.NTFY)
-                .collect(Collectors.toMap(ChannelSpec::id, channel -> new ChannelTraits(channel.kind().word(), channel.id(), false, 0)));
+                .collect(Collectors.toMap(ChannelSpec::id, channel -> new ChannelTraits(channel.kind().word(), channel.id(),
+                        hasButtons && channel.kind() == ChannelSpec.Kind.NTFY, 0)));
         delivery = new Delivery(logbook, channels, traits, watcher::isHushed,
                 () -> watcher.hearsSensors(clock.get()) && canJudge.getAsBoolean());
         delivery.sendOnlyIf(watcher::isInformed);
+        drills = new DrillBook(logbook, () -> state.phones(logbook), () -> state.isAnyRinging(watcher::isHushed));
+        drillTimer = new DrillTimer(drills);
         logbook.addListener(this);
     }
 
@@ -82,12 +95,15 @@ public final class AlarmMember implements Logbook.Listener {
 
     /** The steady time at which {@link #run} has something to do. */
     public long dueAt() {
-        return Math.min(hung.contains(Part.ALARM) ? Long.MAX_VALUE : watchAt, deliverAt);
+        long watchesAt = hung.contains(Part.ALARM) ? Long.MAX_VALUE : watchAt;
+        long deliversAt = hung.contains(Part.NOTIFY) ? Long.MAX_VALUE : deliverAt;
+        return Math.min(drillTimer.dueAt(), Math.min(watchesAt, deliversAt));
     }
 
     /** Returns the requests to begin. */
     public List<Delivery.Send> run() {
         Now now = now();
+        drillTimer.run(now);
         if (watchAt <= now.steady() && !hung.contains(Part.ALARM)) {
             steps++;
             watchAt = watcher.step(now);
@@ -98,7 +114,7 @@ public final class AlarmMember implements Logbook.Listener {
         }
         Delivery.Step step = delivery.step(now.steady(), now.wall());
         deliverAt = step.wakeAt();
-        channelNames = step.state().channelNames();
+        state = step.state();
         return step.sends();
     }
 

@@ -50,6 +50,7 @@ final class LabWeek {
     final List<Received> received = new ArrayList<>();
 
     final WeekPeople people;
+    final WeekDrills drills;
     private final AlarmGroup g = new AlarmGroup();
     private final GivenNames names = new GivenNames();
     private final Random random;
@@ -68,7 +69,11 @@ final class LabWeek {
         people = new WeekPeople(seed);
         g.channels = List.of(WEBHOOK, WeekPeople.BASE);
         g.names = names;
+        g.hasButtons = true;
+        drills = new WeekDrills(seed);
+        g.onArrival = send -> drills.hear(send, people.targetOf(send.channel()), now());
         g.start("a", "b", "c");
+        drills.schedule(g.member("a"), now());
         pass(kind == Kind.RADIOS ? HOUR : 4 * HOUR); // the pace of hourly uploads takes longer to show
         rules.forEach(rule -> ask((desk, now) -> desk.add(rule, now)));
         for (int shift = 0; shift < SHIFTS; shift++) {
@@ -84,6 +89,8 @@ final class LabWeek {
                 disturb(random.nextInt(isHealthy || (kind == Kind.LOGGERS && i == 0) ? 3 : 6));
             }
             pass(end - now());
+            drills.answer(g.member(HOSTS.get(shift % HOSTS.size())), now());
+            g.settle();
         }
     }
 

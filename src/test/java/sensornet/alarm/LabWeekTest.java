@@ -33,7 +33,10 @@ class LabWeekTest {
     @ParameterizedTest
     @MethodSource("weeks")
     void aHealthyWeekGivesNoMessage(long seed, LabWeek.Kind kind) {
-        assertEquals(List.of(), firstOfEachKind(WeekJudge.faultsOfHealthy(new LabWeek(seed, kind, true).record)));
+        LabWeek lab = new LabWeek(seed, kind, true);
+        assertEquals(List.of(), firstOfEachKind(WeekJudge.faultsOfHealthy(lab.record)));
+        assertEquals(List.of(), lab.drills.faults);
+        assertTrue(lab.drills.rung >= 5, "drills were held");
     }
 
     @ParameterizedTest
@@ -51,6 +54,7 @@ class LabWeekTest {
         assertTrue(week.heard().stream().filter(WeekRecord.Heard::rings).count() > 25, "the week was eventful");
         assertEquals(List.of(), lab.people.faults(week, lab.now()));
         assertTrue(lab.people.alarmsTold() > 0, "colleagues were told");
+        assertEquals(List.of(), lab.drills.faults);
     }
 
     /** In this week, a merge brings a dead sensor's last reading to a host that takes it for live. */

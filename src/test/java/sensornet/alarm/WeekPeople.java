@@ -55,6 +55,10 @@ final class WeekPeople {
         }
     }
 
+    String targetOf(ChannelSpec channel) {
+        return channel.name().equals("Anna") && present != null ? present.person.traits().target() : channel.id();
+    }
+
     void hear(Delivery.Send send, long now) {
         if (!send.channel().name().equals("Anna")) {
             return;

@@ -6,19 +6,23 @@ import static sensornet.notify.Notices.raised;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.ButtonTap.Button;
+import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.SensorLabel;
 import sensornet.internal.message.WatchedSite;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.PhoneAnswer;
 
 /** Taps come from outside, and the service replays them whenever a host begins to listen. */
 class TapHandlerTest {
     private static final ChannelSpec PHONE = ChannelSpec.of("phone", ChannelSpec.Kind.NTFY, 0);
+    private static final ChannelTraits TRAITS = new ChannelTraits("ntfy", "abc123", true, 0);
 
     private final Logbook logbook = new MemoryLogbooks(() -> 0).host("a");
     private final Site site = new Site();
@@ -61,16 +65,49 @@ class TapHandlerTest {
     @Test
     void aReplayedTapDoesNotAcknowledgeAgainButANewOneDoes() {
         logbook.append("", raised("f").edit());
-        taps.tapped(PHONE, new ButtonTap(Button.ACKNOWLEDGE, List.of("f"), "", 1_000, true));
-        taps.tapped(PHONE, new ButtonTap(Button.ACKNOWLEDGE, List.of("f"), "", 1_000, false));
+        taps.tapped(PHONE, TRAITS, new ButtonTap(Button.ACKNOWLEDGE, List.of("f"), "", 1_000, true));
+        taps.tapped(PHONE, TRAITS, new ButtonTap(Button.ACKNOWLEDGE, List.of("f"), "", 1_000, false));
         assertEquals(List.of("f"), site.acknowledged);
-        taps.tapped(PHONE, new ButtonTap(Button.ACKNOWLEDGE, List.of("f"), "", 2_000, true));
+        taps.tapped(PHONE, TRAITS, new ButtonTap(Button.ACKNOWLEDGE, List.of("f"), "", 2_000, true));
         assertEquals(List.of("f", "f"), site.acknowledged);
+    }
+
+    private void tap(Button button, String id, long time) {
+        taps.tapped(PHONE, TRAITS, new ButtonTap(button, id.isEmpty() ? List.of() : List.of(id), "", time, false));
+    }
+
+    private Optional<Long> answered() {
+        return PhoneAnswer.last(logbook, TRAITS.target()).map(PhoneAnswer::at);
+    }
+
+    @Test
+    void aLateTapOnATestConfirmsThePhoneOnceForEachMessage() {
+        tap(Button.HEARD, "1", 1_000); // the logbook has long forgotten that test
+        assertEquals(Optional.of(1_000L), answered());
+        tap(Button.HEARD, "1", 2_000);
+        assertEquals(Optional.of(1_000L), answered());
+        for (int replay = 0; replay < 2; replay++) {
+            IntStream.rangeClosed(2, 30).forEach(i -> tap(Button.HEARD, Integer.toString(i), i * 1_000L));
+            assertEquals(Optional.of(30_000L), answered());
+        }
+        assertEquals(1 + 29, site.ignored);
+    }
+
+    @Test
+    void anAcknowledgementConfirmsThePhoneButNoButtonOfAnOldMessageDoes() {
+        logbook.append("", raised("f").edit());
+        tap(Button.STATUS, "", 1_000);
+        tap(Button.CHECKED, "1", 1_000);
+        tap(Button.ACKNOWLEDGE, "0", 1_000);
+        assertEquals(Optional.empty(), answered());
+        tap(Button.ACKNOWLEDGE, "f", 2_000);
+        assertEquals(Optional.of(2_000L), answered());
     }
 
     @Test
     void aFloodOfTapsOnStatusGetsADozenAnswers() {
-        IntStream.range(0, 30).forEach(i -> taps.tapped(PHONE, new ButtonTap(Button.STATUS, List.of(), "", i * 10_000L, true)));
+        IntStream.range(0, 30)
+                .forEach(i -> taps.tapped(PHONE, TRAITS, new ButtonTap(Button.STATUS, List.of(), "", i * 10_000L, true)));
         assertEquals(List.of(12, 18), List.of(site.statuses, site.ignored));
     }
 }

@@ -32,8 +32,8 @@ class BufferingProxyIT {
                 String channel = "maria=ntfy://127.0.0.1:" + proxy.getAddress().getPort() + "/lab?reply=yes";
                 PeerProcess peer = peers.start("attic", "--notify", channel);
                 Peers.awaitOneGroup(List.of(peer));
-                peers.ask(peer, "alarm", "test");
-                Await.until("the message arrives", () -> !ntfy.titled("Test").isEmpty());
+                String said = peers.ask(peer, "alarm", "test").out();
+                Await.until("the message arrives, of which the command says: " + said, () -> !ntfy.titled("Test").isEmpty());
                 Await.until("the buttons fail", () -> HttpIT.get(peer, "/findings").contains("channel_failing"));
                 String findings = HttpIT.get(peer, "/findings");
                 assertTrue(findings.contains("proxy_buffering off"), findings);

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.alarm.Now;
 import sensornet.internal.message.Memo;
 import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.report.DailyCheck;
 
@@ -42,7 +43,8 @@ class SummaryTimerTest {
 
     private void start(String... hosts) {
         for (String host : hosts) {
-            timers.put(host, new SummaryTimer(logbooks.restart(host, true), (schedule, day) -> {
+            Logbook logbook = logbooks.restart(host, true);
+            timers.put(host, new SummaryTimer(logbook, new DrillBook(logbook, List::of, () -> false), (schedule, day) -> {
                 written.add(day.toString().substring(5) + " at " + Instant.ofEpochMilli(now).toString().substring(5, 16));
                 return new SummaryText(day.toString(), "text");
             }));

@@ -22,6 +22,7 @@ public final class CommandList {
                 new ImportCommand(),
                 new AlarmCommand(),
                 new PersonCommand(),
+                new DrillCommand(),
                 new SummaryCommand(),
                 new NameCommand(),
                 new PlaceCommand(),

@@ -33,7 +33,8 @@ final class PersonCommand implements Subcommand {
         named(spec, "set", "Changes her delay, or gives her a new topic.").addOption(after("")).addOption(base())
                 .addOption(OptionSpec.builder(NEW_CODE).description("Replace her topic. Her phone has to subscribe anew.").build());
         named(spec, "remove", "Removes her. She gets nothing more, and her buttons do nothing.");
-        SummaryCommand.add(spec, "list", "Shows the people, and when each is told.").addOption(Format.option("table", "json"));
+        SummaryCommand.add(spec, "list", "Shows the people, when each is told, and whether her phone has answered.")
+                .addOption(Format.option("table", "json"));
         named(spec, "show", "Prints her topic and its QR code again.");
         named(spec, "test", "Rings her phone, and no other.");
         return spec;
@@ -112,8 +113,8 @@ final class PersonCommand implements Subcommand {
 
     private static String list(Answer answer) {
         List<Answer> people = answer.require("people").each("people", person -> person);
-        Table table = new Table("person", "is told", "problem");
-        people.forEach(person -> table.row(person.text("name"), person.text("told"), person.text("problem")));
+        Table table = new Table("person", "is told", "phone", "problem");
+        people.forEach(person -> table.row(person.text("name"), person.text("told"), person.text("phone"), person.text("problem")));
         return people.isEmpty() ? "No person has been added: see person add --help.\n" : table.toString();
     }
 }

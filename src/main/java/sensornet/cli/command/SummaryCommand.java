@@ -53,7 +53,7 @@ final class SummaryCommand implements Subcommand {
     }
 
     /** Several words, since people forget the quotes. */
-    private static PositionalParamSpec words(String label, String description) {
+    static PositionalParamSpec words(String label, String description) {
         return PositionalParamSpec.builder().index("0..*").arity("1..*").required(true).type(List.class).auxiliaryTypes(String.class)
                 .paramLabel(label).hideParamSyntax(true).description(description).build();
     }

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import sensornet.notify.channel.NtfyTopic;
 
@@ -13,6 +14,9 @@ import sensornet.notify.channel.NtfyTopic;
  * @param groupName from before the restart
  */
 record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String groupName) {
+    /** For the way of a tap through the server. */
+    private static final Duration TAP_LIMIT = Duration.ofSeconds(3);
+
     boolean showTheWay(SetupQuestions.Answers answers, List<String> channels) throws IOException {
         boolean hasLink = showLink(answers);
         boolean showedTopics = showTopics(channels);
@@ -27,9 +31,29 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
         boolean hasRung = true;
         if (prompter.isOnTerminal()) {
             awaitSubscription();
-            hasRung = peer.run(List.of(SetupPeople.COMMAND, "test", answers.personOfGroup().orElseThrow()), out);
+            String name = answers.personOfGroup().orElseThrow();
+            hasRung = peer.run(List.of(SetupPeople.COMMAND, "test", name), out);
+            if (hasRung) {
+                askForTap(List.of(name));
+            }
         }
         return showLink(answers) && hasRung;
+    }
+
+    /** Call it after a test of the channels with these ids. A phone that is not at hand is no reason to stop. */
+    void askForTap(List<String> ids) throws IOException {
+        if (!prompter.isOnTerminal() || unconfirmed(ids).isEmpty()) {
+            return;
+        }
+        prompter.ask("Tap 'I hear it' in the test message, and press Enter. You can also go on without it", "", answer -> answer);
+        boolean isHeard = ServicePeer.await(TAP_LIMIT, () -> unconfirmed(ids).isEmpty());
+        prompter.say(isHeard ? "The phone has answered." : "Not confirmed yet: " + String.join(", ", unconfirmed(ids))
+                + ". A later tap counts too, and 'sudo peer drill show' shows it.");
+    }
+
+    private List<String> unconfirmed(List<String> ids) throws IOException {
+        return peer.client().get("/drill", drill -> drill.each("phones", phone -> phone)).stream().filter(phone -> !phone.is("confirmed"))
+                .map(phone -> phone.text("name")).filter(ids::contains).toList();
     }
 
     private void awaitSubscription() throws IOException {

@@ -49,7 +49,7 @@ final class SetupQuestions {
     /**
      * What is left for the running peer.
      *
-     * @param commands the arguments of {@code peer} that set the group's title, add a summary, or add or remove a person
+     * @param commands the arguments of {@code peer} that set the group's title, add a summary or a drill, or add or remove a person
      * @param reviewsSensors whether to offer the group's sensors for names and limits
      */
     record Answers(List<SensorWish> wishes, List<List<String>> commands, boolean reviewsSensors, boolean hasNewKey, boolean addsPerson,
@@ -135,6 +135,9 @@ final class SetupQuestions {
             }
             if (options.has(Opt.NOTIFY) && prompter.agrees("Hear each morning how the last day was?", true)) {
                 summary();
+            }
+            if (prompter.isOnTerminal() && HostChannels.all(options).stream().anyMatch(one -> one.sender().traits().hasButtons())) {
+                offerDrill();
             }
             if (options.has(Opt.NOTIFY) && !options.has(Opt.PING)) {
                 SetupPing.ask(options, prompter);
@@ -388,6 +391,12 @@ final class SetupQuestions {
 
     private String offer(String url, String parameter, String value, String question) throws IOException {
         return HostChannels.has(url, parameter) || !prompter.agrees(question, true) ? url : HostChannels.with(url, parameter, value);
+    }
+
+    private void offerDrill() throws IOException {
+        if (prompter.agrees("Ring each phone on the first Monday of the month at 12:00, to see that it is still heard?", true)) {
+            commands.add(List.of("drill", "set", "monthly Mon 12:00 " + ZoneId.systemDefault().getId()));
+        }
     }
 
     private void summary() throws IOException {

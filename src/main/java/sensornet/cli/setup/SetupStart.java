@@ -213,7 +213,7 @@ public final class SetupStart {
             prompter.say("\nWhen all hosts have the new join line and the phones have subscribed, make them ring: sudo peer alarm test");
         } else if (!rung.isEmpty()) {
             ServicePeer.await(NEWS_LIMIT, () -> UnusedOptions.channelsNotInUse(config, config.peerId(), peer.client().alarms()).isEmpty());
-            hasFailed |= !(showsPage ? run(List.of("alarm", "test")) : peer.ringOnly(rung, prompter));
+            ring(rung, showsPage);
         }
         if (hasStarted) {
             prove(joins);
@@ -222,6 +222,14 @@ public final class SetupStart {
             prompter.say("\nWhen all hosts are set up, 'sudo peer doctor' says whether you would be told tonight.");
         }
         return !hasFailed;
+    }
+
+    private void ring(List<String> rung, boolean ringsAll) throws IOException {
+        boolean hasRung = ringsAll ? run(List.of("alarm", "test")) : peer.ringOnly(rung, prompter);
+        hasFailed |= !hasRung;
+        if (hasRung) {
+            phone.askForTap(rung.stream().flatMap(channel -> HostChannels.ids(channel).stream()).toList());
+        }
     }
 
     String ending(boolean runs, boolean hasNewJoinLine) {

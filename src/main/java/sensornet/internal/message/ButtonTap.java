@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Somebody has tapped a button of a message on their phone. Whoever knows the topic can make one up.
  *
- * @param ids of alarms, each perhaps followed by a {@link #word}; or the key of a summary
+ * @param ids of alarms, each perhaps followed by a {@link #word}; or the id of a test, or the key of a summary or a drill
  * @param device empty if the service does not name it
  * @param timeMs by the service's clock
  * @param isFresh false for an old one that the service replays
@@ -19,7 +19,7 @@ public record ButtonTap(Button button, List<String> ids, String device, long tim
 
     /** A button posts its word, and then its ids. */
     public enum Button {
-        ACKNOWLEDGE("ack"), STATUS("status"), CHECKED("checked"), UNKNOWN("");
+        ACKNOWLEDGE("ack"), STATUS("status"), CHECKED("checked"), HEARD("heard"), UNKNOWN("");
 
         private final String word;
 

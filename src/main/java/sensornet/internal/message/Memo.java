@@ -7,8 +7,8 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * A message to people that is no alarm and makes no sound, such as a daily summary or "Acknowledged by Anna". It has a kind of its own in
- * the logbook, so that members of release 0.3.0 leave it alone.
+ * A message to people that is no alarm, such as a daily summary or "Acknowledged by Anna". Only a drill makes a sound. A memo has a kind of
+ * its own in the logbook, so that members of release 0.3.0 leave it alone.
  *
  * @param key from {@code Notice.digest}, and the same on every host; each channel gets a key once
  * @param subject a newer memo with the same subject replaces this one
@@ -22,6 +22,7 @@ public record Memo(String key, String subject, String title, String text, String
     /** Fits one message of ntfy, and two fields of the logbook. */
     public static final int MAX_BYTES = 3_990;
     private static final int MAX_TITLE = 120;
+    private static final String DRILL = "drill";
 
     public Memo {
         title = MessageText.line(title, MAX_TITLE);
@@ -31,6 +32,15 @@ public record Memo(String key, String subject, String title, String text, String
     /** One that is no summary. */
     public static Memo brief(String key, String subject, String title, String text, String to) {
         return new Memo(key, subject, title, text, to, false, "");
+    }
+
+    /** It rings as an alarm does, and has the button {@code I hear it}. It is made when it is sent, and is never appended. */
+    public static Memo drill(String key) {
+        return brief(key, DRILL, "Drill", "This is a drill. Please tap I hear it.", "");
+    }
+
+    public boolean isDrill() {
+        return subject.equals(DRILL);
     }
 
     /** Once this is appended to the logbook, the group sends the memo. */

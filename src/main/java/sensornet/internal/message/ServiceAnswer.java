@@ -13,6 +13,10 @@ public sealed interface ServiceAnswer {
         public static final double RESERVE = 0.25;
     }
 
+    /** @param atMs when the server took a message, by its own clock */
+    record Taken(long atMs) implements ServiceAnswer {
+    }
+
     /**
      * A message that waits on an ntfy server.
      *

@@ -21,8 +21,10 @@ final class NtfyQuota {
     private long offsetMs = System.currentTimeMillis() - steadyMs();
     private boolean isKnownServer;
 
-    NtfyQuota(NtfyEndpoint topic) {
+    /** @param isKnownServer whether it has to be ntfy, as for buttons. Another is asked only once it has answered as ntfy does */
+    NtfyQuota(NtfyEndpoint topic, boolean isKnownServer) {
         this.topic = topic;
+        this.isKnownServer = isKnownServer;
     }
 
     private static long steadyMs() {

@@ -12,6 +12,7 @@ import sensornet.internal.health.Finding;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
+import sensornet.internal.message.ServiceAnswer;
 import sensornet.json.JsonWriter;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.Person;
@@ -42,13 +43,14 @@ final class NtfySender extends ReadableSender {
 
     private NtfySender(ChannelUrl url, String base, String name) {
         topic = new NtfyEndpoint(url, base, name);
-        quota = new NtfyQuota(topic);
+        boolean hasButtons = url.readFlag("reply");
+        quota = new NtfyQuota(topic, hasButtons);
         String level = url.choice("priority", "min", "low", "default", "high", "max", "urgent", "1", "2", "3", "4", "5");
         priority = level.isEmpty() ? "high" : level;
         schedule = new NtfySchedule(topic, quota, priority);
         tags = url.parameter("tags", "xtags");
         click = url.parameter("click");
-        traits = new ChannelTraits(Kind.NTFY.word(), ChannelUrl.fingerprint(topic.uri.toString()), url.readFlag("reply"),
+        traits = new ChannelTraits(Kind.NTFY.word(), ChannelUrl.fingerprint(topic.uri.toString()), hasButtons,
                 NtfySchedule.parse(url.parameter("dark")));
         check = new NtfyConnectionCheck(topic, traits);
         require((tags + click).matches("[ -~]{0,400}"), "tags= and click= must be ASCII, and 400 characters together at most");
@@ -57,7 +59,7 @@ final class NtfySender extends ReadableSender {
     /** She gets only the server and the login of the base. Its {@code click=} may be the owner's link, which changes things. */
     private NtfySender(NtfySender base, Person person) {
         topic = new NtfyEndpoint(base.topic, NtfyTopic.of(base).derive(person.salt()));
-        quota = new NtfyQuota(topic);
+        quota = new NtfyQuota(topic, true);
         priority = "5";
         schedule = new NtfySchedule(topic, quota, priority);
         tags = "";
@@ -215,7 +217,9 @@ final class NtfySender extends ReadableSender {
             return "";
         }
         JsonWriter json = new JsonWriter().beginArray();
-        if (!alarms.isEmpty()) {
+        if (message.news() == ReadableMessage.News.TEST) {
+            button(json, "I hear it", ButtonTap.Button.HEARD.body(alarms));
+        } else if (!alarms.isEmpty()) {
             button(json, "Acknowledge", ButtonTap.Button.ACKNOWLEDGE.body(alarms));
         }
         boolean isSummary = message.news() == ReadableMessage.News.SUMMARY;
@@ -251,6 +255,10 @@ final class NtfySender extends ReadableSender {
         } else if (errand instanceof Errand.AskQuota) {
             quota.ask();
             return new SendResult(quota.left());
+        } else if (errand instanceof Errand.Tell tell && tell.memo().isDrill()) {
+            SendResult result = super.perform(errand, context);
+            long wholeSeconds = quota.serverMs() / 1_000; // as the server gives the time of a tap
+            return result.isSent() ? new SendResult(new ServiceAnswer.Taken(wholeSeconds * 1_000)) : result;
         }
         return super.perform(errand, context);
     }

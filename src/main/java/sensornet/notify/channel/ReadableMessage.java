@@ -110,11 +110,19 @@ final class ReadableMessage {
         Map<String, SensorLabel> open = new LinkedHashMap<>(memo.isSummary() ? ringing.get() : Map.of());
         for (String line : memo.text().split("\n", -1)) {
             List<String> named = open.keySet().stream().filter(id -> line.contains(" " + open.get(id).name() + " ")).toList();
-            lines.add(new Line(memo.isSummary() ? News.SUMMARY : News.MEMO, line, named, SensorLabel.NONE));
+            lines.add(new Line(newsOf(memo), line, memo.isDrill() ? List.of(memo.key()) : named, SensorLabel.NONE));
             named.forEach(open::remove);
         }
         key = memo.key();
         heading = List.of(memo.title());
+    }
+
+    /** To its reader, a drill is a test that nobody had to start. */
+    private static News newsOf(Memo memo) {
+        if (memo.isDrill()) {
+            return News.TEST;
+        }
+        return memo.isSummary() ? News.SUMMARY : News.MEMO;
     }
 
     /** Every excursion gets its line, but the end of an alarm is left out while another of its subject is open. */

@@ -15,8 +15,10 @@ import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
+import sensornet.logbook.Logbook;
 import sensornet.logbook.Roster;
 import sensornet.notify.ChannelHealth;
+import sensornet.notify.Phone;
 import sensornet.notify.Receipt;
 import sensornet.notify.Told;
 import sensornet.notify.delivery.ChannelSpec.Kind;
@@ -152,6 +154,18 @@ public final class DeliveryState {
     @Internal
     public boolean hasPing() {
         return channels.values().stream().anyMatch(channel -> channel.spec.kind() == Kind.PING && channel.isRunning());
+    }
+
+    /** One for each channel with buttons, by name. */
+    @Internal
+    public List<Phone> phones(Logbook logbook) {
+        return channels.values().stream().filter(channel -> channel.traits.hasButtons())
+                .map(channel -> Phone.of(logbook, channel.spec.id(), channel.isPerson, channel.traits.target())).toList();
+    }
+
+    @Internal
+    public boolean isAnyRinging(Predicate<String> hushed) {
+        return alarms.stream().anyMatch(alarm -> !alarm.isOver() && !hushed.test(alarm.id()));
     }
 
     /** Every channel and ping, by name. */

@@ -42,6 +42,9 @@ final class LocalChannel {
     final Takeover takeover = new Takeover();
     /** How many requests of this channel have used its quota. */
     long requests;
+    /** A task wants to know the quota as of that time or later, and {@link QuotaWatch} says of which time it is known. */
+    long wantsQuotaOf = StepTimer.AT_ONCE;
+    long knowsQuotaOf = StepTimer.AT_ONCE;
     private long begunAt;
     /** Null unless a request is under way. */
     Delivery.Send sending;

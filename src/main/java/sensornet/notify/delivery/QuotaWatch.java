@@ -42,7 +42,7 @@ final class QuotaWatch {
             return StepTimer.NEVER;
         }
         boolean hasUsedQuota = requests != local.requests;
-        if (hasUsedQuota) {
+        if (hasUsedQuota || local.knowsQuotaOf < local.wantsQuotaOf) {
             return StepTimer.AT_ONCE;
         }
         return local.pacing.quotaLeft >= SCARCE ? StepTimer.NEVER : askedAt + AGAIN_MS;
@@ -50,6 +50,7 @@ final class QuotaWatch {
 
     void finished(SendResult result) {
         isAsking = false;
+        local.knowsQuotaOf = askedAt;
         if (result.answer() instanceof ServiceAnswer.Quota quota) {
             local.pacing.quotaLeft = quota.left();
         }

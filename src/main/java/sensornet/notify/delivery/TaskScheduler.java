@@ -89,7 +89,8 @@ final class TaskScheduler {
         this.logbook = logbook;
         degraded = new DegradedHosts(logbook);
         dark = new DarkMessageTask(allWellAt);
-        tasks = List.of(new ButtonListenerTask(), dark, new MemoTask(), new PushoverEmergencyTask(hushed));
+        tasks = List.of(new ButtonListenerTask(), dark, new MemoTask(), new DrillTask(logbook, hushed),
+                new PushoverEmergencyTask(hushed));
     }
 
     void add(LocalChannel local) {

@@ -137,7 +137,7 @@ class ServicesTest {
     @Test
     void aShortQuotaStretchesDarkToThreeHoursAtMost() {
         NtfyEndpoint topic = new NtfyEndpoint(new ChannelUrl("ntfy://box/lab"), "http://" + server.address(), "lab");
-        NtfyQuota quota = new NtfyQuota(topic);
+        NtfyQuota quota = new NtfyQuota(topic, false);
         NtfySchedule schedule = new NtfySchedule(topic, quota, "5");
         Errand.Renew renew = new Errand.Renew(new ServiceAnswer.Scheduled("probe", Long.MAX_VALUE, 0), 45 * 60_000);
         server.answer(200, "{\"id\":\"x\",\"sequence_id\":\"probe\"}");

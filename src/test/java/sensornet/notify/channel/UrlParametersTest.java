@@ -93,7 +93,7 @@ class UrlParametersTest {
     @Test
     void theQuotaIsFilledAgainWhenTheServerSaysAndNotAtMidnight() throws IOException {
         try (StandIn server = new StandIn()) {
-            NtfyQuota quota = new NtfyQuota(new NtfyEndpoint(new ChannelUrl("ntfy://lab"), "http://" + server.address(), "lab"));
+            NtfyQuota quota = new NtfyQuota(new NtfyEndpoint(new ChannelUrl("ntfy://lab"), "http://" + server.address(), "lab"), false);
             long resetMs = Instant.parse("2026-03-02T07:00:00Z").toEpochMilli();
             LongConsumer publishHoursBefore = hours -> quota.published(new WebCall.Reply(200, 0, "{\"id\":\"x\",\"expires\":1}",
                     resetMs - hours * 3_600_000));

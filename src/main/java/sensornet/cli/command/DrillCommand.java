@@ -1,0 +1,60 @@
+package sensornet.cli.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+import sensornet.cli.Subcommand;
+import sensornet.cli.Table;
+import sensornet.cli.UsageException;
+import sensornet.client.Answer;
+import sensornet.json.JsonWriter;
+import sensornet.summary.DrillSchedule;
+
+/** {@code drill}: the regular proof that each phone is heard. */
+final class DrillCommand implements Subcommand {
+    @Override
+    public CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name("drill");
+        spec.usageMessage().header("Rings each phone regularly, and records who answers.", "",
+                "  java -jar peer.jar drill set 'monthly Mon 12:00 Europe/Berlin'", "  java -jar peer.jar drill show", "");
+        SummaryCommand.add(spec, "set", "Sets the schedule. 'monthly Mon' is the first Monday, and 'monthly' the 1st.")
+                .addPositional(SummaryCommand.words("SCHEDULE", "(daily | weekly Mon | monthly Mon | monthly) HH:MM ZONE"));
+        SummaryCommand.add(spec, "show", "Shows the next drill, and which phones have answered.").addOption(Format.option("table", "json"));
+        SummaryCommand.add(spec, "off", "Ends the drills.");
+        return spec;
+    }
+
+    @Override
+    public int run(ParseResult all, PrintStream out, PrintStream err) throws UsageException, IOException {
+        if (!all.hasSubcommand()) {
+            throw new UsageException("drill needs one more word: there are set, show and off; see drill --help");
+        }
+        ParseResult line = all.subcommand();
+        JsonWriter body = new JsonWriter().beginObject();
+        return switch (line.commandSpec().name()) {
+            case "set" -> AlarmCommand.change(line, "/drill/set", body.member("schedule", schedule(line)), out);
+            case "off" -> AlarmCommand.change(line, "/drill/off", body, out);
+            default -> GroupQuestion.show(line, "/drill", AlarmCommand.ASK_MS, json -> status(new Answer(json)), out);
+        };
+    }
+
+    /** Bad usage is refused without a peer. */
+    private static String schedule(ParseResult line) throws UsageException {
+        try {
+            return DrillSchedule.parse(String.join(" ", line.matchedPositionalValue(0, List.<String>of()))).text();
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    private static String status(Answer answer) {
+        List<Answer> phones = answer.require("phones").each("phones", phone -> phone);
+        Table table = new Table("channel", "phone");
+        phones.forEach(phone -> table.row(phone.text("name"), phone.text("text")));
+        String plan = answer.text("schedule").isEmpty() ? "No drill is scheduled: see drill set --help."
+                : "The drill is " + answer.text("schedule") + ". The next comes at " + answer.text("next") + ". " + answer.text("waits");
+        return Table.printable(plan.strip()) + "\n" + (phones.isEmpty() ? "No channel has buttons, so no phone can answer.\n" : table);
+    }
+}

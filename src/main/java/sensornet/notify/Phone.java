@@ -1,0 +1,74 @@
+package sensornet.notify;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import sensornet.base.Internal;
+import sensornet.internal.health.Finding;
+import sensornet.logbook.Logbook;
+import sensornet.notify.delivery.PhoneAnswer;
+import sensornet.notify.delivery.PhoneAsked;
+
+/**
+ * What is known of the phone behind a channel with buttons. A server that takes a message proves nothing about it; only a tap does.
+ * Times are milliseconds since 1970.
+ *
+ * @param name the id of the channel
+ * @param asked its last drill
+ */
+@Internal
+public record Phone(String name, boolean isPerson, Optional<PhoneAsked> asked, Optional<PhoneAnswer> answer) {
+    /** A long weekend. */
+    private static final long PATIENCE_MS = Duration.ofDays(3).toMillis();
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM", Locale.ENGLISH);
+
+    public static Phone of(Logbook logbook, String name, boolean isPerson, String target) {
+        return new Phone(name, isPerson, PhoneAsked.last(logbook, target), PhoneAnswer.last(logbook, target));
+    }
+
+    /** Its last drill, unless it has been heard from since. */
+    private Optional<PhoneAsked> unanswered() {
+        return asked.filter(drill -> answer.filter(drill::isAnsweredBy).isEmpty());
+    }
+
+    public boolean isOverdue(long now) {
+        return unanswered().filter(drill -> now - drill.waitsSince() >= PATIENCE_MS).isPresent();
+    }
+
+    /** Whether it has answered, and has not since left a drill unanswered for days. */
+    public boolean isConfirmed(long now) {
+        return answer.isPresent() && !isOverdue(now);
+    }
+
+    /** Such as "answered on 3 May". */
+    public String text(long now, ZoneId zone) {
+        String known = answer.map(last -> "answered on " + day(last.at(), now, zone)).orElse("not confirmed yet");
+        return known + unanswered().map(drill -> "; no answer to the drill of " + day(drill.waitsSince(), now, zone)).orElse("");
+    }
+
+    /** They are a trouble only if no other phone is known to work. */
+    public static List<Finding> findings(List<Phone> phones, long now, ZoneId zone) {
+        boolean isAnyHeard = phones.stream().anyMatch(phone -> phone.isConfirmed(now));
+        Finding.Severity severity = isAnyHeard ? Finding.Severity.ADVICE : Finding.Severity.TROUBLE;
+        return phones.stream().filter(phone -> phone.isOverdue(now)).map(phone -> phone.finding(severity, now, zone)).toList();
+    }
+
+    private Finding finding(Finding.Severity severity, long now, ZoneId zone) {
+        String text = "alarms may not reach " + name + ", whose phone has not answered the drill of "
+                + day(asked.orElseThrow().waitsSince(), now, zone);
+        String test = isPerson ? "peer person test " + name : "peer alarm test";
+        return new Finding("phone_unanswered", severity, name, text,
+                "check the app ntfy on that phone, run " + test + ", and tap I hear it");
+    }
+
+    private static String day(long time, long now, ZoneId zone) {
+        LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(time), zone);
+        boolean isThisYear = day.getYear() == LocalDate.ofInstant(Instant.ofEpochMilli(now), zone).getYear();
+        return DAY.format(day) + (isThisYear ? "" : " " + day.getYear());
+    }
+}

@@ -1,0 +1,113 @@
+package sensornet.notify.delivery;
+
+import static sensornet.internal.message.ServiceAnswer.Quota.SCARCE;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.base.BoundedMap;
+import sensornet.internal.health.Overdue;
+import sensornet.internal.message.ChannelTraits;
+import sensornet.internal.message.Errand;
+import sensornet.internal.message.Memo;
+import sensornet.internal.message.ServiceAnswer;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+
+/** Sends the memo of a {@link Drill} to each channel with buttons, whatever its delay, and records who was asked. */
+final class DrillTask implements BackgroundTask {
+    /** For a server that fails. Much later, the drill would come at a time that nobody has chosen. */
+    private static final long WAIT_MS = 3_600_000;
+    /** Far more than a group has at a time, but people come and go. */
+    private static final int MAX_PHONES = 200;
+
+    private final Logbook logbook;
+    private final Predicate<String> hushed;
+    private final KindReader<Drill> drillReader = new KindReader<>(Drill.KIND, Drill::of);
+    private final KindReader<PhoneAsked> askedReader = new KindReader<>(PhoneAsked.KIND, PhoneAsked::of);
+    /** By channel. */
+    private final Map<String, Drill> underWay = BoundedMap.of(MAX_PHONES);
+    /** Null unless a drill is being held. */
+    private Seen<Drill> drill;
+    /** The phones that have got it. */
+    private List<PhoneAsked> asked = List.of();
+
+    DrillTask(Logbook logbook, Predicate<String> hushed) {
+        this.logbook = logbook;
+        this.hushed = hushed;
+    }
+
+    @Override
+    public String key(ChannelSpec spec, ChannelTraits traits) {
+        return traits.hasButtons() ? "drill " + spec.id() : null;
+    }
+
+    @Override
+    public String name() {
+        return "a drill";
+    }
+
+    @Override
+    public void read(Reading reading) {
+        drill = reading.of(drillReader).stream().filter(seen -> !seen.value().isPutOff() && reading.now() < seen.since() + WAIT_MS)
+                .findAny().orElse(null);
+        asked = drill == null ? List.of()
+                : reading.of(askedReader).stream().map(Seen::value).filter(one -> one.drill().key().equals(drill.value().key())).toList();
+    }
+
+    /** On an iPhone, the button of a drill would replace that of an alarm. */
+    @Override
+    public boolean hasWork(ChannelState channel, ChannelTraits traits, DeliveryState state, long now) {
+        boolean wasAsked = asked.stream().anyMatch(one -> one.channel().equals(channel.spec.id()) || one.target().equals(traits.target()));
+        return drill != null && drill.clock() > channel.firstClock && !wasAsked && !state.isAnyRinging(hushed);
+    }
+
+    /** After a power cut, a board without a battery takes it to be the time of the cut. So it leaves alone what was before its start. */
+    private boolean maySend(LocalChannel local, DeliveryState state) {
+        boolean hasSeenItBegin = state.offers.stream()
+                .anyMatch(offer -> offer.host().equals(state.roster.self()) && offer.clock() < drill.clock());
+        return hasSeenItBegin && local.pacing.quotaLeft >= SCARCE;
+    }
+
+    @Override
+    public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
+        local.wantsQuotaOf = drill.at(); // a deputy's channel may not have asked for months
+        if (local.knowsQuotaOf < drill.at() || !maySend(local, state)) {
+            return Optional.empty();
+        }
+        underWay.put(local.spec.id(), drill.value());
+        return Optional.of(new Errand.Tell(Memo.drill(drill.value().key())));
+    }
+
+    @Override
+    public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
+        return maySend(local, state) ? Optional.of(new Takeover.Owed(drill.value().key(), Overdue.PATIENCE_MS)) : Optional.empty();
+    }
+
+    @Override
+    public List<Edit> done(LocalChannel local, Errand errand, ServiceAnswer answer, long begunAt) {
+        local.requests++;
+        Drill sent = underWay.remove(local.spec.id());
+        String target = local.traits.target();
+        long takenAt = answer instanceof ServiceAnswer.Taken taken ? taken.atMs() : sent.at();
+        Optional<PhoneAsked> unanswered = PhoneAsked.last(logbook, target)
+                .filter(before -> PhoneAnswer.last(logbook, target).filter(before::isAnsweredBy).isEmpty());
+        long waitsSince = unanswered.map(PhoneAsked::waitsSince).orElse(sent.at());
+        return List.of(new PhoneAsked(target, local.spec.id(), sent, takenAt, waitsSince).edit());
+    }
+
+    /** A channel may only be away with its hosts, so what is known of its phone stays until many have piled up. */
+    @Override
+    public Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
+        Set<String> present = state.channels.values().stream().map(channel -> channel.traits.target()).collect(Collectors.toSet());
+        return Stream.of(PhoneAsked.KIND, PhoneAnswer.KIND).flatMap(kind -> {
+            List<String> gone = logbook.all(kind).stream().map(LogbookEvent::key).filter(target -> !present.contains(target)).toList();
+            return gone.stream().limit(Math.max(0, gone.size() - MAX_PHONES)).map(target -> Edit.remove(kind, target));
+        });
+    }
+}

@@ -1,0 +1,51 @@
+package sensornet.notify.delivery;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sensornet.base.Internal;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+
+/**
+ * The last tap that has shown that a phone gets the messages of its channel.
+ *
+ * @param target that of the channel's traits, so a new code begins without an answer
+ * @param at milliseconds since 1970, by the server's clock
+ * @param messages the ids of the tests, drills and alarms that were answered last, the newest first
+ */
+@Internal
+public record PhoneAnswer(String target, long at, List<String> messages) {
+    public static final String KIND = "notify.answer";
+    private static final int REMEMBERED = 12;
+
+    public PhoneAnswer {
+        messages = List.copyOf(messages);
+    }
+
+    /** What a tap on that message records. That is nothing if the server replays the tap, or if the message has its answer. */
+    public static Optional<PhoneAnswer> ofTap(Logbook logbook, String target, String message, long at) {
+        PhoneAnswer before = last(logbook, target).orElse(new PhoneAnswer(target, 0, List.of()));
+        if (at < before.at || before.messages.contains(message)) {
+            return Optional.empty();
+        }
+        return Optional.of(new PhoneAnswer(target, at,
+                Stream.concat(Stream.of(message), before.messages.stream()).limit(REMEMBERED).toList()));
+    }
+
+    public Edit edit() {
+        return Edit.put(KIND, target, Map.of("at", Long.toString(at), "messages", String.join(" ", messages)));
+    }
+
+    /** Empty for an entry that this release cannot read. */
+    public static Optional<PhoneAnswer> of(LogbookEvent event) {
+        return Optional.of(event.field("at")).filter(at -> at.matches("\\d{1,15}"))
+                .map(at -> new PhoneAnswer(event.key(), Long.parseLong(at), List.of(event.field("messages").split(" "))));
+    }
+
+    public static Optional<PhoneAnswer> last(Logbook logbook, String target) {
+        return logbook.get(KIND, target).flatMap(PhoneAnswer::of);
+    }
+}

@@ -1,0 +1,56 @@
+package sensornet.summary;
+
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.temporal.TemporalAdjusters;
+import java.util.List;
+import java.util.Locale;
+import sensornet.base.Internal;
+
+/**
+ * When drills are held: as summaries are sent, or on the first Monday of each month, say. Times are milliseconds since 1970.
+ *
+ * @param isOnlyFirst whether only the first day of each month counts, of those that the weekly {@code days} have
+ */
+@Internal
+public record DrillSchedule(SummarySchedule days, boolean isOnlyFirst) {
+    private static final String FORMS = "'monthly Mon 12:00 ZONE' for the first Monday, 'weekly Mon 12:00 ZONE' or 'daily 12:00 ZONE'";
+
+    /** @throws IllegalArgumentException with one line */
+    public static DrillSchedule parse(String typed) {
+        String text = SummarySchedule.tidy(typed);
+        boolean isOnlyFirst = text.toLowerCase(Locale.ROOT).matches("monthly (?!at )[a-z].*");
+        String ofDays = isOnlyFirst ? "weekly" + text.substring("monthly".length()) : text;
+        SummarySchedule days = SummarySchedule.read(ofDays)
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no schedule: write " + FORMS));
+        if (!days.channels().isEmpty()) {
+            throw new IllegalArgumentException("a drill rings every phone: leave out 'to " + String.join(",", days.channels()) + "'");
+        }
+        return new DrillSchedule(days, isOnlyFirst);
+    }
+
+    /** One spelling for all that mean the same. */
+    public String text() {
+        return isOnlyFirst ? days.text().replaceFirst("weekly", "monthly") : days.text();
+    }
+
+    /** Its time on every day, at which a drill that was put off is tried again. */
+    SummarySchedule daily() {
+        return new SummarySchedule(SummarySchedule.Frequency.DAILY, DayOfWeek.MONDAY, days.time(), days.zone(), List.of());
+    }
+
+    /** When the last drill was due, at or before that time. */
+    long last(long now) {
+        LocalDate day = days.lastDay(now);
+        return days.dueAt(isOnlyFirst ? firstIn(YearMonth.from(day)) : day);
+    }
+
+    long next(long now) {
+        return isOnlyFirst ? days.dueAt(firstIn(YearMonth.from(days.lastDay(now)).plusMonths(1))) : days.next(now);
+    }
+
+    private LocalDate firstIn(YearMonth month) {
+        return month.atDay(1).with(TemporalAdjusters.firstInMonth(days.weekday()));
+    }
+}

@@ -1,0 +1,99 @@
+// The card "Who is told": each channel, whether its phone is heard, and the drill that tries that.
+
+import {board} from './alarms.js';
+import {act, commit, entry, field, form} from './dialog.js';
+import {$, button, make, names, refill} from './dom.js';
+import {midnight} from './history.js';
+import {polled} from './poll.js';
+import {now} from './server.js';
+import {capital, length, moment, zoneId} from './units.js';
+
+/** @typedef {{name: string, answered: string | null, confirmed: boolean, overdue: boolean, text: string}} Phone */
+/** @typedef {{schedule: string | null, next: string | null, waits: string | null, phones: Phone[]}} Drill */
+/**
+ * @typedef {{name: string, kind: string, after_seconds: number, problem: string | null, broken: boolean, hosts: string[],
+ *   person: string | null}} Channel
+ */
+
+/** No person reads these. */
+const PROGRAMS = ['webhook', 'run', 'ping'];
+/** @type {Drill} */
+let drill = {schedule: null, next: null, waits: null, phones: []};
+const askDrill = polled('drill', 10_000, drill);
+const people = () => import('./people.js');
+
+export async function refresh() {
+  drill = await askDrill(JSON.stringify(board.channels));
+}
+
+export function show() {
+  /** @type {Channel[]} */
+  const channels = board.channels;
+  refill($('channels'), JSON.stringify([channels, drill.phones]), () => channels.length ? channels.map(channelRow)
+    : [entry('No host sends messages, so an alarm shows only here.', 'Run peer setup on each host to be told on your phone.')]);
+  $('test').hidden = !channels.length;
+  refill($('drill'), JSON.stringify([drill, midnight(now())]), () => drill.schedule || drill.phones.length ? [drillRow()] : []);
+}
+
+/**
+ * Only a tap shows that a phone is heard, so nothing else is green.
+ *
+ * @type {(channel: Channel, phone: Phone | undefined) => [string, string]} the colour and the word
+ */
+function tagOf({broken, hosts, problem}, phone) {
+  if (broken || !hosts.length) return ['bad', 'broken'];
+  if (problem) return ['warn', 'failing'];
+  if (phone?.overdue) return ['warn', 'no answer'];
+  if (hosts.length < 2) return ['warn', 'one host only'];
+  if (phone?.confirmed) return ['good', 'ready'];
+  return ['', phone ? 'not confirmed' : 'no fault'];
+}
+
+/** @param {Channel} channel */
+function when({name, kind, after_seconds: after, hosts, person}) {
+  if (!hosts.length) return `${name} gets no alarms.` + (person ? ' A new code is needed only if the owner’s topic was replaced.' : '');
+  if (kind === 'ping') return 'It notices when all hosts are gone.';
+  return after ? `Told if nobody acknowledges in ${length(after)}.` : 'Told at once.';
+}
+
+/** @type {(channel: Channel, phone: Phone | undefined) => string} */
+function proof({kind}, phone) {
+  if (phone) return capital(phone.text) + '.';
+  return PROGRAMS.includes(kind) ? '' : 'It cannot be checked whether anybody reads it.';
+}
+
+/** @param {Channel} channel */
+function channelRow(channel) {
+  const {name, kind, after_seconds: after, problem, hosts, person} = channel;
+  const phone = drill.phones.find(one => one.name === name);
+  const [level, word] = tagOf(channel, phone);
+  const tag = make('span', {class: 'tag ' + level}, word);
+  const state = [when(channel), proof(channel, phone), hosts.length === 1 && `Only ${names(hosts)} can send it.`,
+    problem && `Last try: ${problem}.`, !person && 'Change it with peer setup on each host.'].filter(text => text).join(' ');
+  if (!person) return entry(name === kind ? name : `${name} (${kind})`, state, tag);
+  const newCode = button('New code', async () => (await people()).newCode(person), {class: 'main'});
+  const edit = button('Edit', async () => (await people()).edit(person, after), {'aria-label': 'Edit ' + name});
+  return entry(name, state, tag, hosts.length ? null : newCode, edit);
+}
+
+function drillRow() {
+  const {schedule, next, waits} = drill;
+  if (!schedule) {
+    return entry('No drill', 'A drill rings each phone regularly, to see that it is still heard.', button('Set a drill', setDrill));
+  }
+  return entry('Drill ' + schedule, `Next: ${moment(Date.parse(next), now())}. ${waits ?? ''}`.trim(),
+    button('Change', setDrill, {'aria-label': 'Change the drill'}),
+    button('Switch off', () => act('Switch the drill off', 'drill/off', {}, ['drill/set', {schedule}])));
+}
+
+function setDrill() {
+  const value = drill.schedule ?? `monthly Mon 12:00 ${zoneId || 'UTC'}`;
+  const text = make('input', {name: 'schedule', required: true, autocomplete: 'off', autocapitalize: 'off', value});
+  const hint = '“monthly Mon” is the first Monday of the month. You can also write “weekly Mon” or “daily”.';
+  form({title: 'Drill', about: 'Each phone rings as for an alarm, and its owner taps “I hear it”. The monthly report lists who answered.',
+    action: 'Save', fields: [field('When', text, hint)], send: () => commit('drill/set', {schedule: text.value})});
+}
+
+export function listen() {
+  $('add-person').addEventListener('click', async () => (await people()).add());
+}

@@ -1,0 +1,247 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.AlarmGroup.SECOND;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import sensornet.internal.health.Part;
+import sensornet.internal.message.Errand;
+import sensornet.json.JsonReader;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.notify.Phone;
+import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.Person;
+import sensornet.notify.delivery.PhoneAnswer;
+import sensornet.summary.DrillBook;
+import sensornet.summary.DrillStatus;
+
+/** Drills on three hosts, on virtual time. It begins at 03:00 on 2 November, which is a first Monday. */
+class DrillTest {
+    private static final long DAY = 24 * HOUR;
+    private static final String MONTHLY = "monthly Mon 04:00 UTC";
+    private static final Person DEPUTY = new Person("Ben", 30 * MINUTE, "salt", "owner");
+
+    private final AlarmGroup g = new AlarmGroup();
+    /** Such as "02T04:00 Ben". */
+    private final List<String> rung = new ArrayList<>();
+    private String lastDrill;
+    private String host = "a";
+
+    @BeforeEach
+    void start() {
+        g.channels = List.of(ChannelSpec.of("owner", ChannelSpec.Kind.NTFY, 0), ChannelSpec.of("chat", ChannelSpec.Kind.TELEGRAM, 0),
+                ChannelSpec.of("siren", ChannelSpec.Kind.WEBHOOK, 0));
+        g.hasButtons = true;
+        g.onArrival = send -> {
+            if (send.errand() instanceof Errand.Tell tell && tell.memo().isDrill()) {
+                rung.add(Instant.ofEpochMilli(now()).toString().substring(8, 16) + " " + send.channel().id());
+                lastDrill = tell.memo().key();
+            }
+        };
+        g.start("a", "b", "c");
+        g.reports("f1", -20);
+        append(List.of(DEPUTY.edit("Added")));
+    }
+
+    private long now() {
+        return g.wall("");
+    }
+
+    private DrillBook book() {
+        return g.member(host).drills;
+    }
+
+    private void append(List<Edit> edits) {
+        book().logbook().append("maria", edits, outcome -> { });
+        g.settle();
+    }
+
+    private void set(String schedule) {
+        append(book().set(schedule, now()).edits());
+    }
+
+    private void tap(String target) {
+        Logbook logbook = book().logbook();
+        append(List.of(PhoneAnswer.ofTap(logbook, target, lastDrill, now()).orElseThrow().edit()));
+    }
+
+    private Object shown(String member) {
+        return ((Map<?, ?>) JsonReader.read(DrillStatus.json(book(), now()))).get(member);
+    }
+
+    private List<String> findings() {
+        return book().findings(now()).stream().map(finding -> finding.severity().word() + " " + finding.subject()).toList();
+    }
+
+    private void assertBothRangOnlyAt(String time) {
+        assertEquals(List.of(time + " Ben", time + " owner"), rung.stream().sorted().toList(), () -> shown("waits") + " " + g.news());
+    }
+
+    @Test
+    void itRingsEachPhoneOnceWhateverItsDelayAndNoOtherChannel() {
+        set(MONTHLY);
+        assertEquals("2026-11-02T04:00:00Z", shown("next"));
+        g.run(HOUR - SECOND);
+        g.kill("a");
+        host = "b";
+        g.run(DAY + HOUR);
+        assertBothRangOnlyAt("02T04:00");
+        assertEquals("2026-12-07T04:00:00Z", shown("next"));
+        assertEquals(null, shown("waits"));
+    }
+
+    @Test
+    void oneThatWasDueBeforeItWasSetIsNotMadeUpFor() {
+        set("monthly Mon 02:00 UTC");
+        g.run(DAY);
+        assertEquals(List.of(), rung);
+        assertEquals("2026-12-07T02:00:00Z", shown("next"));
+    }
+
+    @Test
+    void aWrongClockIsOutvoted() {
+        g.clockErrors.put("a", 30 * MINUTE);
+        set(MONTHLY);
+        g.run(2 * HOUR);
+        assertBothRangOnlyAt("02T04:00");
+    }
+
+    @Test
+    void anAlarmThatNobodyHasAcknowledgedPutsItOffToTheNextDay() throws RuleException {
+        set(MONTHLY);
+        g.reports("f1", -4);
+        g.add("f1 above -15");
+        g.run(HOUR + MINUTE);
+        g.ask((desk, now) -> desk.acknowledge("f1", "", now));
+        assertEquals("The last one was put off, since an alarm was not acknowledged.", shown("waits"));
+        assertEquals("2026-11-03T04:00:00Z", shown("next"));
+        g.run(2 * DAY);
+        assertBothRangOnlyAt("03T04:00");
+    }
+
+    @Test
+    void aDrillThatWaitsForTheServerAlsoWaitsForAnAlarm() throws RuleException {
+        set(MONTHLY);
+        g.offline.addAll(List.of("a", "b", "c"));
+        g.run(HOUR + MINUTE);
+        g.reports("f1", -4);
+        g.add("f1 above -15");
+        g.offline.clear();
+        g.run(2 * HOUR);
+        assertEquals(List.of(), rung);
+    }
+
+    @Test
+    void oneThatWasMissedInAPowerCutComesAtItsUsualTime() {
+        set(MONTHLY);
+        g.run(HOUR - MINUTE);
+        g.freeze("a", "b", "c");
+        g.pause(2 * MINUTE);
+        g.start("a", "b", "c");
+        g.run(HOUR);
+        assertEquals("The last one has not been sent: the hosts have to run at its time.", shown("waits"));
+        g.run(DAY);
+        assertBothRangOnlyAt("03T04:00");
+    }
+
+    /** The boards have no battery, and come back at night with the time of the cut. */
+    @Test
+    void oneThatAPowerCutHasInterruptedDoesNotRingWhenThePowerIsBack() {
+        set(MONTHLY);
+        g.offline.addAll(List.of("a", "b", "c"));
+        g.run(HOUR + MINUTE);
+        g.freeze("a", "b", "c");
+        g.pause(14 * HOUR);
+        List.of("a", "b", "c").forEach(id -> g.clockErrors.put(id, -14 * HOUR));
+        g.offline.clear();
+        g.start("a", "b", "c");
+        g.run(2 * HOUR);
+        assertEquals(List.of(), rung);
+    }
+
+    @Test
+    void aClockThatIsSetPastItsTimeDoesNotRing() {
+        set(MONTHLY);
+        g.run(MINUTE);
+        List.of("a", "b", "c").forEach(id -> g.clockErrors.put(id, 20 * HOUR));
+        g.run(HOUR);
+        assertEquals(List.of(), rung);
+    }
+
+    @Test
+    void itWaitsAnHourForTheServerAndThenForTheNextDayAndBlamesNoPhone() {
+        set(MONTHLY);
+        g.offline.addAll(List.of("a", "b", "c"));
+        g.run(2 * HOUR + MINUTE);
+        g.offline.clear();
+        g.run(HOUR);
+        assertEquals(List.of(), rung);
+        assertTrue(book().phones().get().stream().noneMatch(phone -> phone.isOverdue(now() + 30 * DAY)));
+        assertTrue(((String) shown("waits")).startsWith("The last one has reached no phone"));
+        g.offline.addAll(List.of("a", "b", "c"));
+        g.run(22 * HOUR + 20 * MINUTE);
+        g.offline.clear();
+        g.run(HOUR);
+        assertEquals(2, rung.size());
+        assertTrue(rung.stream().allMatch(line -> line.startsWith("03T04:")), rung::toString);
+    }
+
+    @Test
+    void aLowQuotaIsLeftToAlarmsAlsoOnAChannelThatHasNeverSent() {
+        set(MONTHLY);
+        g.quotaLeft = 0.4;
+        g.run(3 * HOUR);
+        g.quotaLeft = 1;
+        g.run(DAY);
+        assertBothRangOnlyAt("03T04:00");
+    }
+
+    @Test
+    void aHostThatHasTheTurnAndDoesNotSendIsRelieved() {
+        set(MONTHLY);
+        g.member("a").hung.add(Part.NOTIFY);
+        g.run(HOUR + 10 * MINUTE);
+        assertEquals(new TreeSet<>(List.of("Ben", "owner")), new TreeSet<>(rung.stream().map(line -> line.split(" ")[1]).toList()));
+    }
+
+    @Test
+    void threeDaysWithoutAnAnswerAreAFindingThatATapOrANewCodeEnds() {
+        set("daily 04:00 UTC");
+        g.run(3 * DAY);
+        assertEquals(List.of(), findings());
+        g.run(HOUR + MINUTE);
+        assertEquals(List.of("trouble Ben", "trouble owner"), findings());
+        tap("owner");
+        assertEquals(List.of("advice Ben"), findings());
+        assertEquals(List.of("not confirmed yet; no answer to the drill of 2 Nov", "answered on 5 Nov"),
+                book().phones().get().stream().map(phone -> phone.text(now(), book().zone())).toList());
+        rung.clear();
+        append(List.of(new Person("Ben", 0, "other", "owner").edit("New code"), DEPUTY.removal("Old code")));
+        g.run(DAY);
+        assertEquals(List.of(), findings());
+        assertBothRangOnlyAt("06T04:00");
+        Phone owner = book().phones().get().get(1);
+        assertTrue(owner.isConfirmed(now() + 2 * DAY), "her days count from the drill after her last answer");
+        assertFalse(owner.isConfirmed(now() + 3 * DAY));
+    }
+
+    @Test
+    void noneComesOnceItIsOff() {
+        set(MONTHLY);
+        append(book().off().edits());
+        g.run(2 * HOUR);
+        assertEquals(List.of(), rung);
+        assertEquals(null, shown("schedule"));
+    }
+}
