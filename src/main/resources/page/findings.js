@@ -9,7 +9,7 @@ const MOST_ON_WALL = 5;
 const RED = ['channel_failing', 'channel_gone', 'rule_without_channel', 'too_many_alarms'];
 /** With these, a thaw of some sensor would ring no phone. */
 const UNWATCHED = ['sensor_quiet', 'no_value', 'no_limit', 'limit_far', 'rule_without_sensor', 'probe_unwatched', 'snoozed', 'cannot_judge',
-  'no_channel', 'bluetooth_deaf', 'sensors_refused', 'host_stalled'];
+  'no_channel', 'bluetooth_deaf', 'sensors_refused', 'host_stalled', 'phone_unanswered'];
 /** The peer's remedies name commands. These are for the kinds that the page has a button for. */
 const WITH_BUTTONS = new Map([
   ['host_missing', 'start it, or retire it under Hosts'],
@@ -18,6 +18,7 @@ const WITH_BUTTONS = new Map([
   ['no_rule', 'press “Set a limit” on a tile, or hide under ⋯ what does not matter'],
   ['limit_far', 'press ⋯ on its tile and “Change the limit”, and check the minus sign and the unit'],
   ['silence_limit_long', 'let it report more often, or add a rule “is silent” under Alarms'],
+  ['phone_unanswered', 'check the app ntfy on that phone, press “Send a test” under Alarms, and tap “I hear it”'],
   ['snoozed', 'wait, or end the snooze under Alarms'],
   ['calibration_due', 'have it calibrated, and record that under ⋯ on its tile'],
   ['calibration_overdue', 'have it calibrated, and record that under ⋯ on its tile'],

@@ -101,7 +101,7 @@ function instructions({name, text, topic, server, advice, link, rows}, isNew) {
     `. On an iPhone, subscribe in the app to this topic on ${server}.`);
   const tick = make('p', {class: 'tick'}, 'Waiting for the tap …');
   awaitTap(name, tick, isNew);
-  const steps = make('ol', {class: 'steps'}, step('Scan', qrCode(rows), scan, topicToCopy(topic)), step('Ring', ringButton, outcome),
+  const steps = make('ol', {class: 'guide'}, step('Scan', qrCode(rows), scan, topicToCopy(topic)), step('Ring', ringButton, outcome),
     step('Tap “I hear it” in the message', tick));
   return [steps, ...advice.map(paragraph => make('p', {}, paragraph)),
     make('small', {class: 'lines'}, text)];

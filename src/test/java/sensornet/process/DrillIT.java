@@ -10,9 +10,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalTime;
+import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,7 @@ class DrillIT {
     @RegisterExtension
     final Peers peers = new Peers();
     private final Map<String, PeerProcess> hosts = new TreeMap<>();
-    /** Half a day from now, so that it does not come by itself. */
-    private final LocalTime time = LocalTime.now(ZoneOffset.UTC).plusHours(12).withSecond(0).withNano(0);
+    private final ZonedDateTime noon = LocalDate.now(ZoneOffset.UTC).plusDays(1).atTime(12, 0).atZone(ZoneOffset.UTC);
     private NtfyServer ntfy;
     private WallClock clock;
     private Browser browser;
@@ -61,15 +61,18 @@ class DrillIT {
     void oneOfThreeAnswersWhileHostsDie() throws IOException {
         browser = new Browser(390, 844);
         browser.size(390, 844, true);
+        // On the day of the drill, since a host that is killed while it rotates its log leaves one that cannot be read.
+        clock.set(Duration.between(Instant.now(), noon.minusHours(1)).toSeconds());
         start("c"); // it has run longest, and so sends and listens
         start("a", "b");
-        host().feed(List.of("DATA|f1|" + Instant.now() + "|-20||"));
+        host().feed(List.of("DATA|f1|" + noon.minusHours(1).toInstant() + "|-20||"));
         openPage();
         String anna = addAndConfirmOnThePage("Anna");
         String ben = topicIn(ask("person", "add", "Ben"));
         assertTrue(ask("person", "list").matches("(?s).*Anna .* answered on \\d.*Ben .* not confirmed yet.*"), ask("person", "list"));
         setTheDrillOnThePage();
-        Instant due = nextDrill();
+        Instant due = noon.toInstant();
+        assertEquals(due, Instant.parse((String) shown().get("next")));
         theSenderDiesInTheDrill(due);
         Map<?, ?> drill = awaitDrill(anna);
         assertEquals(List.of("This is a drill. Please tap I hear it.", 5.0), List.of(drill.get("message"), drill.get("priority")));
@@ -113,14 +116,9 @@ class DrillIT {
     private void setTheDrillOnThePage() throws IOException {
         browser.press("#drill", "Set a drill");
         picture("set");
-        browser.fill("schedule", "weekly " + Instant.now().plus(Duration.ofHours(12)).atZone(ZoneOffset.UTC).getDayOfWeek() + " " + time
-                + " UTC");
+        browser.fill("schedule", "weekly " + noon.getDayOfWeek() + " 12:00 UTC");
         browser.press("dialog", "Save");
         browser.awaitText("#drill", "^Drill weekly .*Next: ");
-    }
-
-    private Instant nextDrill() {
-        return Instant.parse((String) shown().get("next"));
     }
 
     /** The server stands still, so the first sender's requests are under way when it dies. */
@@ -144,7 +142,7 @@ class DrillIT {
         Await.until("both are advice", () -> findings().split("\"phone_unanswered\",\"severity\":\"advice\"").length == 3);
         assertFalse(findings().contains("may not reach Anna"));
         assertTrue(ask("summary", "show").contains("may not reach Ben"));
-        System.out.println(ask("drill", "show") + ask("person", "list"));
+        assertTrue(ask("drill", "show").matches("(?s).*\nBen +not confirmed yet; no answer to the drill of .*"));
         openPage();
         browser.awaitText("#channels", "Ben.*no answer to the drill of.*no answer");
         browser.evaluate("document.getElementById('drill').scrollIntoView({block: 'end'})");
@@ -165,7 +163,7 @@ class DrillIT {
         ask("alarm", "test");
         ntfy.tap(ntfy.titled("Test").get(0), HEARD);
         Await.until("she has answered", () -> phone("maria").get("answered") != null);
-        ask("drill", "set", "daily", time.toString(), "UTC");
+        ask("drill", "set", "daily", "12:00", "UTC");
         kill("b");
         launch("b", OldRelease.V0_8_0.launch());
         start();

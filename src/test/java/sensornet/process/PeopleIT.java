@@ -125,7 +125,7 @@ class PeopleIT {
     }
 
     private void sheBecomesTheDeputy(String topic) throws IOException {
-        browser.awaitText("#channels", PRIYA + "From a, b and c, if nobody acknowledges in 30 min");
+        browser.awaitText("#channels", PRIYA + "Told if nobody acknowledges in 30 min");
         picture("list");
         assertEquals(1, ntfy.poll(topic, "scheduled=1").size(), "only the test, and no dark message");
         browser.press("#channels", "Edit");
@@ -175,7 +175,7 @@ class PeopleIT {
         start("a", "b", "c");
         awaitFinding("no running host has channel Ben");
         openPage();
-        browser.awaitText("#channels", "BenNo host has it");
+        browser.awaitText("#channels", "BenBen gets no alarms");
         picture("gone");
         browser.press("#channels", "New code");
         browser.press("dialog", "New code");

@@ -125,7 +125,8 @@ class SetupIT {
             String added;
             try (TerminalSession setup = setup("")) {
                 setup.await("13  Add a person").answer("want to do", "13").answer("Whose phone", "Anna").answer("When is Anna told", "30m")
-                        .answer("Press Enter", "").await("read-only").await("Alarms go to Anna, Maria.").awaitExit(0);
+                        .answer("Press Enter", "").answer("go on without it", "").await("Not confirmed yet: Anna.")
+                        .await("read-only").await("Alarms go to Anna, Maria.").awaitExit(0);
                 added = setup.screen();
             }
             List.of("#change=", JoinLine.PREFIX, "Starting", WalkSite.first(TOPIC, first))
@@ -148,7 +149,8 @@ class SetupIT {
         try (TerminalSession setup = change("a", "")) {
             setup.answer("want to do", "13").answer("Whose phone", "Anna").answer("When is Anna told", "30m");
             start("a", setup);
-            setup.await("read-only").answer("Press Enter", "").await("Test of Anna from a: sent").await("when you are alone").awaitExit(0);
+            setup.await("read-only").answer("Press Enter", "").await("Test of Anna from a: sent").answer("go on without it", "")
+                    .await("when you are alone").awaitExit(0);
             assertFalse(setup.screen().contains(JoinLine.PREFIX), setup.screen());
             assertEquals(1, tests(ntfy, WalkSite.first(TOPIC, setup.screen())));
         }
@@ -169,9 +171,11 @@ class SetupIT {
             setup.answer("title", "Virology").answer("Its name", "Freezer 1").answer("Alarm when", "above -15")
                     .answer("defrost itself?", "yes").answer("rings [90m]", "").answer("ntfy.sh?", "no")
                     .answer("own ntfy", "http://" + ntfy.address()).answer("Your name", "Maria").answer("Buttons", "")
-                    .answer("45 minutes", "no").answer("each morning", "no").answer("ping URL", "");
+                    .answer("45 minutes", "no").answer("each morning", "no").answer("first Monday", "no").answer("ping URL", "");
             start("a", setup);
-            setup.await("for 1 h 30 min").await("The title is Virology").answer("Press Enter", "")
+            setup.await("for 1 h 30 min").await("The title is Virology").answer("Press Enter", "").await("Tap 'I hear it'");
+            ntfy.tap(ntfy.poll(WalkSite.first(TOPIC, setup.screen()), "").get(0), "I hear it");
+            setup.answer("go on without it", "").await("The phone has answered.")
                     .await("The service has recorded a: temperature -20 °C").awaitExit(0);
             return setup.screen();
         }

@@ -99,9 +99,9 @@ class WalkIT extends WalkSite {
                     .answer("defrost itself?", "").answer("rings [20m]", "").answer("through ntfy.sh?", "").await("type yes or no")
                     .answer("through ntfy.sh?", "no").answer("own ntfy server", "http://" + NTFY).answer("Your name", "Maria")
                     .answer("Buttons", "").answer("45 minutes", "").answer("each morning", "").answer("what time", "")
-                    .answer("ping URL", "http://" + NTFY + "/v1/health").await("Starting sensornet-peer@lab1");
+                    .answer("first Monday", "").answer("ping URL", "http://" + NTFY + "/v1/health").await("Starting sensornet-peer@lab1");
             hosts.add(startHost(lan, 1));
-            setup.answer("Press Enter", "").awaitExit(0);
+            setup.answer("Press Enter", "").answer("go on without it", "").awaitExit(0);
             assertTrue(Files.readString(etc(1).resolve("calls")).endsWith("enable sensornet-peer@lab1\nrestart sensornet-peer@lab1\n"));
             assertIsTheDialogueOfTheGuide(setup.screen());
             return setup.screen();

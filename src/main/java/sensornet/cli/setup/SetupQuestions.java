@@ -136,9 +136,7 @@ final class SetupQuestions {
             if (options.has(Opt.NOTIFY) && prompter.agrees("Hear each morning how the last day was?", true)) {
                 summary();
             }
-            if (prompter.isOnTerminal() && HostChannels.all(options).stream().anyMatch(one -> one.sender().traits().hasButtons())) {
-                offerDrill();
-            }
+            SetupDrill.offer(options, prompter).ifPresent(commands::add);
             if (options.has(Opt.NOTIFY) && !options.has(Opt.PING)) {
                 SetupPing.ask(options, prompter);
             }
@@ -391,12 +389,6 @@ final class SetupQuestions {
 
     private String offer(String url, String parameter, String value, String question) throws IOException {
         return HostChannels.has(url, parameter) || !prompter.agrees(question, true) ? url : HostChannels.with(url, parameter, value);
-    }
-
-    private void offerDrill() throws IOException {
-        if (prompter.agrees("Ring each phone on the first Monday of the month at 12:00, to see that it is still heard?", true)) {
-            commands.add(List.of("drill", "set", "monthly Mon 12:00 " + ZoneId.systemDefault().getId()));
-        }
     }
 
     private void summary() throws IOException {

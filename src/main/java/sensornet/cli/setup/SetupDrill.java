@@ -1,0 +1,23 @@
+package sensornet.cli.setup;
+
+import java.io.IOException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/** Offers the monthly drill, when the first host is set up. */
+final class SetupDrill {
+    private static final String QUESTION = "Ring each phone on the first Monday of the month at 12:00, to see that it is still heard?";
+
+    private SetupDrill() {
+    }
+
+    /** Returns the command that sets it. A script expects no question. */
+    static Optional<List<String>> offer(HostOptions options, Prompter prompter) throws IOException {
+        boolean hasButtons = HostChannels.all(options).stream().anyMatch(channel -> channel.sender().traits().hasButtons());
+        if (!hasButtons || !prompter.isOnTerminal() || !prompter.agrees(QUESTION, true)) {
+            return Optional.empty();
+        }
+        return Optional.of(List.of("drill", "set", "monthly Mon 12:00 " + ZoneId.systemDefault().getId()));
+    }
+}
