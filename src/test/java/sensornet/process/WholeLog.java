@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -46,7 +47,7 @@ public final class WholeLog {
                 lines.addAll(linesOf(Files.readAllBytes(log)));
             }
             return parts.equals(rotated(log));
-        } catch (NoSuchFileException renamedMeanwhile) {
+        } catch (NoSuchFileException | EOFException beingRotated) {
             return false;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
