@@ -28,14 +28,27 @@ interface Sensor extends Probe {
   name: string;
   state: 'alarm' | 'past_limit' | 'silent' | 'ok' | 'no_rule';
   place: string | null;
+  instruction: string | null;
 }
 
 /** An open alarm of /alarms. */
 interface Alarm {
   state: 'raised' | 'acknowledged';
   snoozed: boolean;
+  instruction: string | null;
   quantity: string | null;
   since: string;
+}
+
+/** A snooze of /alarms. */
+interface Snooze {
+  /** An id, a pattern, a host, or the id of an alarm. */
+  sensor: string;
+  until: string;
+  by: string;
+  comment: string;
+  until_recovered: boolean;
+  was_beyond_limit: boolean;
 }
 
 /** A rule of /alarms. Its limits are in the unit of the record. */
@@ -86,6 +99,7 @@ interface Watch {
   alarms: Alarm[];
   limits: Limit[];
   isUnwatched: boolean;
+  isSnoozed: boolean;
   /** Its rules have no value to judge. */
   isQuiet: boolean;
   /** A reading has just come, whatever time it bears. */

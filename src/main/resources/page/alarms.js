@@ -1,9 +1,11 @@
 // The open alarms: their sentences on top of the page, and what a person can do about them.
 
 import {mayChange} from './access.js';
+import {whyText} from './defrost.js';
 import {act, commit, done, field, form, menu, select} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
 import {isRinging, sideOf, stateText} from './glance.js';
+import {instructionText} from './instruction.js';
 import {wordsOf} from './kinds.js';
 import {isPair, livingProbes, lostProbe} from './probes.js';
 import {canonical, nameOf, sensorOf} from './sensors.js';
@@ -88,9 +90,9 @@ function sentence(alarm) {
     : `${who} is back at ${value}. It was ${passed} ${limit} from ${at(alarm.since)}, and has no all-clear yet.`;
 }
 
-function handling({acknowledgement: ack, snoozed, held_until: until}) {
+function handling({acknowledgement: ack, snoozed, held_until: until, sensor}) {
   return [ack && `Acknowledged by ${ack.by} at ${at(ack.at)}${ack.comment ? ': “' + ack.comment + '”' : '.'}`,
-    snoozed && `Snoozed${until ? ' until ' + at(until) : ''}.`].filter(text => text).join(' ');
+    snoozed && `Snoozed${until ? ' until ' + at(until) : ''}${whyText(sensorOf(sensor))}.`].filter(text => text).join(' ');
 }
 
 const sensorsAre = (n, word) => n ? ` ${n === 1 ? 'One sensor is' : n + ' sensors are'} ${word}.` : '';
@@ -141,6 +143,7 @@ export function showAlarms() {
   listed.forEach((alarm, i) => {
     const item = $('alarms').children[i];
     say(item.querySelector('.what'), isOneOfMany ? sentence(alarm) : '');
+    say(item.querySelector('.instruction'), instructionText(alarm));
     say(item.querySelector('.handling'), handling(alarm) || (isOneOfMany ? '' : 'Nobody has acknowledged it yet.'));
     say(item.querySelector('.who'), toldText(alarm.told, now()));
   });
@@ -149,7 +152,7 @@ export function showAlarms() {
 function row(alarm, isFolded, isOpen) {
   const target = alarm.sensor || alarm.host || 'group';
   const snoozed = board.snoozes.find(one => [alarm.alarm, target, alarm.name].includes(one.sensor));
-  const what = make('span', {class: 'what'}), state = [make('span', {class: 'handling'}), make('span', {class: 'who'})], buttons = make('span', {class: 'buttons'},
+  const what = make('span', {class: 'what'}), state = [make('span', {class: 'instruction'}), make('span', {class: 'handling'}), make('span', {class: 'who'})], buttons = make('span', {class: 'buttons'},
     alarm.state === 'raised' ? button('Acknowledge', () => acknowledge(alarm), {class: isFolded ? null : 'main'}) : null,
     alarm.snoozed && snoozed ? button('End snooze', () => endSnooze(snoozed.sensor)) : button('Snooze', () => snooze(alarm.alarm, 'this alarm', sentence(alarm) + ' Other alarms still ring.')),
     alarm.sensor && !view.sensor ? button('Chart', () => focusOn(canonical(alarm.sensor), alarm.quantity, Date.parse(alarm.since))) : null);

@@ -3,8 +3,10 @@
 import {recall, remember} from './access.js';
 import {snooze} from './alarms.js';
 import {calibrate} from './calibration.js';
+import {defrost} from './defrost.js';
 import {act, check, commit, field, form, menu} from './dialog.js';
 import {$, button, make, refill, say} from './dom.js';
+import {instruct} from './instruction.js';
 import {addNote} from './notes.js';
 import {polled} from './poll.js';
 import {isPair, limitsOf} from './probes.js';
@@ -32,10 +34,12 @@ export function showMenu(id) {
   const name = nameOf(id), ids = sensorOf(id)?.ids ?? [id];
   const common = [
     hasLimit(id) ? ['Change the limit', () => changeLimit(sensorOf(id)), 'limit'] : ['Set a limit', () => suggestRule(id), 'limit'],
+    ...sensorOf(id) ? [['Defrost or service', () => defrost(sensorOf(id)), 'defrost']] : [],
     ['Snooze its alarms', () => snooze(ids.length > 1 ? name : id, name), 'snooze'],
     ['Add a note', () => addNote(id), 'note'],
   ];
   const watching = [
+    ...sensorOf(id) ? [['What to do', () => instruct(sensorOf(id)), 'help']] : [],
     ['Add a rule', () => addRule(id), 'plus'],
     ...hasLimit(id) ? [['Suggest a limit', () => suggestRule(id), 'limit']] : [],
     ['Its logbook', () => openLogbookOf({id: canonical(id), name}), 'list'],

@@ -89,7 +89,7 @@ export function form({title, about, fields = [], action, send, isChange = true, 
     }
   });
   open(title, box);
-  box.querySelector(isLocked() ? 'input' : '.locked ~ * :is(input, select, .main)').focus();
+  box.querySelector(isLocked() ? 'input' : '.locked ~ * :is(input, select, textarea, .main)').focus();
 }
 
 /** Sends a change and says what was done. With `undo`, the path and body of the opposite change, it offers that. */

@@ -68,7 +68,7 @@ function ageOf({age_seconds: age, quiet_since: quiet}, {isSending}, isOld) {
 }
 
 /** @type {(sensor: Sensor, values: Map<string, number>, quantity: string, watch: Watch, now: number) => [Level, string]} */
-function shownState({state}, values, quantity, {alarms, limits}, now) {
+function shownState({state}, values, quantity, {alarms, limits, isSnoozed}, now) {
   const alarm = alarms.find(isRinging) ?? alarms[0];
   if (alarm && !isRinging(alarm)) return ['handled', alarm.snoozed ? 'Alarm, snoozed' : 'Acknowledged'];
   if (alarm?.quantity && alarm.quantity !== quantity) return ['ringing', topicOf(alarm.quantity) + ' alarm'];
@@ -79,6 +79,7 @@ function shownState({state}, values, quantity, {alarms, limits}, now) {
     const broken = limits.find(limit => sideOf(limit, values.get(limit.quantity)))?.quantity ?? quantity;
     return ['beyond', broken === quantity ? 'Past its limit' : topicOf(broken) + ' past its limit'];
   }
+  if (isSnoozed) return ['unjudged', 'Snoozed']; // green would say that a thaw rings
   // A rule about its battery or its silence does not say that a fridge is cold, and neither does one whose hours have not come.
   const own = limits.filter(limit => limit.quantity === quantity);
   return [state === 'ok' && own.length && !own.some(limit => sideOf(limit, values.get(quantity))) ? 'within' : 'unjudged', ''];

@@ -3,6 +3,7 @@
 import {isWall} from './access.js';
 import {alarmed, alarmsOf, board} from './alarms.js';
 import {refreshCalibrations} from './calibration.js';
+import {snoozeOf} from './defrost.js';
 import {$, say} from './dom.js';
 import {byPlace, glance, isInAlarm, WRONG_CLOCK_S} from './glance.js';
 import {beginning} from './history.js';
@@ -79,6 +80,7 @@ function glancing(limits, quiet) {
   const unwatched = new Set(board.unwatched), near = limits.filter(limit => sensorOf(limit.sensor));
   return sensor => glance(sensor, {
     alarms: alarmsOf(sensor.id), limits: near.filter(limit => sensor.ids.includes(limit.sensor)), isSending: isSending(sensor),
+    isSnoozed: snoozeOf(sensor, board.snoozes) !== undefined,
     isUnwatched: sensor.ids.some(id => unwatched.has(id)), isQuiet: sensor.ids.some(id => quiet.has(id)) && !livingProbes(sensor).length,
   }, now());
 }

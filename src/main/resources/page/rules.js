@@ -1,6 +1,7 @@
 // The card "Alarm rules": rules, snoozes and past alarms.
 
 import {acknowledge, board, endSnooze, placed} from './alarms.js';
+import {untilText} from './defrost.js';
 import {act, done, entry, form, inform} from './dialog.js';
 import {$, button, make, refill, say} from './dom.js';
 import {knownLimits, limitsOf} from './probes.js';
@@ -36,7 +37,7 @@ export function showRules() {
   $('rules').parentNode.hidden = !rules.length;
   $('no-rules').hidden = rules.length > 0;
   refill($('snoozes'), JSON.stringify(snoozes), () => snoozes.map(one =>
-    entry(`${one.name} is snoozed until ${at(one.until)}.`, 'by ' + one.by, button('End snooze', () => endSnooze(one.sensor)))));
+    entry(`${one.name} is snoozed ${untilText(one, now())}.`, `by ${one.by}${one.comment && ': “' + one.comment + '”'}`, button('End snooze', () => endSnooze(one.sensor)))));
   $('past').parentNode.hidden = !ended.length;
   const unseen = ended.filter(isUnseen).length;
   say($('past').previousElementSibling, 'Past alarms' + (unseen ? ` (${unseen} not acknowledged)` : ''));

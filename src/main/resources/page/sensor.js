@@ -3,6 +3,7 @@
 import {silenceLimitOf} from './alarms.js';
 import {calibrationOf} from './calibration.js';
 import {showMenu} from './care.js';
+import {showSnooze} from './defrost.js';
 import {$, button, make, refill, say} from './dom.js';
 import {isPair} from './probes.js';
 import {changeLimit} from './ruleform.js';
@@ -56,6 +57,7 @@ export function showSensor(one, note, receivers) {
   say($('sensor-place'), one?.sensor.place ?? '');
   say($('sensor-value'), shown ? `${shown.text}\u00a0${described(one.quantity).unit}${shown.kind === 'today' ? ' today' : ''}`.trim() : '');
   say($('sensor-state'), [one?.status, one?.age, one?.sensor.hidden && 'hidden', note].filter(text => text).join(' · '));
+  showSnooze($('sensor-snooze'), one?.sensor);
   refill($('sensor-facts'), JSON.stringify([facts, state.sensor]),
     () => facts.map(([title, text], i) => make('div', {}, make('dt', {}, title),
       make('dd', {}, text, ...i ? [] : [' ', limitButton(one)]))));

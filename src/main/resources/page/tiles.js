@@ -1,6 +1,7 @@
 // The newest values: a tile for each sensor, with its last day as a small line.
 
 import {showMenu} from './care.js';
+import {showSnooze} from './defrost.js';
 import {$, button, make, refill, say} from './dom.js';
 import {isInAlarm, stateText} from './glance.js';
 import {mainLines} from './history.js';
@@ -54,7 +55,7 @@ function tile(id) {
     menu: button('⋯', () => showMenu(id), {class: 'menu-button'}),
     star: make('button', {type: 'button', class: 'star', 'aria-label': 'Favourite: ' + id}, '★'),
     age: make('span', {class: 'age'}), big: make('b'), unit: make('span'), more: make('p', {class: 'more'}), via: make('p', {class: 'via last'}),
-    status: make('p', {class: 'status'}), limits: make('p', {class: 'limits'}), probes: make('p', {class: 'probes'}),
+    status: make('p', {class: 'status'}), limits: make('p', {class: 'limits'}), probes: make('p', {class: 'probes'}), snooze: make('p', {class: 'snoozed'}),
     suggest: button('Set a limit', () => suggestRule(id), {class: 'link suggest'}),
     paths: Object.fromEntries(['band', 'limits', 'line'].map(name => [name, document.createElementNS(SVG, 'path')])), sparkFor: '', sparkAt: 0,
   };
@@ -64,7 +65,7 @@ function tile(id) {
   svg.setAttribute('aria-hidden', 'true');
   Object.entries(t.paths).forEach(([name, path]) => svg.appendChild(path).setAttribute('class', 'spark-' + name));
   t.box = make('li', {class: 'tile', 'data-sensor': id}, make('h3', {}, t.name, t.menu), make('p', {class: 'big'}, t.big, ' ', t.unit),
-    make('div', {}, t.limits, t.suggest, t.status, t.probes, t.more, t.via), make('div', {class: 'foot'}, t.age, svg, t.star));
+    make('div', {}, t.limits, t.suggest, t.status, t.snooze, t.probes, t.more, t.via), make('div', {class: 'foot'}, t.age, svg, t.star));
   t.name.addEventListener('click', () => focusOn(id));
   t.star.addEventListener('click', () => change({favourites: toggled(state.favourites, id)}));
   return t;
@@ -105,6 +106,7 @@ function update(t, glance, isMock) {
   t.more.title = t.more.textContent;
   say(t.age, glance.age + (isMock ? ' · made up' : ''));
   say(t.status, glance.status);
+  showSnooze(t.snooze, sensor);
   say(t.probes, probesText(sensor));
   t.probes.classList.toggle('last', /silent$|missing$/.test(t.probes.textContent));
   say(t.limits, glance.limits && (t.kind === 'word' ? 'Should be ' : 'Limit ') + glance.limits);

@@ -10,7 +10,7 @@ export function topicOf(kind) {
 const literal = text => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** @type {(pattern: string, name: string) => boolean} a * stands for any text */
-function matches(pattern, name) {
+export function matches(pattern, name) {
   const [first, ...rest] = pattern.split('*'), last = rest.pop();
   if (last === undefined) return first === name;
   let from = first.length;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +16,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.notify.NtfyServer;
 import sensornet.notify.StandIn;
 
-/** A defrost with real peers, a real ntfy server and the last release. */
+/** A defrost with real peers, a real ntfy server, a browser and the last release. */
 class DefrostIT {
     private static final String[] DEFROST = {"alarm", "snooze", "freezer", "24h", "--comment", "yearly defrost", "--until-recovered"};
+    private static final String TILE = ".tile[data-sensor=freezer]";
 
     @RegisterExtension
     final Peers peers = new Peers();
@@ -73,6 +75,62 @@ class DefrostIT {
             Await.until("the next thaw rings", () -> !ntfy.titled("Alarm: freezer").isEmpty());
             assertFalse(siren.requests().stream().anyMatch(request -> request.body().contains("atched again")));
         }
+    }
+
+    @Test
+    void thePageBeginsAndEndsItAndSaysWhatToDo() throws IOException {
+        PeerProcess peer = start("a", PeerProcess.Launch.PLAIN);
+        Peers.awaitOneGroup(List.of(peer));
+        peer.feed(Stream.of("fridge", "incubator", "room").map(id -> "{\"sensor\":\"" + id + "\",\"temperature\":4}").toList());
+        reads(peer, -20);
+        change(peer, "alarm", "add", "freezer above -15");
+        try (Browser browser = new Browser(1366, 768)) {
+            String token = ask(peer, "link", "--change").out().replaceFirst("(?s).*#change=(\\S+).*", "$1");
+            browser.open("http://" + peer.httpAddress() + "/#change=" + token);
+            browser.press(TILE, "⋯");
+            look(browser, "menu");
+            browser.press("dialog", "What to do");
+            browser.awaitText("dialog", "no place for a door code");
+            browser.fill("text", "Move the <b>boxes to Freezer 3 in room 2.16. Then call the service.");
+            look(browser, "instruction");
+            browser.press("dialog", "Save");
+            browser.awaitText("#done", "^Alarms of freezer end with");
+
+            beginDefrost(browser);
+            look(browser, "cold");
+            browser.tap(TILE + " .snoozed button");
+            browser.awaitText(TILE + ".within .snoozed", "^$");
+
+            beginDefrost(browser);
+            reads(peer, 15);
+            browser.awaitText(TILE + " .snoozed", "^Not watched until it is cold again, or until");
+            browser.awaitText("#alarms .handling", "^Snoozed until .* by Anna: “yearly defrost”.$");
+            look(browser, "warm");
+            reads(peer, -19);
+            browser.awaitText(TILE + ".within .snoozed", "^$");
+
+            reads(peer, -5);
+            browser.awaitText("#alarms .ringing .instruction", "^What to do: Move the <b>boxes");
+            look(browser, "alarm");
+            assertEquals(List.of(), browser.errors());
+        }
+    }
+
+    private static void beginDefrost(Browser browser) throws IOException {
+        browser.press(TILE, "⋯");
+        browser.press("dialog", "Defrost or service");
+        browser.fill("comment", "yearly defrost");
+        browser.fill("author", "Anna");
+        look(browser, "dialog");
+        browser.press("dialog", "Begin");
+        browser.awaitText(TILE + ":not(.within) .snoozed", "^Not watched until it has been warm and is cold again, or until .*End now$");
+    }
+
+    private static void look(Browser browser, String name) throws IOException {
+        browser.size(390, 800, true);
+        browser.screenshot(Path.of("target", "screenshots", "defrost-" + name + "-phone.png"));
+        browser.size(1366, 768, false);
+        browser.screenshot(Path.of("target", "screenshots", "defrost-" + name + "-laptop.png"));
     }
 
     @Test
