@@ -1,7 +1,7 @@
 // The card "Who is told": each channel, whether its phone is heard, and the drill that tries that.
 
 import {board} from './alarms.js';
-import {act, commit, entry, field, form} from './dialog.js';
+import {act, commit, entry, field, form, menu} from './dialog.js';
 import {$, button, make, names, refill} from './dom.js';
 import {midnight} from './history.js';
 import {polled} from './poll.js';
@@ -81,9 +81,10 @@ function drillRow() {
   if (!schedule) {
     return entry('No drill', 'A drill rings each phone regularly, to see that it is still heard.', button('Set a drill', setDrill));
   }
+  const switchOff = () => act('Switch the drill off', 'drill/off', {}, ['drill/set', {schedule}]);
+  const edit = () => menu('Drill', schedule, [['Change the time', setDrill], ['Switch it off', switchOff]]);
   return entry('Drill ' + schedule, `Next: ${moment(Date.parse(next), now())}. ${waits ?? ''}`.trim(),
-    button('Change', setDrill, {'aria-label': 'Change the drill'}),
-    button('Switch off', () => act('Switch the drill off', 'drill/off', {}, ['drill/set', {schedule}])));
+    button('Edit', edit, {'aria-label': 'Edit the drill'}));
 }
 
 function setDrill() {

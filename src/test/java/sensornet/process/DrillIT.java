@@ -147,6 +147,9 @@ class DrillIT {
         browser.awaitText("#channels", "Ben.*no answer to the drill of.*no answer");
         browser.evaluate("document.getElementById('drill').scrollIntoView({block: 'end'})");
         picture("list");
+        browser.press("#drill", "Edit");
+        browser.press("dialog", "Switch it off");
+        browser.awaitText("#drill", "^No drill");
     }
 
     private void theReportHasIt(Instant due) throws IOException {
