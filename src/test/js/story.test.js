@@ -42,6 +42,6 @@ test('a sensor has its rules, its alarms with their answers, and the notes of al
 });
 
 test('times are written as elsewhere on the page, but not in what a person typed', () => {
-  const text = 'see 2026-01-01T00:00Z', summary = `note on A from 2025-12-24T18:00:00.853Z to 2026-03-01T08:30:00Z: ${text}`;
+  const text = 'see 2026-01-01T00:00Z', summary = `note on A from 2025-12-24T18:00:00.853Z to 1 Mar 2026 08:30 UTC: ${text}`;
   assert.equal(merged([], [logged('note', 'n', summary, {text})])[0].text, `Note on A from 24 Dec 2025, 18:00 to 08:30: ${text}`);
 });

@@ -44,11 +44,11 @@ export function showMenu(id) {
     ...hasLimit(id) ? [['Suggest a limit', () => suggestRule(id), 'limit']] : [],
     ['Its logbook', () => openLogbookOf({id: canonical(id), name}), 'list'],
     ['Compare in the charts', () => addToCharts(id), 'chart'],
-    ...sensorOf(id)?.quantities.some(isTemperature) ? calibrations(sensorOf(id)) : [],
   ];
   const itself = [
     ['Rename', () => rename(id, ids, name), 'edit'],
     ['Place', () => place(name, sensorOf(id)?.place), 'place'],
+    ...sensorOf(id)?.quantities.some(isTemperature) ? calibrations(sensorOf(id)) : [],
     ...ids.length < 2 ? [] : ids.map(one => separation(one, name)),
     ['Hide', () => hide(id, name), 'hide'],
     ['Retire', () => retire(id, name), 'retire'],

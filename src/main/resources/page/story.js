@@ -12,7 +12,8 @@ import {capital, day, moment} from './units.js';
 /** @typedef {{at: string, kind: string, text: string, by?: string, topic?: string}} Happening */
 
 const SAME_CHANGE_MS = 1000, EVERY_MS = 60_000, NEWEST = 200, MOST_SENSORS = 10_000;
-const ISO_TIME = /\d{4}-\d\d-\d\dT\d\d:\d\d(:[\d.]+)?Z/g;
+/** As the logbook has it, and as releases before 0.9.0 wrote it. */
+const UTC_TIME = /\d\d? [A-Z][a-z]{2} \d{4} \d\d:\d\d(:\d\d)? UTC|\d{4}-\d\d-\d\dT\d\d:\d\d(:[\d.]+)?Z/g;
 /** @type {Record<string, string>} by the kind of an event, or else by its topic */
 const ICONS = {'alarm.cleared': 'check', 'alarm.ack': 'check', 'alarm.snooze': 'snooze', 'check': 'check', 'rule': 'limit',
   'alarms': 'alarm', 'notes': 'note', 'changes': 'edit', 'hosts': 'host'};
@@ -28,7 +29,7 @@ const filter = (/** @type {string} */ name) => /** @type {HTMLSelectElement} */ 
 function sentenceOf({time, fields: {summary, outage, text = ''}}) {
   if (outage) return outage;
   const typed = summary.endsWith(text) ? text : '', own = summary.slice(0, summary.length - typed.length);
-  return own.replace(ISO_TIME, iso => moment(Date.parse(iso), Date.parse(time))).replace(/^note /, capital) + typed;
+  return own.replace(UTC_TIME, utc => moment(Date.parse(utc), Date.parse(time))).replace(/^note /, capital) + typed;
 }
 
 /** @type {(timeline: Happening[], news: LogbookEvent[]) => Happening[]} the newest first. A change of several events is told once */
