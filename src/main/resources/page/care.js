@@ -53,7 +53,7 @@ export function showMenu(id) {
     ['Hide', () => hide(id, name), 'hide'],
     ['Retire', () => retire(id, name), 'retire'],
   ];
-  menu(name, sensorOf(id)?.place ?? '', common, [['Alarms and readings', watching], ['This sensor', itself]]);
+  menu(name, sensorOf(id)?.place ?? '', common, [['Watching it', watching], ['This sensor', itself]]);
 }
 
 function rename(id, ids, before) {
