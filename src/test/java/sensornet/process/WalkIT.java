@@ -158,7 +158,8 @@ class WalkIT extends WalkSite {
         String status = job(lan, "status --sensors 100");
         assertTrue(status.lines().anyMatch(line -> line.matches("Freezer 2 .* id lab2, host lab2")), status);
 
-        assertTrue(job(lan, "alarm snooze 'Freezer 1' 6h").startsWith("Snoozed Freezer 1"));
+        assertTrue(job(lan, "alarm snooze 'Freezer 1' 24h --comment 'yearly defrost' --until-recovered")
+                .startsWith("Snoozed Freezer 1"));
         assertTrue(job(lan, "retire 'Freezer 3'").contains("Removed the rule"));
         String list = job(lan, "alarm list");
         assertTrue(list.contains("snoozed: Freezer 1") && !list.contains("Freezer 3") && !list.contains("lab3"), list);
