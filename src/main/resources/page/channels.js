@@ -58,7 +58,7 @@ function when({name, kind, after_seconds: after, hosts, person}) {
 
 /** @type {(channel: Channel, phone: Phone | undefined) => string} */
 function proof({kind}, phone) {
-  if (phone) return capital(phone.text) + '.';
+  if (phone) return capital(phone.text) + (phone.confirmed ? '.' : '. Ring the phone, and tap “I hear it” on it.');
   return PROGRAMS.includes(kind) ? '' : 'It cannot be checked whether anybody reads it.';
 }
 

@@ -18,7 +18,6 @@ const WITH_BUTTONS = new Map([
   ['no_rule', 'press “Set a limit” on a tile, or hide under ⋯ what does not matter'],
   ['limit_far', 'press ⋯ on its tile and “Change the limit”, and check the minus sign and the unit'],
   ['silence_limit_long', 'let it report more often, or add a rule “is silent” under Alarms'],
-  ['phone_unanswered', 'check the app ntfy on that phone, press “Send a test” under Alarms, and tap “I hear it”'],
   ['snoozed', 'wait, or end the snooze under Alarms'],
   ['calibration_due', 'have it calibrated, and record that under ⋯ on its tile'],
   ['calibration_overdue', 'have it calibrated, and record that under ⋯ on its tile'],
@@ -35,7 +34,8 @@ const what = ({text, subject}) => stopped(subject && text.startsWith(subject) ||
 export function causeOf(finding) {
   const needsOption = finding.remedy.includes('--sensor-option'); // no button sets one
   const remedy = (needsOption ? undefined : WITH_BUTTONS.get(finding.kind))
-    ?? finding.remedy.replace(/(run|with) peer alarm test/, (_, verb) => `${verb === 'run' ? 'press' : verb} “Send a test” under Alarms`);
+    ?? finding.remedy.replace(/(run|with) peer alarm test/, (_, verb) => `${verb === 'run' ? 'press' : verb} “Send a test” under Alarms`)
+      .replace(/run peer person test ([^ ,]+)/, 'ring it under Alarms with “Edit” beside $1');
   return {level: RED.includes(finding.kind) ? 'bad' : 'warn', head: what(finding).replaceAll(' °', '\u00a0°'), kinds: [finding.kind],
     isUnwatched: UNWATCHED.includes(finding.kind),
     text: remedy && stopped(/^(peer|sudo) /.test(remedy) ? remedy : capital(remedy))};

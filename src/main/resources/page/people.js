@@ -151,7 +151,7 @@ function remove(name) {
 export function edit(name, seconds) {
   menu(name, 'A change holds for all hosts at once.', [
     ['Change the delay', () => changeDelay(name, seconds)],
-    ['Show the code', () => showCode(name)],
+    ['Show the code, or ring the phone', () => showCode(name)],
     ['New code', () => newCode(name)],
     ['Remove', () => remove(name)]]);
 }

@@ -8,6 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.Logbook;
@@ -22,17 +23,20 @@ import sensornet.notify.delivery.PhoneAsked;
  * @param asked its last drill
  */
 @Internal
-public record Phone(String name, boolean isPerson, Optional<PhoneAsked> asked, Optional<PhoneAnswer> answer) {
+public record Phone(String name, boolean isPerson, String target, Optional<PhoneAsked> asked, Optional<PhoneAnswer> answer) {
+    private static final String FINDING = "phone_unanswered";
+    /** More findings than this would crowd all other advice out of a summary. */
+    private static final int MAX_SINGLE = 3;
     /** A long weekend. */
     private static final long PATIENCE_MS = Duration.ofDays(3).toMillis();
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM", Locale.ENGLISH);
 
     public static Phone of(Logbook logbook, String name, boolean isPerson, String target) {
-        return new Phone(name, isPerson, PhoneAsked.last(logbook, target), PhoneAnswer.last(logbook, target));
+        return new Phone(name, isPerson, target, PhoneAsked.last(logbook, target), PhoneAnswer.last(logbook, target));
     }
 
     /** Its last drill, unless it has been heard from since. */
-    private Optional<PhoneAsked> unanswered() {
+    public Optional<PhoneAsked> unanswered() {
         return asked.filter(drill -> answer.filter(drill::isAnsweredBy).isEmpty());
     }
 
@@ -48,21 +52,28 @@ public record Phone(String name, boolean isPerson, Optional<PhoneAsked> asked, O
     /** Such as "answered on 3 May". */
     public String text(long now, ZoneId zone) {
         String known = answer.map(last -> "answered on " + day(last.at(), now, zone)).orElse("not confirmed yet");
-        return known + unanswered().map(drill -> "; no answer to the drill of " + day(drill.waitsSince(), now, zone)).orElse("");
+        String but = answer.isPresent() ? ", but not the drill of " : "; no answer to the drill of ";
+        return known + unanswered().map(drill -> but + day(drill.waitsSince(), now, zone)).orElse("");
     }
 
     /** They are a trouble only if no other phone is known to work. */
     public static List<Finding> findings(List<Phone> phones, long now, ZoneId zone) {
         boolean isAnyHeard = phones.stream().anyMatch(phone -> phone.isConfirmed(now));
         Finding.Severity severity = isAnyHeard ? Finding.Severity.ADVICE : Finding.Severity.TROUBLE;
-        return phones.stream().filter(phone -> phone.isOverdue(now)).map(phone -> phone.finding(severity, now, zone)).toList();
+        List<Phone> overdue = phones.stream().filter(phone -> phone.isOverdue(now)).toList();
+        if (overdue.size() <= MAX_SINGLE) {
+            return overdue.stream().map(phone -> phone.finding(severity, now, zone)).toList();
+        }
+        String names = overdue.stream().map(Phone::name).collect(Collectors.joining(", "));
+        return List.of(new Finding(FINDING, severity, "", "alarms may not reach " + names + ", whose phones have not answered a drill",
+                "check the app ntfy on those phones, run peer alarm test, and tap I hear it"));
     }
 
     private Finding finding(Finding.Severity severity, long now, ZoneId zone) {
         String text = "alarms may not reach " + name + ", whose phone has not answered the drill of "
                 + day(asked.orElseThrow().waitsSince(), now, zone);
         String test = isPerson ? "peer person test " + name : "peer alarm test";
-        return new Finding("phone_unanswered", severity, name, text,
+        return new Finding(FINDING, severity, name, text,
                 "check the app ntfy on that phone, run " + test + ", and tap I hear it");
     }
 

@@ -76,7 +76,7 @@ final class TapHandler {
         }
     }
 
-    /** A tap on an old message says nothing about today. But one on an alarm counts although a colleague was faster. */
+    /** Any old message has Status. A tap on a recent alarm counts, also if a colleague was faster. */
     private boolean showsThatItIsHeard(ButtonTap tap, boolean isOfTest) {
         return switch (tap.button()) {
             case HEARD -> true;

@@ -6,12 +6,11 @@ import static sensornet.report.ReportText.marked;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import sensornet.base.text.DurationText;
@@ -25,25 +24,28 @@ import sensornet.report.HtmlTable.Column;
 /**
  * One drill as the logbook's history has it, so that later changes of people do not alter it.
  *
- * @param asked by target
+ * @param phones see {@link Drill#phones}
+ * @param takenAt by target: when the server first took its message
  * @param tappedAt by target: when the button of this very drill was first tapped
  */
-record PastDrill(long at, Map<String, PhoneAsked> asked, Map<String, Long> tappedAt) {
-    private static final Past.Index<Drill> HELD = new Past.Index<>(Set.of(Drill.KIND), event -> Drill.of(event).filter(d -> !d.isPutOff()));
+record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt, Map<String, Long> tappedAt) {
+    private static final Past.Index<Long> HELD = new Past.Index<>(Set.of(Drill.KIND),
+            event -> Drill.of(event).filter(drill -> !drill.isPutOff()).map(Drill::at));
     /** In these two, the outline is the id of the message. */
     private static final Past.Index<String> ASKED = new Past.Index<>(Set.of(PhoneAsked.KIND),
-            event -> PhoneAsked.of(event).map(asked -> asked.drill().key()));
+            event -> PhoneAsked.of(event).map(PhoneAsked::drill));
     private static final Past.Index<String> ANSWERED = new Past.Index<>(Set.of(PhoneAnswer.KIND),
             event -> PhoneAnswer.of(event).map(answer -> answer.messages().get(0)));
 
     /** Those from {@code from} up to before {@code to}, oldest first. Both sides of a cut may have written one. */
     static List<PastDrill> between(Logbook logbook, long from, long to) {
         return Past.ask(logbook, past -> {
-            Map<String, PastDrill> byKey = new LinkedHashMap<>();
+            Map<String, PastDrill> byKey = new HashMap<>();
             past.each(HELD, entry -> {
-                Drill drill = entry.outline();
-                if (drill.at() >= from && drill.at() < to) {
-                    byKey.putIfAbsent(drill.key(), new PastDrill(drill.at(), new TreeMap<>(), new TreeMap<>()));
+                if (entry.outline() >= from && entry.outline() < to) {
+                    Drill drill = Drill.of(entry.event()).orElseThrow();
+                    byKey.putIfAbsent(drill.key(), new PastDrill(drill.at(), new HashMap<>(), new HashMap<>(), new HashMap<>()));
+                    byKey.get(drill.key()).phones.putAll(drill.phones());
                 }
             });
             past.each(ASKED, entry -> Optional.ofNullable(byKey.get(entry.outline()))
@@ -54,8 +56,8 @@ record PastDrill(long at, Map<String, PhoneAsked> asked, Map<String, Long> tappe
         });
     }
 
-    private void add(PhoneAsked phone) {
-        asked.merge(phone.target(), phone, (one, other) -> one.takenAt() <= other.takenAt() ? one : other);
+    private void add(PhoneAsked asked) {
+        takenAt.merge(asked.target(), asked.takenAt(), Math::min);
     }
 
     private void add(PhoneAnswer answer) {
@@ -67,20 +69,20 @@ record PastDrill(long at, Map<String, PhoneAsked> asked, Map<String, Long> tappe
                 drills.stream().map(drill -> List.of(period.moment(drill.at), drill.outcome())).toList());
     }
 
-    private String outcome() {
-        if (asked.isEmpty()) {
-            return marked("no phone was reached");
-        }
-        return asked.values().stream().sorted(Comparator.comparing(PhoneAsked::channel, String.CASE_INSENSITIVE_ORDER))
-                .map(phone -> isolated(phone.channel()) + ": " + answerOf(phone)).collect(Collectors.joining("; "));
+    /** As HTML. */
+    String outcome() {
+        return phones.entrySet().stream().sorted(Map.Entry.comparingByValue(String.CASE_INSENSITIVE_ORDER))
+                .map(phone -> isolated(phone.getValue()) + ": " + answerOf(phone.getKey())).collect(Collectors.joining("; "));
     }
 
-    private String answerOf(PhoneAsked phone) {
-        Long tap = tappedAt.get(phone.target());
-        if (tap == null) {
-            return marked("no answer");
+    private String answerOf(String target) {
+        if (!tappedAt.containsKey(target)) {
+            return marked(takenAt.containsKey(target) ? "no answer" : "could not be asked");
         }
-        long minutes = TimeUnit.MILLISECONDS.toMinutes(tap - phone.takenAt());
+        if (!takenAt.containsKey(target)) {
+            return "answered"; // its sender died before it had recorded the time
+        }
+        long minutes = TimeUnit.MILLISECONDS.toMinutes(tappedAt.get(target) - takenAt.get(target));
         return minutes < 1 ? "within a minute" : "after " + DurationText.words(TimeUnit.MINUTES.toMillis(minutes));
     }
 }

@@ -2,6 +2,7 @@ package sensornet.summary;
 
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,11 +17,11 @@ import sensornet.logbook.Logbook;
 import sensornet.notify.Notifier;
 import sensornet.notify.Phone;
 import sensornet.notify.delivery.Drill;
-import sensornet.notify.delivery.PhoneAsked;
 
 /**
  * The group's schedule of drills, and whether one is owed. Pure. The {@link SummaryTimer} asks it each day at the drill's time, so one that
- * was put off, missed, or reached no phone comes on a later day, and never at another hour. Times are milliseconds since 1970.
+ * was put off, missed, or did not reach a phone comes on a later day, and never at another hour. Times are milliseconds
+ * since 1970.
  *
  * @param isAnyRinging whether an alarm waits for its acknowledgement
  */
@@ -73,36 +74,42 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
             return new Decision("No drill is scheduled.", List.of());
         }
         String summary = "Switched the drill off";
-        return new Decision(summary + ".", List.of(Edit.remove(KIND, KEY, Map.of(Edit.SUMMARY, summary))));
+        return new Decision(summary + ".", List.of(Edit.remove(KIND, KEY, Map.of(Edit.SUMMARY, summary)), Drill.callOff()));
     }
 
-    /** Whether the last drill that was due has reached no phone yet. */
-    private boolean isOutstanding(Plan plan, long now) {
+    /** The phones that still have to get the last drill that was due. One that was added since has just had its test. */
+    private List<Phone> outstanding(Plan plan, long now) {
         long dueAt = plan.schedule().last(now);
-        return dueAt > plan.since() && logbook.all(PhoneAsked.KIND).stream().flatMap(event -> PhoneAsked.of(event).stream())
-                .noneMatch(asked -> isBetween(asked.drill(), dueAt, now));
+        if (dueAt <= plan.since()) {
+            return List.of();
+        }
+        Optional<Drill> tried = Drill.newest(logbook).filter(drill -> isBetween(drill.at(), dueAt, now));
+        return phones.get().stream().filter(phone -> tried.map(drill -> drill.phones().containsKey(phone.target())).orElse(true))
+                .filter(phone -> phone.asked().filter(asked -> isBetween(asked.at(), dueAt, now)).isEmpty()).toList();
     }
 
     /** The clock of its host may be a little ahead of ours. If it is far ahead, it was wrong, and must not hold off later drills. */
-    private static boolean isBetween(Drill drill, long from, long now) {
-        return drill.at() >= from && drill.at() < now + 6 * LATE_MS;
+    private static boolean isBetween(long drillAt, long from, long now) {
+        return drillAt >= from && drillAt < now + 6 * LATE_MS;
     }
 
     long next(Plan plan, long now) {
-        return isOutstanding(plan, now) ? plan.schedule().daily().next(now) : plan.schedule().next(now);
+        return outstanding(plan, now).isEmpty() ? plan.schedule().next(now) : plan.schedule().daily().next(now);
     }
 
     /** Whether the time of that day has only just come, and no host has acted on it. */
     boolean isOwed(Plan plan, LocalDate day, long now) {
         long time = plan.schedule().daily().dueAt(day);
         boolean isDecided = Drill.newest(logbook).filter(drill -> drill.key().equals(key(plan, day))).isPresent();
-        return now - time < LATE_MS && !isDecided && isOutstanding(plan, now);
+        return now - time < LATE_MS && !isDecided && !outstanding(plan, now).isEmpty();
     }
 
     /** Holds the drill of that day, or puts it off. */
     Edit begin(Plan plan, LocalDate day, long now) {
         String obstacle = lastingObstacle().orElse(isAnyRinging.getAsBoolean() ? "an alarm was not acknowledged" : "");
-        return new Drill(key(plan, day), now, obstacle).edit();
+        Map<String, String> names = new HashMap<>();
+        outstanding(plan, now).stream().limit(Drill.MAX_PHONES).forEach(phone -> names.putIfAbsent(phone.target(), phone.name()));
+        return new Drill(key(plan, day), now, obstacle, names).edit();
     }
 
     private static String key(Plan plan, LocalDate day) {
@@ -124,15 +131,16 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         if (obstacle.isPresent()) {
             return "It waits while " + obstacle.get() + ".";
         }
-        if (!isOutstanding(plan, now)) {
+        List<String> names = outstanding(plan, now).stream().map(Phone::name).toList();
+        if (names.isEmpty()) {
             return "";
         }
         long lastTry = plan.schedule().daily().dueAt(plan.schedule().daily().lastDay(now));
-        Optional<Drill> drill = Drill.newest(logbook).filter(last -> isBetween(last, lastTry, now));
+        Optional<Drill> drill = Drill.newest(logbook).filter(last -> isBetween(last.at(), lastTry, now));
         if (drill.isEmpty()) {
             return "The last one has not been sent: the hosts have to run at its time.";
         }
         return drill.get().isPutOff() ? "The last one was put off, since " + drill.get().obstacle() + "."
-                : "The last one has reached no phone: it needs a working server, and half of the day's quota.";
+                : "The last one has not reached " + String.join(", ", names) + ": it needs a working server, and half of the day's quota.";
     }
 }

@@ -34,6 +34,8 @@ final class AlarmGroup {
     final Set<String> withoutKeepData = new HashSet<>();
     /** The hosts whose requests get no answer. */
     final Set<String> offline = new HashSet<>();
+    /** The channels whose requests get no answer. */
+    final Set<String> unreachable = new HashSet<>();
     /** As a relay might that passes on only messages. */
     boolean failsChecks;
     /** Whether the ntfy channels of the hosts that start from now on have buttons. */
@@ -197,7 +199,8 @@ final class AlarmGroup {
     }
 
     private void answer(String host, Delivery.Send send) {
-        if (offline.contains(host) || (failsChecks && send.errand() instanceof Errand.Prove)) {
+        if (offline.contains(host) || unreachable.contains(send.channel().id())
+                || (failsChecks && send.errand() instanceof Errand.Prove)) {
             member(host).finished(send, SendResult.failed("the server cannot be reached"));
             return;
         }

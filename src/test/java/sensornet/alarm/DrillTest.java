@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import sensornet.internal.health.Finding;
 import sensornet.internal.health.Part;
 import sensornet.internal.message.Errand;
 import sensornet.json.JsonReader;
@@ -23,6 +25,7 @@ import sensornet.notify.Phone;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Person;
 import sensornet.notify.delivery.PhoneAnswer;
+import sensornet.notify.delivery.PhoneAsked;
 import sensornet.summary.DrillBook;
 import sensornet.summary.DrillStatus;
 
@@ -188,7 +191,7 @@ class DrillTest {
         g.run(HOUR);
         assertEquals(List.of(), rung);
         assertTrue(book().phones().get().stream().noneMatch(phone -> phone.isOverdue(now() + 30 * DAY)));
-        assertTrue(((String) shown("waits")).startsWith("The last one has reached no phone"));
+        assertTrue(((String) shown("waits")).startsWith("The last one has not reached Ben, owner:"));
         g.offline.addAll(List.of("a", "b", "c"));
         g.run(22 * HOUR + 20 * MINUTE);
         g.offline.clear();
@@ -237,10 +240,75 @@ class DrillTest {
     }
 
     @Test
-    void noneComesOnceItIsOff() {
+    void aPhoneThatItDidNotReachGetsItAloneTheNextDayAndANewcomerDoesNot() {
         set(MONTHLY);
-        append(book().off().edits());
+        g.unreachable.add("Ben");
+        g.run(HOUR + MINUTE);
+        append(List.of(new Person("Cleo", 0, "third", "owner").edit("Added")));
         g.run(2 * HOUR);
+        g.unreachable.clear();
+        assertTrue(((String) shown("waits")).startsWith("The last one has not reached Ben:"));
+        set(MONTHLY); // again, which must not forget him
+        g.run(2 * DAY);
+        assertEquals(List.of("02T04:00 owner", "03T04:00 Ben"), rung);
+    }
+
+    @Test
+    void itWaitsWhileAMemberIsOlder() {
+        g.logbooks.noDeputies.add("c");
+        g.view("a", "b", "c");
+        set(MONTHLY);
+        g.run(2 * HOUR);
+        assertEquals("It waits while an older release than 0.9.0 runs on c.", shown("waits"));
+        g.logbooks.noDeputies.clear();
+        g.view("a", "b", "c");
+        g.run(DAY);
+        assertBothRangOnlyAt("03T04:00");
+    }
+
+    @Test
+    void whatAClockFarAheadHasWrittenHoldsOffNoDrill() {
+        long nextYear = now() + 365 * DAY;
+        append(List.of(new PhoneAsked("owner", "0".repeat(16), nextYear, nextYear, nextYear).edit()));
+        set(MONTHLY);
+        g.run(2 * HOUR);
+        assertBothRangOnlyAt("02T04:00");
+    }
+
+    @Test
+    void aTapCountsAlthoughTheNextHostHasAskedAgain() {
+        set(MONTHLY);
+        g.run(HOUR + MINUTE);
+        tap("owner");
+        append(List.of(new PhoneAsked("owner", lastDrill, now(), now() + MINUTE, now()).edit()));
+        assertTrue(book().phones().get().get(1).isConfirmed(now() + 4 * DAY));
+    }
+
+    @Test
+    void manySilentPhonesAreOneFinding() {
+        append(List.of(new Person("Cleo", 0, "3", "owner").edit("Added"), new Person("Dan", 0, "4", "owner").edit("Added")));
+        set(MONTHLY);
+        g.run(2 * HOUR);
+        assertEquals(List.of("alarms may not reach Ben, Cleo, Dan, owner, whose phones have not answered a drill"),
+                book().findings(now() + 3 * DAY).stream().map(Finding::text).toList());
+    }
+
+    @Test
+    void theAnswersOfOldCodesDoNotPileUp() {
+        append(List.of(new PhoneAnswer("owner", 1, List.of("1")).edit()));
+        append(IntStream.range(0, 300).mapToObj(i -> new PhoneAnswer("old" + i, 1, List.of("1")).edit()).toList());
+        assertEquals(201, book().logbook().all(PhoneAnswer.KIND).size());
+        assertTrue(book().phones().get().get(1).isConfirmed(now()));
+    }
+
+    @Test
+    void noneComesOnceItIsOffNotEvenOneThatWaitsForTheServer() {
+        set("daily 04:00 UTC");
+        g.offline.addAll(List.of("a", "b", "c"));
+        g.run(HOUR + MINUTE);
+        append(book().off().edits());
+        g.offline.clear();
+        g.run(DAY + HOUR);
         assertEquals(List.of(), rung);
         assertEquals(null, shown("schedule"));
     }

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import sensornet.alarm.Notice;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.ButtonTap.Button;
 import sensornet.internal.message.ChannelTraits;
+import sensornet.internal.message.Memo;
 import sensornet.internal.message.SensorLabel;
 import sensornet.internal.message.WatchedSite;
 import sensornet.logbook.Logbook;
@@ -102,6 +104,14 @@ class TapHandlerTest {
         assertEquals(Optional.empty(), answered());
         tap(Button.ACKNOWLEDGE, "f", 2_000);
         assertEquals(Optional.of(2_000L), answered());
+    }
+
+    @Test
+    void aTapOnAFreshTestIsAnsweredSinceAnIphoneShowsNothing() {
+        logbook.append("", new Notice("1", Notice.State.TEST, 0, "", "", "", null, 0, "This is a test", "").edit());
+        taps.tapped(PHONE, TRAITS, new ButtonTap(Button.HEARD, List.of("1"), "", 1_000, true));
+        assertEquals(List.of("The button works."),
+                logbook.all(Memo.KIND).stream().map(memo -> Memo.of(memo).orElseThrow().text()).toList());
     }
 
     @Test

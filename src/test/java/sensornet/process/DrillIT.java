@@ -134,7 +134,7 @@ class DrillIT {
         kill("a", "b");
         ntfy.tap(drill, HEARD);
         start("a", "b", "c");
-        Await.until("her tap counts", () -> phone("Anna").get("text").toString().matches("answered on [^;]*"));
+        Await.until("her tap counts", () -> phone("Anna").get("text").toString().matches("answered on [^,]*"));
         assertNull(phone("Ben").get("answered"));
     }
 

@@ -55,6 +55,9 @@ final class DrillCommand implements Subcommand {
         phones.forEach(phone -> table.row(phone.text("name"), phone.text("text")));
         String plan = answer.text("schedule").isEmpty() ? "No drill is scheduled: see drill set --help."
                 : "The drill is " + answer.text("schedule") + ". The next comes at " + answer.text("next") + ". " + answer.text("waits");
-        return Table.printable(plan.strip()) + "\n" + (phones.isEmpty() ? "No channel has buttons, so no phone can answer.\n" : table);
+        String hint = phones.stream().allMatch(phone -> phone.is("confirmed")) ? ""
+                : "To confirm a phone, ring it with peer person test NAME or peer alarm test, and tap I hear it.\n";
+        return Table.printable(plan.strip()) + "\n"
+                + (phones.isEmpty() ? "No channel has buttons, so no phone can answer.\n" : table + hint);
     }
 }

@@ -78,6 +78,7 @@ final class PersonCommand implements Subcommand {
         if (word.equals("add") || line.hasMatchedOption(NEW_CODE)) {
             post(line, "test", out); // She is added whatever the server says, so a refusal is only a warning.
             out.println("When the phone has subscribed, this rings it: peer person test " + Table.printable(answer.text("name")));
+            out.println("A tap on 'I hear it' in that message confirms the phone.");
         }
         if (word.equals("add")) {
             out.println("To let that phone open the page too, show it the read-only code: peer link");

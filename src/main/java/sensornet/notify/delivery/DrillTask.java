@@ -18,6 +18,7 @@ import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
+import sensornet.notify.Phone;
 
 /** Sends the memo of a {@link Drill} to each channel with buttons, whatever its delay, and records who was asked. */
 final class DrillTask implements BackgroundTask {
@@ -29,13 +30,10 @@ final class DrillTask implements BackgroundTask {
     private final Logbook logbook;
     private final Predicate<String> hushed;
     private final KindReader<Drill> drillReader = new KindReader<>(Drill.KIND, Drill::of);
-    private final KindReader<PhoneAsked> askedReader = new KindReader<>(PhoneAsked.KIND, PhoneAsked::of);
     /** By channel. */
     private final Map<String, Drill> underWay = BoundedMap.of(MAX_PHONES);
     /** Null unless a drill is being held. */
     private Seen<Drill> drill;
-    /** The phones that have got it. */
-    private List<PhoneAsked> asked = List.of();
 
     DrillTask(Logbook logbook, Predicate<String> hushed) {
         this.logbook = logbook;
@@ -56,15 +54,16 @@ final class DrillTask implements BackgroundTask {
     public void read(Reading reading) {
         drill = reading.of(drillReader).stream().filter(seen -> !seen.value().isPutOff() && reading.now() < seen.since() + WAIT_MS)
                 .findAny().orElse(null);
-        asked = drill == null ? List.of()
-                : reading.of(askedReader).stream().map(Seen::value).filter(one -> one.drill().key().equals(drill.value().key())).toList();
     }
 
     /** On an iPhone, the button of a drill would replace that of an alarm. */
     @Override
     public boolean hasWork(ChannelState channel, ChannelTraits traits, DeliveryState state, long now) {
-        boolean wasAsked = asked.stream().anyMatch(one -> one.channel().equals(channel.spec.id()) || one.target().equals(traits.target()));
-        return drill != null && drill.clock() > channel.firstClock && !wasAsked && !state.isAnyRinging(hushed);
+        if (drill == null || !drill.value().phones().containsKey(traits.target())) {
+            return false;
+        }
+        boolean wasAsked = PhoneAsked.last(logbook, traits.target()).filter(asked -> asked.drill().equals(drill.value().key())).isPresent();
+        return !wasAsked && !state.isAnyRinging(hushed);
     }
 
     /** After a power cut, a board without a battery takes it to be the time of the cut. So it leaves alone what was before its start. */
@@ -95,10 +94,8 @@ final class DrillTask implements BackgroundTask {
         Drill sent = underWay.remove(local.spec.id());
         String target = local.traits.target();
         long takenAt = answer instanceof ServiceAnswer.Taken taken ? taken.atMs() : sent.at();
-        Optional<PhoneAsked> unanswered = PhoneAsked.last(logbook, target)
-                .filter(before -> PhoneAnswer.last(logbook, target).filter(before::isAnsweredBy).isEmpty());
-        long waitsSince = unanswered.map(PhoneAsked::waitsSince).orElse(sent.at());
-        return List.of(new PhoneAsked(target, local.spec.id(), sent, takenAt, waitsSince).edit());
+        long waitsSince = Phone.of(logbook, local.spec.id(), false, target).unanswered().map(PhoneAsked::waitsSince).orElse(sent.at());
+        return List.of(new PhoneAsked(target, sent.key(), sent.at(), takenAt, waitsSince).edit());
     }
 
     /** A channel may only be away with its hosts, so what is known of its phone stays until many have piled up. */

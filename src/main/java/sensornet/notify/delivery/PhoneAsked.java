@@ -12,23 +12,26 @@ import sensornet.logbook.LogbookEvent;
  * The server has taken the message of a drill for one phone. Times are milliseconds since 1970.
  *
  * @param target that of the channel's traits, so a new code has not been asked
- * @param channel its id at that time, which a report keeps
+ * @param drill its key
+ * @param at the time of the drill
  * @param takenAt by the server's clock, as the time of a tap is
  * @param waitsSince the time of the first drill in a row that has no answer. Without it, daily drills would never leave one for days
  */
 @Internal
-public record PhoneAsked(String target, String channel, Drill drill, long takenAt, long waitsSince) {
+public record PhoneAsked(String target, String drill, long at, long takenAt, long waitsSince) {
     public static final String KIND = "notify.asked";
 
     public Edit edit() {
-        return Edit.put(KIND, target, Map.of("channel", channel, "key", drill.key(), "at", Long.toString(drill.at()),
-                "taken", Long.toString(takenAt), "since", Long.toString(waitsSince)));
+        return Edit.put(KIND, target, Map.of("drill", drill, "at", Long.toString(at), "taken", Long.toString(takenAt),
+                "since", Long.toString(waitsSince)));
     }
 
     /** Empty for an entry that this release cannot read. */
     public static Optional<PhoneAsked> of(LogbookEvent event) {
-        boolean hasTimes = Stream.of("taken", "since").allMatch(name -> event.field(name).matches("\\d{1,15}"));
-        return Drill.of(event).filter(drill -> hasTimes).map(drill -> new PhoneAsked(event.key(), event.field("channel"), drill,
+        if (!Stream.of("at", "taken", "since").allMatch(name -> event.field(name).matches("\\d{1,15}"))) {
+            return Optional.empty();
+        }
+        return Optional.of(new PhoneAsked(event.key(), event.field("drill"), Long.parseLong(event.field("at")),
                 Long.parseLong(event.field("taken")), Long.parseLong(event.field("since"))));
     }
 
@@ -38,6 +41,6 @@ public record PhoneAsked(String target, String channel, Drill drill, long takenA
 
     /** A host may die before it has recorded that it asked. The next one then asks again, after the tap has come. */
     public boolean isAnsweredBy(PhoneAnswer answer) {
-        return answer.at() > takenAt || answer.messages().contains(drill.key());
+        return answer.at() > takenAt || answer.messages().contains(drill);
     }
 }

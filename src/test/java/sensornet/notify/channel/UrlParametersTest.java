@@ -91,6 +91,15 @@ class UrlParametersTest {
     }
 
     @Test
+    void aChannelWithButtonsAsksForTheQuotaBeforeItHasSentAnything() throws IOException {
+        try (StandIn server = new StandIn()) {
+            server.answer(200, "{\"limits\":{\"messages\":100},\"stats\":{\"messages_remaining\":35}}");
+            Sender sender = NtfySender.of(new ChannelUrl("ntfy://" + server.address() + "/lab?reply=yes")).get(0);
+            assertEquals(0.35, ((ServiceAnswer.Quota) sender.perform(new Errand.AskQuota(), null).answer()).left(), 1e-9);
+        }
+    }
+
+    @Test
     void theQuotaIsFilledAgainWhenTheServerSaysAndNotAtMidnight() throws IOException {
         try (StandIn server = new StandIn()) {
             NtfyQuota quota = new NtfyQuota(new NtfyEndpoint(new ChannelUrl("ntfy://lab"), "http://" + server.address(), "lab"), false);
