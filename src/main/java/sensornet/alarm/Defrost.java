@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
@@ -49,8 +50,10 @@ record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
         return snooze.at(now) + snooze.value() > now.steady();
     }
 
+    /** A weak battery says nothing about a defrost, and would keep the refilled freezer unwatched. */
     boolean concerns(Alarm.Source source, SensorNames names) {
-        return !source.sensor().isEmpty() && AlarmBook.concerns(new Selector(sensor()), source, names);
+        boolean isOfDevice = source.kind() == Alarm.Kind.LIMIT && ColumnMeaning.of(source.quantity()).isHousekeeping();
+        return !source.sensor().isEmpty() && !isOfDevice && AlarmBook.concerns(new Selector(sensor()), source, names);
     }
 
     /** Notes that it holds that alarm back. Every member finds the same key. */

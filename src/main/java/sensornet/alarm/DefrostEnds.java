@@ -63,7 +63,7 @@ final class DefrostEnds {
 
     /** An all-clear that is still held back has to come first. Otherwise the end of the snooze would wake a deputy for its alarm. */
     private boolean isWell(Defrost defrost) {
-        return living(defrost).findAny().isPresent() && allClear.objection(source(defrost)).isEmpty()
+        return living(defrost).findAny().isPresent() && allClear.measuresWell(source(defrost))
                 && alarmsOf(defrost).noneMatch(alarm -> alarm.source().kind() == Alarm.Kind.LIMIT || result.isEnding(alarm));
     }
 

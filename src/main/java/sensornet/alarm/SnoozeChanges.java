@@ -39,8 +39,10 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         checkRoom(List.of(key), "use a pattern such as freezer*");
         String text = "Snoozed " + one.map(alarm -> "one alarm of " + AlarmBook.subject(alarm.source(), names)).orElse(selector.text())
                 + " for " + Spans.words(ms);
+        boolean replacesDefrost = Defrost.all(book).stream().anyMatch(defrost -> defrost.sensor().equals(key) && defrost.isRunning(now));
+        String warning = replacesDefrost ? "\nWarning: it replaces the snooze for a defrost, and does not end with a recovery." : "";
         return new Accepted(List.of(put(key, one.map(Alarm::fields).orElseGet(HashMap::new), ms, text, comment)),
-                text + ". If it is still bad then, a message comes.");
+                text + ". If it is still bad then, a message comes." + warning);
     }
 
     /** One {@link Defrost} for each sensor, since each recovers at its own time. */
@@ -91,12 +93,13 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         return keys;
     }
 
-    /** A plain snooze is ended only by the word that began it. A pattern also ends the defrosts that it has made, or that it matches. */
+    /** A plain snooze is ended only by the word that began it. A pattern ends the defrosts that it has made, or else matches. */
     private Accepted end(Selector selector) throws RuleException {
         Set<String> keys = new LinkedHashSet<>(List.of(key(selector)));
         keys.retainAll(book.snoozes.keys());
+        boolean meansDefrosts = keys.isEmpty();
         Defrost.all(book).stream().filter(defrost -> defrost.snooze().event().field(Defrost.PATTERN).equals(selector.text())
-                || names.selects(selector, defrost.sensor())).forEach(defrost -> keys.add(defrost.sensor()));
+                || (meansDefrosts && names.selects(selector, defrost.sensor()))).forEach(defrost -> keys.add(defrost.sensor()));
         if (keys.isEmpty()) {
             throw RuleSubjects.unknown("snooze", selector, book.snoozes.keys());
         }

@@ -18,9 +18,9 @@ import sensornet.export.table.NamedSensor;
  * @param snoozes in the order of time
  * @param restMs how much lay outside of them
  */
-record SnoozedTime(NamedSensor sensor, List<Snooze> snoozes, long lengthMs, long restMs) {
-    /** A note is a snooze's reason if it was written during it, or so shortly before. */
-    private static final long NOTED_BEFORE_MS = 10 * 60_000;
+record SnoozedTime(NamedSensor sensor, List<Snooze> snoozes, long end, long lengthMs, long restMs) {
+    /** A note is a snooze's reason if it was written so near to its beginning, and before the trouble was over. */
+    private static final long NOTED_MS = 30 * 60_000;
     /** Many sensors give whole seconds, so their row can seem older than the snooze that came before it. */
     private static final long ROUNDING_MS = 1_000;
     private static final int MOST_NAMED = 3;
@@ -37,7 +37,7 @@ record SnoozedTime(NamedSensor sensor, List<Snooze> snoozes, long lengthMs, long
                 reached = Math.max(reached, snooze.to());
             }
         }
-        return new SnoozedTime(sensor, own, end - start, restMs + Math.max(0, end - reached));
+        return new SnoozedTime(sensor, own, end, end - start, restMs + Math.max(0, end - reached));
     }
 
     boolean isWhole() {
@@ -57,9 +57,10 @@ record SnoozedTime(NamedSensor sensor, List<Snooze> snoozes, long lengthMs, long
         if (!snooze.comment().isEmpty()) {
             return Optional.of(snooze.comment());
         }
-        long from = snooze.from() - NOTED_BEFORE_MS;
+        long from = snooze.from() - NOTED_MS;
+        long to = Math.min(snooze.from() + NOTED_MS, Math.min(snooze.to(), end));
         return sensor.notes().stream().filter(note -> note.author().equals(snooze.author()) && note.touches(from, snooze.to()))
-                .filter(note -> note.written() >= from && note.written() < snooze.to()).map(Note::text).findFirst()
+                .filter(note -> note.written() >= from && note.written() < to).map(Note::text).findFirst()
                 .map(text -> MessageText.line(text, MAX_REASON));
     }
 }

@@ -299,4 +299,72 @@ class DefrostTest {
         g.view("a", "b", "c");
         assertTrue(assertThrows(RuleException.class, () -> defrost("freezer", "1h")).getMessage().contains("before 0.9.0: upgrade b"));
     }
+
+    private void weakBattery(int minutes) {
+        for (int i = 0; i < minutes; i++) {
+            g.record("c", "freezer", g.wall("c"), "battery_pct", 15);
+            g.run(MINUTE);
+        }
+    }
+
+    @Test
+    void aWeakBatteryDoesNotKeepItGoing() throws RuleException {
+        weakBattery(2);
+        g.add("freezer battery_pct below 20");
+        weakBattery(5);
+        g.ask((desk, now) -> desk.acknowledge("freezer", "ordered", now));
+        defrost("freezer", "24h");
+        g.reports("freezer", 15);
+        weakBattery(120);
+        g.reports("freezer", -20);
+        weakBattery(180);
+        told.clear();
+        g.reports("freezer", 5);
+        weakBattery(300);
+        assertTrue(told.contains("phone: raised"), "a thaw of five hours was told to nobody");
+    }
+
+    @Test
+    void theEndOfAPlainPatternSnoozeLeavesADefrost() throws RuleException {
+        defrost("freezer", "24h");
+        reads(15, HOUR);
+        g.ask((desk, now) -> desk.snooze("free*", "1h", now));
+        g.ask((desk, now) -> desk.snooze("free*", "0", now));
+        snoozed("freezer");
+    }
+
+    @Test
+    void aPlainSnoozeSaysThatItReplacesIt() throws RuleException {
+        defrost("freezer", "24h");
+        String said = g.ask((desk, now) -> desk.snooze("freezer", "1h", now));
+        assertTrue(said.endsWith("does not end with a recovery."), said);
+    }
+
+    @Test
+    void aSilenceDoesNotCountAsWarm() throws RuleException {
+        defrost("freezer", "24h");
+        g.stops("freezer");
+        g.run(HOUR);
+        reads(-20, HOUR);
+        snoozed("freezer");
+    }
+
+    /** A logger hands in what it has buffered only after the defrost has ended. */
+    @Test
+    void aLateThawOfBeforeItIsStillTold() throws RuleException {
+        g.stops("freezer");
+        long thawed = g.wall("c");
+        g.run(15 * MINUTE);
+        reads(-20, 10 * MINUTE);
+        defrost("freezer", "24h");
+        reads(15, HOUR);
+        reads(-20, HOUR);
+        snoozed();
+        told.clear();
+        for (int minute = 1; minute <= 14; minute++) {
+            g.record("c", "freezer", thawed + minute * MINUTE, Rule.TEMPERATURE, 5);
+        }
+        g.run(10 * MINUTE);
+        assertTrue(told.contains("siren: raised"), told::toString);
+    }
 }

@@ -103,4 +103,12 @@ class SnoozedReportTest {
         snooze("03T09:00", "bert", "a", 4, "new cable");
         assertTrue(verdictAfter("had no data").endsWith(". Its alarms were snoozed by bert (“new cable”) for all of that time."));
     }
+
+    @Test
+    void aNoteOfAnotherDayIsNoReason() throws IOException, UsageException {
+        snooze("01T09:00", "anna", "a", 7 * 24, "");
+        note("01T20:00", "new samples in");
+        note("07T09:00", "planned defrost");
+        assertEquals("Its alarms were snoozed by anna for all of that time.", verdictAfter(WARM));
+    }
 }
