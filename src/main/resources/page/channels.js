@@ -1,10 +1,11 @@
 // The card "Who is told": each channel, whether its phone is heard, and the drill that tries that.
 
 import {board} from './alarms.js';
-import {act, commit, entry, field, form, menu} from './dialog.js';
+import {act, commit, entry, form, menu} from './dialog.js';
 import {$, button, make, names, refill} from './dom.js';
 import {midnight} from './history.js';
 import {polled} from './poll.js';
+import {DRILL_PERIODS, readSchedule, scheduleFields, scheduleText} from './schedule.js';
 import {now} from './server.js';
 import {capital, length, moment, zoneId} from './units.js';
 
@@ -82,17 +83,17 @@ function drillRow() {
     return entry('No drill', 'A drill rings each phone regularly, to see that it is still heard.', button('Set a drill', setDrill));
   }
   const switchOff = () => act('Switch the drill off', 'drill/off', {}, ['drill/set', {schedule}]);
-  const edit = () => menu('Drill', schedule, [['Change the time', setDrill], ['Switch it off', switchOff]]);
-  return entry('Drill ' + schedule, `Next: ${moment(Date.parse(next), now())}. ${waits ?? ''}`.trim(),
+  const edit = () => menu('Drill', scheduleText(schedule), [['Change the time', setDrill], ['Switch it off', switchOff]]);
+  return entry('Drill', `${scheduleText(schedule)}. Next: ${moment(Date.parse(next), now())}. ${waits ?? ''}`.trim(),
     button('Edit', edit, {'aria-label': 'Edit the drill'}));
 }
 
 function setDrill() {
-  const value = drill.schedule ?? `monthly Mon 12:00 ${zoneId || 'UTC'}`;
-  const text = make('input', {name: 'schedule', required: true, autocomplete: 'off', autocapitalize: 'off', value});
-  const hint = '“monthly Mon” is the first Monday of the month. You can also write “weekly Mon” or “daily”.';
-  form({title: 'Drill', about: 'Each phone rings as for an alarm, and its owner taps “I hear it”. The monthly report lists who answered.',
-    action: 'Save', fields: [field('When', text, hint)], send: () => commit('drill/set', {schedule: text.value})});
+  const before = readSchedule(drill.schedule ?? `monthly Mon 12:00 ${zoneId || 'UTC'}`);
+  const about = 'Each phone rings as for an alarm, and its owner taps “I hear it”. The monthly report lists who answered.';
+  form({title: 'Drill', about: `${about} The time is that of ${before.zone}.`, action: 'Save',
+    fields: [scheduleFields(DRILL_PERIODS, before.period, before.time)],
+    send: (/** @type {Record<string, string>} */ {period, time}) => commit('drill/set', {schedule: `${period} ${time} ${before.zone}`})});
 }
 
 export function listen() {

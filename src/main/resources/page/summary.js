@@ -5,25 +5,13 @@ import {act, commit, entry, field, form, inform, select} from './dialog.js';
 import {$, button, make, refill, say} from './dom.js';
 import {midnight} from './history.js';
 import {polled} from './poll.js';
+import {scheduleFields, scheduleText, SUMMARY_PERIODS} from './schedule.js';
 import {ask, now} from './server.js';
 import {moment, zoneId} from './units.js';
 
 /** @type {{schedules: {schedule: string, next: string}[], checked: {by: string, at: string} | null}} */
 const NONE = {schedules: [], checked: null};
 const askSummary = polled('summary', 20_000, NONE);
-
-const WEEKDAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
-/** How a schedule begins, and that in words. */
-const PERIODS = [['daily', 'Every day'], ...WEEKDAYS.map(day => ['weekly ' + day.slice(0, 3), 'Every ' + day]),
-  ['monthly', 'On the 1st of each month']];
-
-/** @param {string} schedule as in “weekly Mon 08:00 Europe/Berlin to anna” */
-export function scheduleText(schedule) {
-  const [period, words] = PERIODS.find(([start]) => schedule.startsWith(start + ' ')) ?? [];
-  if (!period) return schedule;
-  const [time, zone, ...receivers] = schedule.slice(period.length + 1).split(' ');
-  return `${words} at ${time}${zone === zoneId ? '' : ` (${zone})`} ${receivers.join(' ')}`.trim();
-}
 
 export async function refresh() {
   const {schedules, checked} = await askSummary(), at = Date.parse(checked?.at);
@@ -40,13 +28,11 @@ function check() {
 
 function add() {
   const receivers = [['', 'All who get alarms at once'], ...board.channels.map(({name}) => [' to ' + name, 'Only ' + name])];
-  const time = make('input', {name: 'time', type: 'time', required: true, value: '08:00'});
   form({title: 'Add a summary', action: 'Add',
     about: 'A quiet message with the lowest and highest values, gaps, alarms and weak batteries.',
-    fields: [make('div', {class: 'row'}, field('When', select('period', PERIODS, 'daily')), field('At', time)),
-      field('To', select('to', receivers, ''))],
-    send: (/** @type {Record<string, string>} */ {period, to}) =>
-      commit('summary/add', {schedule: `${period} ${time.value} ${zoneId || 'UTC'}${to}`})});
+    fields: [scheduleFields(SUMMARY_PERIODS, 'daily', '08:00'), field('To', select('to', receivers, ''))],
+    send: (/** @type {Record<string, string>} */ {period, time, to}) =>
+      commit('summary/add', {schedule: `${period} ${time} ${zoneId || 'UTC'}${to}`})});
 }
 
 /**

@@ -49,7 +49,7 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
         });
         // After the faults that nobody has chosen, since a view may show only the first few.
         board.snoozes().forEach(snooze -> found.add(Finding.trouble(Finding.SNOOZED, snooze.name(), snooze.name() + " is snoozed until "
-                + MOMENT.format(Instant.ofEpochMilli(snooze.until()).atZone(result.zone)),
+                + MOMENT.format(Instant.ofEpochMilli(snooze.until()).atZone(result.zone)) + (snooze.untilRecovered() ? " at most" : ""),
                 "wait, or end that with peer alarm snooze \"" + result.names.name(snooze.subject()) + "\" 0")));
         List<String> unwatched = board.unwatched().stream().map(result.names::name)
                 .filter(name -> !BluetoothIds.isThermometer(name)).sorted().toList();

@@ -37,8 +37,8 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         }
         String key = key(selector);
         checkRoom(List.of(key), "use a pattern such as freezer*");
-        String text = "Snoozed " + one.map(alarm -> "one alarm of " + AlarmBook.subject(alarm.source(), names)).orElse(selector.text())
-                + " for " + Spans.words(ms);
+        String what = one.map(alarm -> "one alarm of " + AlarmBook.subject(alarm.source(), names)).orElse(names.name(selector.text()));
+        String text = "Snoozed " + what + " for " + Spans.words(ms);
         boolean replacesDefrost = Defrost.all(book).stream().anyMatch(defrost -> defrost.sensor().equals(key) && defrost.isRunning(now));
         String warning = replacesDefrost ? "\nWarning: it replaces the snooze for a defrost, and does not end with a recovery." : "";
         return new Accepted(List.of(put(key, one.map(Alarm::fields).orElseGet(HashMap::new), ms, text, comment)),

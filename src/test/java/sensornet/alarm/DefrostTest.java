@@ -336,8 +336,9 @@ class DefrostTest {
     @Test
     void aPlainSnoozeSaysThatItReplacesIt() throws RuleException {
         defrost("freezer", "24h");
+        names.give("freezer", "Freezer 1");
         String said = g.ask((desk, now) -> desk.snooze("freezer", "1h", now));
-        assertTrue(said.endsWith("does not end with a recovery."), said);
+        assertTrue(said.startsWith("Snoozed Freezer 1 for 1 h.") && said.endsWith("does not end with a recovery."), said);
     }
 
     @Test

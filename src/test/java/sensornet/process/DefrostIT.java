@@ -62,6 +62,7 @@ class DefrostIT {
             assertTrue(ask(first, "alarm", "list").out().contains("and has recovered (yearly defrost)"));
 
             all.forEach(PeerProcess::terminate);
+            all.forEach(peer -> assertEquals(0, peer.exitCode()));
             List<PeerProcess> again = Stream.of("a", "b").map(id -> start(id, PeerProcess.Launch.PLAIN, channels)).toList();
             Peers.awaitOneGroup(again);
             reads(again.get(0), -19);
@@ -144,6 +145,7 @@ class DefrostIT {
         reads(present, 15);
         Await.until("it has been warm", () -> HttpIT.get(present, "/alarms").contains("\"was_beyond_limit\":true"));
         present.terminate();
+        assertEquals(0, present.exitCode());
 
         PeerProcess old = start("a", OldRelease.V0_8_0.launch());
         Peers.awaitOneGroup(List.of(old));

@@ -11,11 +11,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.time.YearMonth;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.format.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -35,7 +39,8 @@ class DrillIT {
     @RegisterExtension
     final Peers peers = new Peers();
     private final Map<String, PeerProcess> hosts = new TreeMap<>();
-    private final ZonedDateTime noon = LocalDate.now(ZoneOffset.UTC).plusDays(1).atTime(12, 0).atZone(ZoneOffset.UTC);
+    /** In the browser's zone. */
+    private final ZonedDateTime noon = LocalDate.now().plusDays(1).atTime(12, 0).atZone(ZoneId.systemDefault());
     private NtfyServer ntfy;
     private WallClock clock;
     private Browser browser;
@@ -72,7 +77,7 @@ class DrillIT {
         assertTrue(ask("person", "list").matches("(?s).*Anna .* answered on \\d.*Ben .* not confirmed yet.*"), ask("person", "list"));
         setTheDrillOnThePage();
         Instant due = noon.toInstant();
-        assertEquals(due, Instant.parse((String) shown().get("next")));
+        assertEquals(due, OffsetDateTime.parse((String) shown().get("next")).toInstant());
         theSenderDiesInTheDrill(due);
         Map<?, ?> drill = awaitDrill(anna);
         assertEquals(List.of("This is a drill. Please tap I hear it.", 5.0), List.of(drill.get("message"), drill.get("priority")));
@@ -116,9 +121,9 @@ class DrillIT {
     private void setTheDrillOnThePage() throws IOException {
         browser.press("#drill", "Set a drill");
         picture("set");
-        browser.fill("schedule", "weekly " + noon.getDayOfWeek() + " 12:00 UTC");
+        browser.fill("period", "weekly " + noon.getDayOfWeek().getDisplayName(TextStyle.SHORT, Locale.ENGLISH));
         browser.press("dialog", "Save");
-        browser.awaitText("#drill", "^Drill weekly .*Next: ");
+        browser.awaitText("#drill", "^DrillEvery .*day at 12:00. Next: ");
     }
 
     /** The server stands still, so the first sender's requests are under way when it dies. */

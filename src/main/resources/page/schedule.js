@@ -1,0 +1,29 @@
+// The schedules of summaries and drills, in words and in a form.
+
+import {field, select} from './dialog.js';
+import {make} from './dom.js';
+import {zoneId} from './units.js';
+
+const WEEKDAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
+/** How a schedule begins, and that in words. */
+export const SUMMARY_PERIODS = [['daily', 'Every day'], ...WEEKDAYS.map(day => ['weekly ' + day.slice(0, 3), 'Every ' + day]),
+  ['monthly', 'On the 1st of each month']];
+export const DRILL_PERIODS = [...WEEKDAYS.map(day => ['monthly ' + day.slice(0, 3), `On the first ${day} of each month`]),
+  ...SUMMARY_PERIODS];
+
+/** @param {string} schedule as in “weekly Mon 08:00 Europe/Berlin to anna” */
+export function readSchedule(schedule) {
+  const [period = '', words = ''] = DRILL_PERIODS.find(([start]) => schedule.startsWith(start + ' ')) ?? [];
+  const [time, zone, ...receivers] = schedule.slice(period.length + 1).split(' ');
+  return {period, words, time, zone, to: receivers.join(' ')};
+}
+
+/** @param {string} schedule */
+export function scheduleText(schedule) {
+  const {period, words, time, zone, to} = readSchedule(schedule);
+  return period ? `${words} at ${time}${zone === zoneId ? '' : ` (${zone})`} ${to}`.trim() : schedule;
+}
+
+/** @type {(periods: string[][], period: string, time: string) => Element} its values are named `period` and `time` */
+export const scheduleFields = (periods, period, time) => make('div', {class: 'row'}, field('When', select('period', periods, period)),
+  field('At', make('input', {name: 'time', type: 'time', required: true, value: time})));
