@@ -41,6 +41,11 @@ test('a sensor has its rules, its alarms with their answers, and the notes of al
   assert.deepEqual(shown({topic: 'notes', sensor}), ['defrosted']);
 });
 
+test('a name that begins another does not get its events', () => {
+  const names = ['Freezer', 'Freezer 1', 'Freezer 10'];
+  assert.deepEqual(shown({topic: 'alarms', sensor: {name: 'Freezer', ids: ['p']}, names}), []);
+});
+
 test('times are written as elsewhere on the page, but not in what a person typed', () => {
   const text = 'see 2026-01-01T00:00Z', summary = `note on A from 2025-12-24T18:00:00.853Z to 1 Mar 2026 08:30 UTC: ${text}`;
   assert.equal(merged([], [logged('note', 'n', summary, {text})])[0].text, `Note on A from 24 Dec 2025, 18:00 to 08:30: ${text}`);

@@ -5,6 +5,7 @@ import {names} from './dom.js';
 /** @typedef {{sensors: Sensor[], limits: Limit[], rules: Rule[]}} Known all that the group has of each */
 
 const MOST_NAMED = 6;
+const FOR_ONE = 'For a stricter limit on one, add a rule. For a wider one, give each its own rule, and then remove this one.';
 
 /** @type {(sensor: Sensor, limit: Limit) => boolean} */
 const has = (sensor, limit) => sensor.ids.includes(limit.sensor);
@@ -17,7 +18,7 @@ function otherSensors({sensors, limits}, rule, chosen) {
   const own = limits.filter(limit => limit.rule === rule.rule);
   const watched = sensors.filter(sensor => own.some(limit => has(sensor, limit))).map(sensor => sensor.name);
   if (chosen === rule.name) {
-    return watched.length > 1 ? `This limit holds for ${names(watched, MOST_NAMED)}. A change is for all of them.` : '';
+    return watched.length > 1 ? `This limit holds for ${names(watched, MOST_NAMED)}. A change is for all of them. ${FOR_ONE}` : '';
   }
   const dropped = watched.filter(name => name !== chosen);
   return dropped.length ? `${names(dropped, MOST_NAMED)} will lose this limit.` : '';

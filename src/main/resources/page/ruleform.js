@@ -9,7 +9,7 @@ import {knownLimits, limitsOf} from './probes.js';
 import {everySensor} from './sensors.js';
 import {ask, attempt, now, Refusal} from './server.js';
 import {charted} from './state.js';
-import {converted, degrees, described, isTemperature, moment, rawValuesOf} from './units.js';
+import {capital, converted, degrees, described, isTemperature, moment, rawValuesOf} from './units.js';
 
 /**
  * @typedef {object} Choices the fields of the form. Limits are in the viewer's unit, and empty if there is none
@@ -208,7 +208,7 @@ export async function editRule(rule, title = 'Edit the rule') {
 export function changeLimit(sensor) {
   const rules = rulesBehind(board.rules, limitsOf(sensor)), title = 'Change the limit of ' + sensor.name;
   if (rules.length === 1) return editRule(rules[0], title);
-  const label = (/** @type {Rule} */ {quantity, limit_text: limit, for_seconds: delay, during}) =>
-    [`${described(quantity).label}: ${limit}`, delay && 'after ' + delayText(delay), during].filter(text => text).join(', ');
+  const label = (/** @type {Rule} */ {name, limit_text: limit, for_seconds: delay, during}) =>
+    [capital(limit), delay && 'after ' + delayText(delay), during, name.includes('*') && 'for all ' + name].filter(text => text).join(', ');
   return menu(title, 'It has several, and each rings by itself.', rules.map(rule => [label(rule), () => editRule(rule, title)]));
 }

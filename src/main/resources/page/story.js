@@ -47,10 +47,11 @@ export function merged(timeline, news) {
 /**
  * @param {Happening[]} timeline
  * @param {LogbookEvent[]} news
- * @param {{topic: string, sensor?: Sensor}} wanted the topic may also be 'all', or 'usual' for all but the hosts
+ * @param {{topic: string, sensor?: Sensor, names?: string[]}} wanted the topic may also be 'all', or 'usual' for all but the hosts. The
+ *   names are those of all sensors
  */
-export function filtered(timeline, news, {topic, sensor}) {
-  const all = sensor ? merged([], eventsOf(sensor, news)) : merged(timeline, news);
+export function filtered(timeline, news, {topic, sensor, names = []}) {
+  const all = sensor ? merged([], eventsOf(sensor, news, names)) : merged(timeline, news);
   return all.filter(one => topic === 'usual' ? one.topic !== 'hosts' : ['all', one.topic].includes(topic));
 }
 
@@ -87,7 +88,7 @@ export async function showStory(timeline, key) {
   const topic = filter('topic').value, sensor = sensors.find(one => one.id === filter('sensor').value);
   // A filter looks through all of the logbook, or last spring's thaw would seem not to have happened.
   const whole = isOpen && (wantsOlder || sensor || topic !== 'usual') ? await askAll(key) : null;
-  const news = whole ?? await askNewest(key), all = filtered(timeline, news, {topic, sensor});
+  const news = whole ?? await askNewest(key), all = filtered(timeline, news, {topic, sensor, names: sensors.map(one => one.name)});
   refill($('story'), JSON.stringify([all, midnight(now())]), () => byDay(all));
   $('story-older').hidden = whole !== null || news.length < NEWEST;
   $('story-empty').hidden = all.length > 0 || !$('story-older').hidden;

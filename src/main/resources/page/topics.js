@@ -30,14 +30,18 @@ function subjectOf(rule) {
 /**
  * The events that concern a sensor: by one of its ids, by a pattern, by an alarm of its own, or because their sentence names it.
  *
- * @type {(sensor: {ids: string[], name: string}, events: LogbookEvent[]) => LogbookEvent[]}
+ * @param {{ids: string[], name: string}} sensor
+ * @param {LogbookEvent[]} events
+ * @param {string[]} allNames so that “Freezer 2” in a sentence is not taken for “Freezer”
  */
-export function eventsOf({ids, name}, events) {
+export function eventsOf({ids, name}, events, allNames) {
+  const longer = allNames.filter(other => other !== name && other.includes(name));
+  const withoutOthers = (text = '') => longer.reduce((rest, other) => rest.replaceAll(other, ''), text);
   const isMeant = (/** @type {string} */ subject) => Boolean(subject) && [name, ...ids].some(own => matches(subject, own));
   const ofAlarms = events.filter(one => one.fields.alarm && isMeant(one.fields.sensor)), alarms = new Set(ofAlarms.map(one => one.key));
   const named = new RegExp(`(^|[\\s"“(])${literal(name)}[.,:;"”)]*(\\s|$)`);
   return events.filter(({kind, key, fields}) => {
     const subjects = [kind === 'rule' ? subjectOf(key) : key, fields.sensor, fields.bearer];
-    return subjects.some(isMeant) || alarms.has(key) || alarms.has(fields.alarm) || named.test(fields.summary);
+    return subjects.some(isMeant) || alarms.has(key) || alarms.has(fields.alarm) || named.test(withoutOthers(fields.summary));
   });
 }

@@ -52,7 +52,7 @@ final class RuleWarnings {
                 lines.add("\nThe rule '" + rule.text() + "' goes on watching " + CatalogDesk.listed(kept) + ": remove it if that is over.");
             }
             if (!lost.isEmpty()) {
-                lines.add("\nThe rule '" + rule.text() + "' no longer watches " + CatalogDesk.listed(lost) + ".");
+                lines.add("\nWarning: the rule '" + rule.text() + "' no longer watches " + CatalogDesk.listed(lost) + ".");
             }
             if (!stopped.isEmpty()) {
                 lines.add("\nThe rule '" + rule.text() + "' will report " + CatalogDesk.listed(stopped) + " as silent: remove it.");

@@ -60,7 +60,7 @@ class OwnersPageIT {
         run("alarm", "add", "Fridge-3 above 7 for 1h");
         browser.awaitText("[data-sensor=Fridge-3] .limits", "2 to 7 °C");
         choose("Fridge-3", "Change the limit");
-        browser.press("dialog", "Temperature: above 7 °C, after 1 h");
+        browser.press("dialog", "Above 7 °C, after 1 h");
         browser.awaitText("dialog .caution", "^Fridge-3 has another limit, and still rings below 2 °C or above 10 °C.$");
         browser.press("dialog", "Cancel");
         theLogbook();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
+import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.SendResult;
 
 /** Finds out, without a message, whether this host may write to a topic, and whether its buttons and {@code dark=} can work. */
@@ -73,12 +74,12 @@ final class NtfyConnectionCheck {
         if (refusesButtons) {
             found.add(Finding.trouble(Finding.BUTTONS_REFUSED, channel, "the server refuses the buttons of channel " + channel
                     + ", which send no login (HTTP 401 or 403)", "on the server, run: ntfy access everyone TOPIC-reply write")
-                    .meaning("you cannot acknowledge an alarm with the button on the phone"));
+                    .meaning("alarms to " + ChannelSpec.spoken(channel) + " cannot be acknowledged with their button"));
         }
         if (traits.hasButtons() && isLoopback) {
             found.add(Finding.advice("buttons_local", channel, "the buttons of channel " + channel + " point to localhost, which on a"
                     + " phone is the phone itself", "with peer setup, give the server the address that the phone uses")
-                    .meaning("the buttons on the phone, such as Acknowledge, may not work"));
+                    .meaning("the buttons in messages to " + ChannelSpec.spoken(channel) + ", such as Acknowledge, may not work"));
         }
         if (traits.darkMs() > 0 && (isLoopback || hasLocalAddress || LOCAL_NAME.matcher(host).matches())) {
             found.add(Finding.advice(Finding.DARK_LOCAL, channel, "the server of channel " + channel + " is in the local network,"

@@ -14,6 +14,7 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.json.JsonWriter;
+import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.Person;
 import sensornet.notify.delivery.SendResult;
@@ -130,7 +131,7 @@ final class NtfySender extends ReadableSender {
         if (!priority.matches("max|urgent|5")) {
             found.add(Finding.advice("low_priority", channel, "alarms on channel " + channel + " have a priority below 5",
                     "write priority=5 into its URL, and allow that in the app")
-                    .meaning("an alarm does not ring on a phone that is set to Do Not Disturb"));
+                    .meaning("alarms to " + ChannelSpec.spoken(channel) + " do not ring during Do Not Disturb"));
         }
         return found;
     }

@@ -228,7 +228,7 @@ final class ChannelState {
                 .collect(Collectors.joining(" and another on "));
         return Optional.of(Finding.advice(Finding.CHANNELS_DIFFER, spec.id(), "channel " + spec.id() + " has one topic or server on "
                 + sides, "take the join line of a host that has the right one, and give it to peer setup --join on the others")
-                .meaning("alarms may go where no phone listens"));
+                .meaning("alarms to " + ChannelSpec.spoken(spec.id()) + " may go where nobody listens"));
     }
 
     Receipt receipt(Notice notice) {

@@ -231,6 +231,11 @@ class FirstReportTest {
         assertTrue(record.run(new ReportCommand(), "--from", "2025-04-01", "--to", to).contains("<h1>Sensor report, " + title + "</h1>"));
     }
 
+    @Test
+    void aPeriodThatBeginsWithinAMonthIsNotNamedAfterIt() throws IOException, UsageException {
+        assertTrue(record.run(new ReportCommand(), "--from", "2025-04-15", "--to", "2025-07-01").contains("<h1>Sensor report, 15 Apr"));
+    }
+
     @ParameterizedTest
     @CsvSource({"2, hall above 30, false", "12, * battery_pct below 10, false", "13, hall above 30, true", "2, p2 above 30, true"})
     void aSecondProbeLeavesNoSensorBehind(int rows, String rule, boolean isShown) throws IOException, UsageException {
