@@ -66,7 +66,7 @@ class FindingsIT {
 
     static Stream<Row> rows() {
         return Stream.of(
-                new Row("buttons_local", "uttons on the phone, such as Acknowledge, may not work", true, 0, lab -> lab.start(-20, RULE)),
+                new Row("buttons_local", "channel phone, such as Acknowledge, may not work", true, 0, lab -> lab.start(-20, RULE)),
                 new Row("no_value", "has never given a value", false, 3,
                         lab -> lab.start(-20, RULE, "--sensor", "fz9=exec:echo bad password hunter2 >&2; exit 1")),
                 new Row("channel_failing", "503", false, 0, lab -> {

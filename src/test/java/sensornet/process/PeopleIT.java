@@ -215,7 +215,7 @@ class PeopleIT {
         assertEquals(1, peers.ask(host(), "person", "test", "Anna").code());
         ntfy.administer("access", "hosts", "sensornet-*", "rw");
         String said = ask("person", "test", "Anna");
-        assertTrue(said.matches("(?s)A test message was sent to Anna.\nWarning: you cannot ack.* refuses the buttons of channel Anna.*"),
+        assertTrue(said.matches("(?s)A test message was sent to Anna.\nWarning: alarms to channel Anna cannot.* refuses the buttons.*"),
                 said);
         ntfy.administer("access", "everyone", "sensornet-*-reply", "write");
         assertEquals("A test message was sent to Anna.\n", ask("person", "test", "Anna"));
