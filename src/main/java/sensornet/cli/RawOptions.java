@@ -222,9 +222,10 @@ public final class RawOptions {
                     + String.join(", ", spec.subcommands().keySet());
         }
         if (!option.startsWith("-")) {
+            String usual = "a value must follow its option"
+                    + (spec.positionalParameters().isEmpty() ? "" : ", and a name or text with blanks needs quotes");
             return "unexpected argument '" + withoutSecrets(first) + "'" + place + ": "
-                    + (isCommand.test(first)
-                    ? "a command must be the first word, before all options" : "a value must follow its option");
+                    + (isCommand.test(first) ? "a command must be the first word, before all options" : usual);
         }
         String similar = Similar.to(option.replaceFirst("=.*", ""), spec.optionsMap().keySet());
         return "unknown option " + withoutSecrets(first) + place + (similar.isEmpty() ? "" : ": " + similar);

@@ -186,6 +186,8 @@ class PeerCommandTest {
                 Map.entry("--port 7 status", "unexpected argument 'status': a command must be the first word, before all options"),
                 Map.entry("\u2014port 7", "unknown option \u2014port: did you mean --port?"),
                 Map.entry("tail --folow", "unknown option --folow: did you mean --follow?"),
+                Map.entry("instruct f1 Move boxes",
+                        "unexpected argument 'boxes': a value must follow its option, and a name or text with blanks needs quotes"),
                 Map.entry("tail attic", "unexpected argument 'attic': a value must follow its option"),
                 Map.entry("bridge mqtt --brocker localhost", "unknown option --brocker: did you mean --broker?"),
                 Map.entry("bridge mqqt --broker localhost", "unknown command 'mqqt': the commands of bridge are mqtt, kafka"),
