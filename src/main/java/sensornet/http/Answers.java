@@ -94,6 +94,8 @@ final class Answers {
             return false;
         }
         exchange.sendResponseHeaders(200, 0);
+        // Java 25 holds the headers back until the first flush, so the client of a quiet stream would wait for them.
+        exchange.getResponseBody().flush();
         return true;
     }
 

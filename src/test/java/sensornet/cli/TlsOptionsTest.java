@@ -64,7 +64,7 @@ class TlsOptionsTest {
         run(0, with(store, "--peer-id", "attic"));
         fails(2, "--peer-id cellar is not the name in the certificate of --tls-keystore " + store.keystore()
                 + ", which is for 'attic'", with(store, "--peer-id", "cellar"));
-        fails(2, "holds a certificate whose name is not a valid peer id", with(CA.store(dir, "Mr X")));
+        fails(2, "holds a certificate whose name is not a valid peer id", with(CA.store(dir, "Mr+X")));
     }
 
     @Test
