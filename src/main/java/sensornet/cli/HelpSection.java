@@ -8,13 +8,13 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The headings under which {@code --help} lists a peer's options, everyday ones first. */
 enum HelpSection {
     EVERYDAY("Everyday", Opt.PEER_ID, Opt.SENSOR, Opt.SENSOR_INTERVAL, Opt.NOTIFY, Opt.BIND, Opt.KEEP_DATA, Opt.KEY_FILE, Opt.GROUP),
-    SENSORS("Sensors and alarms", Opt.SENSOR_OPTION, Opt.MAX_SENSORS, Opt.PING, Opt.PING_INTERVAL),
-    RECORD("The record", Opt.DATA_DIR, Opt.LOG_DIR, Opt.FSYNC, Opt.KEEP_FOR, Opt.ARCHIVE),
-    PAGE("The page", Opt.HTTP_PORT, Opt.HTTP_BIND, Opt.MDNS, Opt.HTTP_TOKEN_FILE),
+    PROTOCOL("Heartbeats and elections", Opt.HEARTBEAT_INTERVAL, Opt.HEARTBEAT_TIMEOUT, Opt.ELECTION_TIMEOUT, Opt.JOIN_TIMEOUT,
+            Opt.PRIORITY, Opt.QUORUM, Opt.SHOW_ELECTION),
+    SENSORS("Sensors and alarms", Opt.SENSOR_OPTION, Opt.MAX_SENSORS, Opt.SHOW_READINGS, Opt.PING, Opt.PING_INTERVAL),
+    RECORD("Storage", Opt.DATA_DIR, Opt.LOG_DIR, Opt.FSYNC, Opt.KEEP_FOR, Opt.ARCHIVE),
+    PAGE("Dashboard", Opt.HTTP_PORT, Opt.HTTP_BIND, Opt.MDNS, Opt.HTTP_TOKEN_FILE),
     NETWORK("Network and keystores", Opt.PORT, Opt.BROADCAST_PORT, Opt.BROADCAST_ADDRESS, Opt.SEED, Opt.TLS_KEYSTORE,
-            Opt.TLS_PASSWORD_FILE),
-    PROTOCOL("The protocol", Opt.QUORUM, Opt.PRIORITY, Opt.HEARTBEAT_INTERVAL, Opt.HEARTBEAT_TIMEOUT, Opt.ELECTION_TIMEOUT,
-            Opt.JOIN_TIMEOUT, Opt.SHOW_ELECTION, Opt.SHOW_READINGS);
+            Opt.TLS_PASSWORD_FILE);
 
     private final String heading;
     private final List<Opt> options;

@@ -27,13 +27,20 @@ public enum Opt {
             + " noticed at once, by its socket."),
     ELECTION_TIMEOUT("--election-timeout", "D", "5s", "How long to wait for OK, COORDINATOR or a peer's state."),
     JOIN_TIMEOUT("--join-timeout", "D", "2s", "How long a new peer looks for a group before it starts one."),
-    SENSOR("--sensor", "[ID=]SOURCE", "mock", "mock (made-up weather), iio[:NAME|PATH] or hwmon[:CHIP[/LABEL]|PATH] (Linux"
-            + " devices; 'sensors' lists them), exec:COMMAND (runs at every interval and prints readings),"
-            + " serial:DEVICE[@BAUD] (the lines of a serial port; 9600 baud unless given),"
-            + " bluetooth[:ADDRESS,...] (the Bluetooth thermometers in range, or only those; shared by default),"
-            + " listen:PORT (devices send readings over HTTP, to the address of --bind), follow:COMMAND (keeps"
-            + " running and prints a reading a line), stdin (a reading a line) or none. Repeatable. With --keep-data, or a --bind"
-            + " that other machines can reach, the default is none."),
+    SENSOR("--sensor", "[ID=]SOURCE", "mock", """
+            Where readings come from. Repeatable. SOURCE is one of:
+              mock                       mock weather readings
+              iio[:NAME|PATH]            a Linux IIO device; 'sensors' lists them
+              hwmon[:CHIP[/LABEL]|PATH]  a Linux hwmon device; 'sensors' lists them
+              bluetooth[:ADDRESS,...]    the Bluetooth thermometers in range, or only
+                                         the given ones; shared by default
+              serial:DEVICE[@BAUD]       lines from a serial port; 9600 baud by default
+              listen:PORT                devices send over HTTP to the --bind address
+              exec:COMMAND               runs at every interval and prints readings
+              follow:COMMAND             keeps running and prints one reading per line
+              stdin                      one reading per line
+              none                       no sensor
+            With --keep-data, or a --bind that other machines can reach, the default changes to none."""),
     SENSOR_OPTION("--sensor-option", "[ID:]KEY=VALUE", null, "For one sensor, or for all: temperature-offset, humidity-offset,"
             + " pressure-offset (added to each value); temperature-range, humidity-range, pressure-range (MIN..MAX; other"
             + " values are rejected); temperature-unit (auto, celsius, milli-celsius);"
@@ -44,9 +51,11 @@ public enum Opt {
     SENSOR_INTERVAL("--sensor-interval", "D", "15s", "For sources that are polled; 0 = as fast as the group accepts readings."),
     MAX_SENSORS("--max-sensors", "N", Integer.toString(PeerConfig.MAX_SENSORS), "Once the record has N sensors, this peer refuses and"
             + " counts its readings of further sensor ids. Sensors that the record has always continue."),
-    NOTIFY("--notify", "[NAME=]URL", null, "Where alarms are sent: " + NotificationService.listOfUsages() + "."
-            + " For ntfy, ?reply=yes adds buttons, and dark=45m tells of a power cut."
-            + " With ?after=30m, only if nobody has acknowledged by then. Give it to two hosts or more: one of them sends. Repeatable."),
+    NOTIFY("--notify", "[NAME=]URL", null, "Where alarms are sent. Repeatable. URL is one of:\n"
+            + NotificationService.listOfUsages().indent(2) + """
+            With ?after=30m, an alarm is sent only if it is still unacknowledged then.
+            For ntfy, ?reply=yes adds buttons, and ?dark=45m notifies you of a power cut.
+            Give the same URL to two or more hosts: one of them sends."""),
     PING("--ping", "URL", null, "Called while the group records, so that a service such as healthchecks.io notices when all hosts are"
             + " dead. Give it to two hosts or more: one of them calls."),
     PING_INTERVAL("--ping-interval", "D", "60s", "How often --ping is called."),

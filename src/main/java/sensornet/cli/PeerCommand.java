@@ -179,9 +179,7 @@ public final class PeerCommand {
     static String usage() {
         CommandSpec spec = spec();
         List<String> commands = new ArrayList<>(List.of("", "Commands, each with its own --help:"));
-        for (CommandSpec other : Subcommands.specs()) {
-            commands.add(String.format("  %-12s %s", other.name(), other.usageMessage().header()[0]));
-        }
+        commands.addAll(CommandSection.render(Subcommands.specs()));
         commands.addAll(List.of("", "Options of a peer:"));
         List<String> footer = new ArrayList<>(rules());
         footer.add(0, "");

@@ -45,6 +45,7 @@ class DocumentsTest {
         for (CommandSpec sub : Subcommands.specs()) {
             assertTrue(page.contains("\n.SS " + sub.name() + "\n"), sub.name());
         }
+        assertTrue(page.contains("\n.nf\n  pover://USER_KEY@APP_TOKEN (Pushover)\n.fi\n"), "each URL form keeps its own line");
         assertTrue(page.startsWith(".TH PEER 1"));
         assertEquals("\\&.x \\- \\e", ManCommand.escaped(".x - \\"));
     }

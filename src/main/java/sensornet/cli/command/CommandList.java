@@ -4,7 +4,7 @@ import java.util.List;
 import sensornet.base.Internal;
 import sensornet.cli.Subcommand;
 
-/** Every command of {@code peer.jar}, in the order of the help. A new command is one line here. */
+/** Every command of {@code peer.jar}, in the order of the manual page. {@code cli/CommandSection} gives each its heading in the help. */
 @Internal
 public final class CommandList {
     private CommandList() {

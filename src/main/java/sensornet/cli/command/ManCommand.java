@@ -75,8 +75,14 @@ public final class ManCommand implements Subcommand {
     }
 
     private static void item(StringBuilder roff, String name, ArgSpec arg) {
-        roff.append(".TP\n.B ").append(escaped(name)).append('\n')
-                .append(escaped(String.join(" ", arg.description()))).append('\n');
+        roff.append(".TP\n.B ").append(escaped(name)).append('\n');
+        for (String line : String.join(" ", arg.description()).split("\n")) {
+            if (line.startsWith(" ")) { // An indented line is a row of a list, which roff must not join with the next line.
+                roff.append(".nf\n").append(escaped(line)).append("\n.fi\n");
+            } else {
+                roff.append(escaped(line)).append('\n');
+            }
+        }
     }
 
     private static void preformatted(StringBuilder roff, String... lines) {

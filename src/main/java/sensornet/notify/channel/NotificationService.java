@@ -18,15 +18,15 @@ import sensornet.base.Internal;
 @Internal
 public enum NotificationService {
     NTFY("ntfy[s]://[HOST/]TOPIC", List.of("ntfy://", "ntfys://"), Secret.addressAnd("token"), byParts(NtfySender::of)),
-    TELEGRAM("tgram://BOT_TOKEN/CHAT_ID", List.of("tgram://"), Secret.addressAnd(), byParts(TelegramSender::of)),
-    PUSHOVER("pover://USER_KEY@APP_TOKEN", List.of("pover://"), Secret.addressAnd(), byParts(PushoverSender::of)),
+    TELEGRAM("tgram://BOT_TOKEN/CHAT_ID (Telegram)", List.of("tgram://"), Secret.addressAnd(), byParts(TelegramSender::of)),
+    PUSHOVER("pover://USER_KEY@APP_TOKEN (Pushover)", List.of("pover://"), Secret.addressAnd(), byParts(PushoverSender::of)),
     MAIL("mailto[s]://USER:PASSWORD@DOMAIN?to=ADDRESS", List.of("mailto://", "mailtos://"), Secret.only("pass", "password"),
             (url, logins) -> ChannelUrl.read(url, parts -> MailSender.of(parts, logins))),
-    SLACK("slack://", List.of("slack://"), Secret.addressAnd("token"), byParts(SlackSender::of),
+    SLACK("slack://...", List.of("slack://"), Secret.addressAnd("token"), byParts(SlackSender::of),
             new WebUrl(SlackSender.WEB_URL, url -> new SlackSender(url, "", "", ""))),
-    DISCORD("discord://", List.of("discord://"), Secret.addressAnd(), byParts(DiscordSender::of),
+    DISCORD("discord://...", List.of("discord://"), Secret.addressAnd(), byParts(DiscordSender::of),
             new WebUrl(DiscordSender.WEB_URL, url -> new DiscordSender(url, ""))),
-    TEAMS("workflows://", List.of("workflows://", "workflow://"), Secret.addressAnd("id", "workflow", "sig", "signature"),
+    TEAMS("workflows://... (Teams)", List.of("workflows://", "workflow://"), Secret.addressAnd("id", "workflow", "sig", "signature"),
             byParts(TeamsSender::of), new WebUrl(TeamsSender.WEB_URL, TeamsSender::new)),
     /** Its address is not hidden, since it looks like that of a sensor or of a peer, which an error has to name. */
     WEBHOOK("http[s]://... (a JSON webhook)", List.of("http://", "https://"), Secret.only(), (url, logins) -> List.of(webSender(url))),
@@ -151,9 +151,9 @@ public enum NotificationService {
         return oneOf(all().flatMap(service -> service.prefixes.stream()).toList());
     }
 
-    /** For the help: the form of each service's URL. */
+    /** Returns the form of each service's URL for the help, one per line. */
     public static String listOfUsages() {
-        return oneOf(all().map(service -> service.usage).toList());
+        return all().map(service -> service.usage).collect(Collectors.joining("\n"));
     }
 
     private static String oneOf(List<String> choices) {
