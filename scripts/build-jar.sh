@@ -6,8 +6,23 @@ cd "$(dirname "$0")/.." || exit 1
 if [ -f target/peer.jar ] && [ -z "$(find src/main src/compat pom.xml -newer target/peer.jar | head -n 1)" ]; then
     exit 0
 fi
-echo "Building target/peer.jar from the present sources ..."
-if ! mvn -q -B -Pjar package </dev/null; then
-    echo "target/peer.jar could not be built: see the lines above. It needs JDK 17 and Maven" >&2
+echo "Building target/peer.jar. This takes about half a minute, or longer if Maven has to download its plugins first."
+ticker=
+if [ -t 1 ]; then
+    # A background job ignores Ctrl-C, so this loop checks that the script is still running.
+    while sleep 1 && kill -0 $$ 2>/dev/null; do
+        printf .
+    done &
+    ticker=$!
+fi
+mvn -q -B -Pjar package </dev/null
+status=$?
+if [ -n "$ticker" ]; then
+    kill "$ticker"
+    wait "$ticker" 2>/dev/null
+    echo
+fi
+if [ "$status" -ne 0 ]; then
+    echo "target/peer.jar could not be built: see the lines above. It needs Maven, and JDK 17 or later" >&2
     exit 1
 fi
