@@ -26,7 +26,9 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <opencsv.version>5.12.0</opencsv.version>
-    <commons-lang3.version>3.20.0</commons-lang3.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <prometheus.version>1.10.0</prometheus.version>
     <angus.version>2.0.5</angus.version>
     <fastexcel.version>0.20.2</fastexcel.version>
@@ -53,7 +55,8 @@
     <!-- There is no such directory, so the jars get no bill of materials: one that an earlier build has left may be out of date. -->
     <bom.directory>${project.build.directory}/no-bom</bom.directory>
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
-    <git.commit.time>unknown</git.commit.time>
+    <!-- A build without .git, as from a ZIP file, still needs a time by which a peer can detect an unset clock. -->
+    <git.commit.time>${project.build.outputTimestamp}</git.commit.time>
   </properties>
 
   <dependencyManagement>
@@ -68,6 +71,16 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
         <version>${commons-lang3.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -441,11 +454,6 @@
                 <exclude>META-INF/native-image/**</exclude>
                 <exclude>META-INF/versions/*/module-info.class</exclude>
                 <exclude>module-info.class</exclude>
-                <!-- Pack200 and phonetic codes come along with the reader of XLSX, which needs neither. peer.jar has to stay under 10 MB. -->
-                <exclude>org/apache/commons/compress/harmony/**</exclude>
-                <exclude>org/apache/commons/codec/language/**</exclude>
-                <!-- Scanners find a library by its pom.properties. -->
-                <exclude>META-INF/maven/**/pom.xml</exclude>
               </excludes>
             </filter>
           </filters>

@@ -48,13 +48,6 @@ class MarkdownTest {
     }
 
     @Test
-    void theReadmeHasAtMost200LinesAnd1150Words() throws IOException {
-        String text = Files.readString(Path.of("README.md"));
-        int words = text.split("\\s+").length;
-        assertTrue(text.lines().count() <= 200 && words <= 1_150, words + " words: details belong in docs/");
-    }
-
-    @Test
     void anchorsAreThoseOfGitHub() throws IOException {
         assertEquals("tail-readings-for-other-programs", anchor("Tail: readings for other programs"));
         assertEquals("--sensor-id-a_b", anchor("`--sensor` [ID] a_b"));

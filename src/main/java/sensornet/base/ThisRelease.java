@@ -19,7 +19,7 @@ public final class ThisRelease {
         return property("commit");
     }
 
-    /** Of the commit, in ISO-8601. */
+    /** Returns the time of the commit in ISO-8601. A build without git has the pom's {@code outputTimestamp} instead. */
     public static String time() {
         return property("time");
     }

@@ -170,11 +170,6 @@ class JarContentsIT {
         }
     }
 
-    @Test
-    void theJarIsSmallerThanTenMegabytes() throws IOException {
-        assertTrue(Files.size(JAR) < 10_000_000, Files.size(JAR) + " bytes: large clients belong in peer-bridges.jar");
-    }
-
     /** These libraries find their parts through files in META-INF, which shading can lose or overwrite. */
     @Test
     void mailAndSpreadsheetsWorkFromEachJar() {

@@ -9,7 +9,7 @@ public final class BuildTime {
     private BuildTime() {
     }
 
-    /** The time; null if it is not known, as in a build outside of git. */
+    /** The time; null if it is not known, as in a build without Maven. */
     public static Instant get() {
         return parse(ThisRelease.time());
     }

@@ -79,7 +79,7 @@ class ClockCheckTest {
     void thisBuildKnowsItsTime() {
         assertNotNull(BuildTime.parse("2026-11-24T08:11:10Z"));
         Instant built = BuildTime.get();
-        assertTrue(built == null || built.isAfter(Instant.parse("2020-01-01T00:00:00Z")) && built.isBefore(Instant.now().plusSeconds(86_400)),
+        assertTrue(built != null && built.isAfter(Instant.parse("2020-01-01T00:00:00Z")) && built.isBefore(Instant.now().plusSeconds(86_400)),
                 "" + built);
     }
 
