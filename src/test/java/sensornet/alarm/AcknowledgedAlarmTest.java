@@ -136,6 +136,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aPeakThatIsShorterThanForIsNoNewsUnlessItPassesWhatWasSeen() throws RuleException {
         g.reports("vat", 4);
         g.add("vat above -15 for 20m");
@@ -150,6 +151,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"temperature_c, outside 2..8, 1.8, 0.5, -3", "temperature_c, below 2, 1.8, 0.5, -3", "level_cm, above 20, 22, 24, 40",
         "level_pct, above 90, 91, 93, 100", "level_cm, above 0, 2, 2.2, 5", "co2_ppm, above 1400, 1450, 1600, 2000",
         "battery_v, below 11.8, 11.7, 11.4, 10.5", "pressure_hpa, below 980, 979, 975, 960", "ph, outside 6.5..7.5, 7.6, 7.8, 8.2"})
@@ -185,6 +187,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void theSnoozeOfOneAlarmLeavesTheOthers() throws RuleException {
         g.ask((desk, now) -> desk.snooze(last().alarm(), "1d", now));
         after(2 * HOUR);

@@ -112,6 +112,7 @@ class AlarmTakeoverTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void bothSidesOfACutRaiseTheSameAlarmAndTheMergeClearsItOnce() throws RuleException {
         watch("freezer above -15 for 20s");
         g.reports("freezer", -10);

@@ -10,6 +10,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +90,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void anOpenDoorDoesNotEndItAndItsTimeEndsQuietly() throws RuleException {
         defrost("freezer", "2h");
         reads(-5, 9 * MINUTE);
@@ -97,6 +99,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void ifItIsStillWarmAtItsEndItRings() throws RuleException {
         defrost("freezer", "2h");
         reads(15, 0);
@@ -106,6 +109,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void anOpenAlarmCountsAndNoDeputyIsWokenForIt() throws RuleException {
         reads(15, 11 * MINUTE);
         hears("phone: raised", "siren: raised");
@@ -116,6 +120,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void aPlainSnoozeLastsItsTime() throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
@@ -125,6 +130,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void whileAnotherSnoozeHoldsNobodyReadsThatItIsWatched() throws RuleException {
         g.ask((desk, now) -> desk.snooze("free*", "9h", now));
         defrost("freezer", "24h");
@@ -135,6 +141,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void moreTimeKeepsThatItWasWarmButTheNextDefrostBeginsAnew() throws RuleException {
         defrost("freezer", "2h");
         reads(15, HOUR);
@@ -150,6 +157,7 @@ class DefrostTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = {"restart", "takeover", "cut"})
     void whatHappensToTheHostsWhileItCoolsChangesNothing(String fault) throws RuleException {
         defrost("freezer", "24h");
@@ -177,6 +185,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void theSideThatHasOnlySeenItColdDoesNotEndIt() throws RuleException {
         defrost("freezer", "24h");
         g.cut(List.of("a"), List.of("b", "c"));
@@ -190,6 +199,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void anotherHostEndsItIfTheWatcherHangs() throws RuleException {
         defrost("freezer", "24h");
         g.member("a").hung.add(Part.ALARM);
@@ -200,6 +210,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void aSensorThatFallsSilentHasNotRecovered() throws RuleException {
         defrost("freezer", "3h");
         reads(15, HOUR);
@@ -213,6 +224,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void aDefrostThatArrivesInOneUploadEndsItToo() throws RuleException {
         defrost("freezer", "24h");
         g.stops("freezer");
@@ -227,6 +239,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void everyLimitHasToBeKept() throws RuleException {
         g.add("freezer below -30 for 1h");
         defrost("freezer", "24h");
@@ -239,6 +252,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void aRuleThatIsReplacedMeanwhileDoesNotKeepItGoing() throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
@@ -249,6 +263,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void bothProbesOfAPairHaveToBeCold() throws RuleException {
         List.of("freezer", "second").forEach(id -> names.give(id, "freezer"));
         g.reports("b", "second", Rule.TEMPERATURE, -20);
@@ -264,6 +279,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void aClockThatIsAheadMakesNoPastAlarmOfIt() throws RuleException {
         g.ask((desk, now) -> desk.put(RULE, "freezer above -15", null, now));
         g.clockErrors.put("b", 20 * SECOND);
@@ -277,6 +293,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void aPatternMakesOneForEachSensorAndEndsThemAll() throws RuleException {
         List.of("freezer2", "freezer3", "fridge").forEach(id -> g.reports(id, -20));
         assertTrue(defrost("freezer*", "24h").startsWith("Snoozed freezer, freezer2 and freezer3 for at most 24 h. Each is not"));
@@ -308,6 +325,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void aWeakBatteryDoesNotKeepItGoing() throws RuleException {
         weakBattery(2);
         g.add("freezer battery_pct below 20");
@@ -325,6 +343,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void theEndOfAPlainPatternSnoozeLeavesADefrost() throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
@@ -342,6 +361,7 @@ class DefrostTest {
     }
 
     @Test
+    @Tag("long")
     void aSilenceDoesNotCountAsWarm() throws RuleException {
         defrost("freezer", "24h");
         g.stops("freezer");
@@ -352,6 +372,7 @@ class DefrostTest {
 
     /** A logger hands in what it has buffered only after the defrost has ended. */
     @Test
+    @Tag("long")
     void aLateThawOfBeforeItIsStillTold() throws RuleException {
         g.stops("freezer");
         long thawed = g.wall("c");

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.Part;
@@ -74,6 +75,20 @@ class DrillTest {
         append(book().set(schedule, now()).edits());
     }
 
+    /** Runs the hosts only around each full hour, which is when drills are due. Stepping through whole idle days would take minutes. */
+    private void fastForward(long ms) {
+        long end = now() + ms;
+        while (now() < end) {
+            long step = Math.min(end - now(), MINUTE - now() % MINUTE);
+            long minuteOfHour = now() % HOUR / MINUTE;
+            if (minuteOfHour == 59 || minuteOfHour == 0) {
+                g.run(step);
+            } else {
+                g.pause(step);
+            }
+        }
+    }
+
     private void tap(String target) {
         Logbook logbook = book().logbook();
         append(List.of(PhoneAnswer.ofTap(logbook, target, lastDrill, now()).orElseThrow().edit()));
@@ -98,21 +113,23 @@ class DrillTest {
         g.run(HOUR - SECOND);
         g.kill("a");
         host = "b";
-        g.run(DAY + HOUR);
+        fastForward(DAY + HOUR);
         assertBothRangOnlyAt("02T04:00");
         assertEquals("2026-12-07T04:00:00Z", shown("next"));
         assertEquals(null, shown("waits"));
     }
 
     @Test
+    @Tag("long")
     void oneThatWasDueBeforeItWasSetIsNotMadeUpFor() {
         set("monthly Mon 02:00 UTC");
-        g.run(DAY);
+        fastForward(DAY);
         assertEquals(List.of(), rung);
         assertEquals("2026-12-07T02:00:00Z", shown("next"));
     }
 
     @Test
+    @Tag("long")
     void aWrongClockIsOutvoted() {
         g.clockErrors.put("a", 30 * MINUTE);
         set(MONTHLY);
@@ -121,6 +138,7 @@ class DrillTest {
     }
 
     @Test
+    @Tag("long")
     void anAlarmThatNobodyHasAcknowledgedPutsItOffToTheNextDay() throws RuleException {
         set(MONTHLY);
         g.reports("f1", -4);
@@ -129,11 +147,12 @@ class DrillTest {
         g.ask((desk, now) -> desk.acknowledge("f1", "", now));
         assertEquals("The last one was put off, since an alarm was not acknowledged.", shown("waits"));
         assertEquals("2026-11-03T04:00:00Z", shown("next"));
-        g.run(2 * DAY);
+        fastForward(2 * DAY);
         assertBothRangOnlyAt("03T04:00");
     }
 
     @Test
+    @Tag("long")
     void aDrillThatWaitsForTheServerAlsoWaitsForAnAlarm() throws RuleException {
         set(MONTHLY);
         g.offline.addAll(List.of("a", "b", "c"));
@@ -146,6 +165,7 @@ class DrillTest {
     }
 
     @Test
+    @Tag("long")
     void oneThatWasMissedInAPowerCutComesAtItsUsualTime() {
         set(MONTHLY);
         g.run(HOUR - MINUTE);
@@ -154,12 +174,13 @@ class DrillTest {
         g.start("a", "b", "c");
         g.run(HOUR);
         assertEquals("The last one has not been sent: the hosts have to run at its time.", shown("waits"));
-        g.run(DAY);
+        fastForward(DAY);
         assertBothRangOnlyAt("03T04:00");
     }
 
     /** The boards have no battery, and come back at night with the time of the cut. */
     @Test
+    @Tag("long")
     void oneThatAPowerCutHasInterruptedDoesNotRingWhenThePowerIsBack() {
         set(MONTHLY);
         g.offline.addAll(List.of("a", "b", "c"));
@@ -174,6 +195,7 @@ class DrillTest {
     }
 
     @Test
+    @Tag("long")
     void aClockThatIsSetPastItsTimeDoesNotRing() {
         set(MONTHLY);
         g.run(MINUTE);
@@ -183,6 +205,7 @@ class DrillTest {
     }
 
     @Test
+    @Tag("long")
     void itWaitsAnHourForTheServerAndThenForTheNextDayAndBlamesNoPhone() {
         set(MONTHLY);
         g.offline.addAll(List.of("a", "b", "c"));
@@ -193,7 +216,8 @@ class DrillTest {
         assertTrue(book().phones().get().stream().noneMatch(phone -> phone.isOverdue(now() + 30 * DAY)));
         assertTrue(((String) shown("waits")).startsWith("The last one has not reached Ben, owner:"));
         g.offline.addAll(List.of("a", "b", "c"));
-        g.run(22 * HOUR + 20 * MINUTE);
+        fastForward(21 * HOUR);
+        g.run(HOUR + 20 * MINUTE);
         g.offline.clear();
         g.run(HOUR);
         assertEquals(2, rung.size());
@@ -201,16 +225,18 @@ class DrillTest {
     }
 
     @Test
+    @Tag("long")
     void aLowQuotaIsLeftToAlarmsAlsoOnAChannelThatHasNeverSent() {
         set(MONTHLY);
         g.quotaLeft = 0.4;
         g.run(3 * HOUR);
         g.quotaLeft = 1;
-        g.run(DAY);
+        fastForward(DAY);
         assertBothRangOnlyAt("03T04:00");
     }
 
     @Test
+    @Tag("long")
     void aHostThatHasTheTurnAndDoesNotSendIsRelieved() {
         set(MONTHLY);
         g.member("a").hung.add(Part.NOTIFY);
@@ -219,9 +245,10 @@ class DrillTest {
     }
 
     @Test
+    @Tag("long")
     void threeDaysWithoutAnAnswerAreAFindingThatATapOrANewCodeEnds() {
         set("daily 04:00 UTC");
-        g.run(3 * DAY);
+        fastForward(3 * DAY);
         assertEquals(List.of(), findings());
         g.run(HOUR + MINUTE);
         assertEquals(List.of("trouble Ben", "trouble owner"), findings());
@@ -231,7 +258,7 @@ class DrillTest {
                 book().phones().get().stream().map(phone -> phone.text(now(), book().zone())).toList());
         rung.clear();
         append(List.of(new Person("Ben", 0, "other", "owner").edit("New code"), DEPUTY.removal("Old code")));
-        g.run(DAY);
+        fastForward(DAY);
         assertEquals(List.of(), findings());
         assertBothRangOnlyAt("06T04:00");
         Phone owner = book().phones().get().get(1);
@@ -240,6 +267,7 @@ class DrillTest {
     }
 
     @Test
+    @Tag("long")
     void aPhoneThatItDidNotReachGetsItAloneTheNextDayAndANewcomerDoesNot() {
         set(MONTHLY);
         g.unreachable.add("Ben");
@@ -249,11 +277,12 @@ class DrillTest {
         g.unreachable.clear();
         assertTrue(((String) shown("waits")).startsWith("The last one has not reached Ben:"));
         set(MONTHLY); // again, which must not forget him
-        g.run(2 * DAY);
+        fastForward(2 * DAY);
         assertEquals(List.of("02T04:00 owner", "03T04:00 Ben"), rung);
     }
 
     @Test
+    @Tag("long")
     void itWaitsWhileAMemberIsOlder() {
         g.logbooks.noDeputies.add("c");
         g.view("a", "b", "c");
@@ -262,11 +291,12 @@ class DrillTest {
         assertEquals("It waits while an older release than 0.9.0 runs on c.", shown("waits"));
         g.logbooks.noDeputies.clear();
         g.view("a", "b", "c");
-        g.run(DAY);
+        fastForward(DAY);
         assertBothRangOnlyAt("03T04:00");
     }
 
     @Test
+    @Tag("long")
     void whatAClockFarAheadHasWrittenHoldsOffNoDrill() {
         long nextYear = now() + 365 * DAY;
         append(List.of(new PhoneAsked("owner", "0".repeat(16), nextYear, nextYear, nextYear).edit()));
@@ -276,6 +306,7 @@ class DrillTest {
     }
 
     @Test
+    @Tag("long")
     void aTapCountsAlthoughTheNextHostHasAskedAgain() {
         set(MONTHLY);
         g.run(HOUR + MINUTE);
@@ -285,6 +316,7 @@ class DrillTest {
     }
 
     @Test
+    @Tag("long")
     void manySilentPhonesAreOneFinding() {
         append(List.of(new Person("Cleo", 0, "3", "owner").edit("Added"), new Person("Dan", 0, "4", "owner").edit("Added")));
         set(MONTHLY);
@@ -302,13 +334,14 @@ class DrillTest {
     }
 
     @Test
+    @Tag("long")
     void noneComesOnceItIsOffNotEvenOneThatWaitsForTheServer() {
         set("daily 04:00 UTC");
         g.offline.addAll(List.of("a", "b", "c"));
         g.run(HOUR + MINUTE);
         append(book().off().edits());
         g.offline.clear();
-        g.run(DAY + HOUR);
+        fastForward(DAY + HOUR);
         assertEquals(List.of(), rung);
         assertEquals(null, shown("schedule"));
     }

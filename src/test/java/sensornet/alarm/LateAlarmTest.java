@@ -27,6 +27,7 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aThawInABufferIsToldOnceThroughRestartsAndRepeatedUploads() throws RuleException {
         offlineForAnHour();
         upload(10 * MINUTE, -20, -5, 3, -5, -20, -20);
@@ -63,6 +64,7 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aSnoozeExcusesOnlyWhatWasMeasuredInIt() throws RuleException {
         offlineForAnHour();
         g.ask((desk, now) -> desk.snooze("freezer", "1h", now));
@@ -115,6 +117,7 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void aColdProbeHidesNeitherTheThawNorTheDeathOfItsTwin() throws RuleException {
         List.of("p1", "p2").forEach(id -> names.give(id, "freezer"));
         g.reports("p1", 8);

@@ -47,6 +47,7 @@ class OddClockAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void theUsualIntervalOfACrawlingClockIsThatOfItsArrivals() throws RuleException {
         watch("freezer* above -15");
         send(6, 5 * MINUTE, 1, -20);

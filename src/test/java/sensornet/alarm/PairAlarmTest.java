@@ -8,6 +8,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,6 +120,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
+    @Tag("long")
     void givingUpAWarmProbeIsNoAllClear() throws RuleException {
         reads("p1", -12);
         after(5 * MINUTE, "raised");

@@ -63,6 +63,7 @@ class RenamedAlarmTest {
     }
 
     @Test
+    @Tag("long")
     void anAlarmThatComesBackWithItsNameHasAnotherKey() throws RuleException {
         AlarmGroup g = group(names);
         g.reports("p1", 9);

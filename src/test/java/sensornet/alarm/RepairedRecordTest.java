@@ -6,6 +6,7 @@ import static sensornet.alarm.AlarmGroup.MINUTE;
 import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,6 +41,7 @@ class RepairedRecordTest extends FreezerScenario {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(booleans = {false, true})
     void damageThatStaysRestartsTheTimerOnlyOnce(boolean newestRowsAreSound) throws RuleException {
         restartAfterTenWarmMinutes(newestRowsAreSound);

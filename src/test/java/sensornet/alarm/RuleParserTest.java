@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,6 +106,7 @@ class RuleParserTest {
     }
 
     @Test
+    @Tag("long")
     void anyWordsAreARuleThatReadsBackOrOneLineOfRefusal() {
         List<String> words = List.of("a", "\"b c\"", "'", "host", "missing", "above", "below", "outside", "silent", "unchanged", "humidity",
                 "5", "open", "Fri-Mon", "Sat,", "1,5", "ppm",

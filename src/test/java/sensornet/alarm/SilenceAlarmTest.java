@@ -9,6 +9,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sensors and hosts that stop, and the alarms that need no rule. */
@@ -145,6 +146,7 @@ class SilenceAlarmTest {
     }
 
     @Test
+    @Tag("long")
     void aDeadHostWithTenSensorsIsOneMessageUntilItIsRetired() throws RuleException {
         tenSensorsOnC("s* above 8");
         g.kill("c");

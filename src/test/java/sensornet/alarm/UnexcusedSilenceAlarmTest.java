@@ -9,6 +9,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -166,6 +167,7 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(booleans = {true, false})
     void anotherSilenceHidesNoOutageAndMakesNoneOfAReboot(boolean isOutage) {
         g.stops("other");

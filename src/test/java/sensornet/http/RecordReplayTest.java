@@ -21,6 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.Counters;
@@ -120,6 +121,7 @@ class RecordReplayTest implements StoreEvents {
     }
 
     @Test
+    @Tag("long")
     void everyReadingComesWheneverTheMergeDoes() throws IOException {
         for (int most : List.of(1, 100)) {
             for (int at = 1; at <= 9; at++) {

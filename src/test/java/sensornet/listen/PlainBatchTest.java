@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.internal.calibration.SeededInput;
 import sensornet.sensor.source.FormerIds;
@@ -27,6 +28,7 @@ class PlainBatchTest {
     }
 
     @Test
+    @Tag("long")
     void bothPathsAgreeUnderOptionsAndChangingCalibrations() {
         for (int seed = 0; seed < 18; seed++) {
             SeededInput input = new SeededInput(seed);

@@ -110,6 +110,7 @@ class UploadQueueTest {
     }
 
     @Test
+    @Tag("long")
     void aLargeBatchKeepsItsOrderAndItsRepeatAddsNothing() throws IOException {
         List<String> times = IntStream.range(0, 15_000).mapToObj(second -> Instant.ofEpochSecond(second).toString()).toList();
         String batch = String.join(",21.5,,\na,", times);
@@ -119,6 +120,7 @@ class UploadQueueTest {
     }
 
     @Test
+    @Tag("long")
     void readingsInAnyOrderAtTwoHostsAreRecordedOnce() throws IOException {
         try (ListenerRig other = new ListenerRig(dir, rig.record, null)) {
             Random random = new Random(1);

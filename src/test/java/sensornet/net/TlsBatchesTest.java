@@ -117,6 +117,7 @@ class TlsBatchesTest {
     }
 
     @Test
+    @Tag("long")
     void nothingIsHandledFromAChangedRecordOn() throws Exception {
         sayNumbers(1, 1);
         send(collected.size());

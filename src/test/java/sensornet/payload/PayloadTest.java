@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PayloadTest {
@@ -93,6 +94,7 @@ class PayloadTest {
     }
 
     @Test
+    @Tag("long")
     void aTimeHasTheMillisecondsOfTheJdk() {
         Random random = new Random(1);
         for (int i = 0; i < 100_000; i++) {

@@ -95,6 +95,7 @@ class CalibrateTest {
     }
 
     @Test
+    @Tag("long")
     void aCopyOfACalibratedRowDoesNotGetTheOptionEither() throws IOException {
         run("calibrate", "old", "--offset", "-0.5");
         peer.record(List.of("old,,4.0,,"));

@@ -83,6 +83,7 @@ class SensorHistoryTest {
     }
 
     @Test
+    @Tag("long")
     void aSpanGetsAllItsRowsAlthoughEarlierBlocksArePassedOver() throws IOException {
         CsvReadings readings = new CsvReadings(new SensorHistory(dir));
         for (int part = 0; part < 3; part++) {

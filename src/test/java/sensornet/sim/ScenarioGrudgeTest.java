@@ -1,5 +1,6 @@
 package sensornet.sim;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.model.Standing;
 import sensornet.model.View;
@@ -25,6 +26,7 @@ class ScenarioGrudgeTest {
 
     /** One joiner says that it is ready, and then nothing, all the time. The one that the quorum lacks is let in all the same. */
     @Test
+    @Tag("long")
     void aSilentJoinerKeepsNobodyOutWhomTheQuorumLacks() {
         ScenarioGroup group = ScenarioGroup.withQuorum(3, "A", "B", "C", "D", "E").withNineRows("A", "B", "C");
         group.crash("C");

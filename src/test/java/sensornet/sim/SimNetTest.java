@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.model.Standing;
 import sensornet.model.ViewId;
@@ -55,6 +56,7 @@ class SimNetTest {
     }
 
     @Test
+    @Tag("long")
     void aPartitionStopsWhatIsUnderWayAndTheHealRestoresItInOrder() {
         for (long seed = 1; seed <= 30; seed++) {
             stage(seed, 2, 0);

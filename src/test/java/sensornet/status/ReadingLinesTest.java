@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.LogLines;
@@ -54,6 +55,7 @@ class ReadingLinesTest {
     }
 
     @Test
+    @Tag("long")
     void theHistoryIsCountedAndEachLaterRowHasItsNumberSensorAndValues() throws IOException {
         commit(5, "1||");
         commit(1, "-20.50|41|1013.2");
@@ -65,6 +67,7 @@ class ReadingLinesTest {
     }
 
     @Test
+    @Tag("long")
     void aFloodIsOneLineAndAsManyAsFitAreNone() throws IOException {
         commit(ReadingLines.MOST_AT_ONCE + 1, "1||");
         join(0, 0);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class CsvWalkTest {
     }
 
     @Test
+    @Tag("long")
     void aHostThatRestartsOftenComesToTheEndOfItsLastFile() throws IOException {
         write("a.csv", CsvWalk.NOTED_EVERY / 2, false);
         write("b.csv", 2 * CsvWalk.NOTED_EVERY, true);

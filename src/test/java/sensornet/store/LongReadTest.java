@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ class LongReadTest {
     private static final int PIECE = 1 << 20;
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(ints = {1, 2, 3})
     void joinedRunsKeepEachReadingsPlaceOriginCounterAndView(int seed) throws IOException {
         StoreFixture store = new StoreFixture();

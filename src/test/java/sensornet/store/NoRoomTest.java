@@ -227,6 +227,7 @@ class NoRoomTest {
 
     /** Else the peer would stop although there is room for many readings, and again after each start. */
     @Test
+    @Tag("long")
     void theJournalIsNotCompressedWhenThatWouldFillTheDisk() throws IOException {
         for (int free = 20_000; free < 100_000; free += 3_000) {
             SmallDisk small = new SmallDisk();

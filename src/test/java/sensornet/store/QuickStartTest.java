@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,6 +170,7 @@ class QuickStartTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = {"column", "expiry", "reader"})
     void damageInOldRowsIsRepairedWhenItIsMet(String by) throws IOException {
         fill();
@@ -197,6 +199,7 @@ class QuickStartTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(ints = {100, -100})
     void theStartItselfFindsDamageAtTheEnds(int offset) throws IOException {
         byte[] sound = fill();
@@ -210,6 +213,7 @@ class QuickStartTest {
 
     /** A store on a plain disk does what 0.8.0 does: it writes notes, and leaves the sums as they are. */
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = {"missing", "empty", "damaged", "of another note"})
     void withoutValidSumsOneStartReadsEverything(String sums) throws IOException {
         fill();
@@ -237,6 +241,7 @@ class QuickStartTest {
     }
 
     @Test
+    @Tag("long")
     void theJournalOfALongRecordIsCheckedOnlyAfterARest() throws IOException {
         Store plain = new Store(memory, true, false, () -> nanos, () -> 0, null, 1 << 20);
         plain.open();
@@ -256,6 +261,7 @@ class QuickStartTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @MethodSource("seeds")
     void afterAnyCrashItComesToTheSameFilesAsAPlainStart(int seed) throws IOException {
         Random random = new Random(seed);

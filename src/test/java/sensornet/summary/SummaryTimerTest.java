@@ -88,6 +88,7 @@ class SummaryTimerTest {
     }
 
     @Test
+    @Tag("long")
     void anHourThatIsSkippedOrRepeatedHasOneSummaryAndAnOutageEndsWithTheNewest() {
         start("a", "b");
         add("daily 02:30 Europe/Berlin");

@@ -172,6 +172,7 @@ class ExportCommandTest {
     }
 
     @Test
+    @Tag("long")
     void hundredsOfSensorsCanBeNamed() throws IOException, UsageException {
         List<String> arguments = new ArrayList<>();
         for (int i = 0; i < 200; i++) {

@@ -78,6 +78,7 @@ class FirstReportTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"12, 13:00", "15, 13:15"})
     void aFrostRightAfterAThawIsNoPartOfIt(int start, String time) throws IOException, UsageException {
         fridge(i -> i < 12 ? "20" : i < start ? null : i < start + 12 ? "-3" : "5");
@@ -166,6 +167,7 @@ class FirstReportTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(booleans = {false, true})
     void aProbeThatReplacesADeadOneMakesNoSensorNew(boolean hasExpired) throws IOException, UsageException {
         record.add(hasExpired ? "hall" : "dead", BEFORE, "5");
@@ -187,6 +189,7 @@ class FirstReportTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"2025-06-05, false, false", "2025-05-05, true, false", "2025-05-05, false, true"})
     void expiredRowsMakeNoSensorNew(String keptFrom, boolean wasWatched, boolean isNew) throws IOException, UsageException {
         record.add("hall", keptFrom + "T00:00:00Z", STEP, 2, i -> "20");
@@ -237,6 +240,7 @@ class FirstReportTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"2, hall above 30, false", "12, * battery_pct below 10, false", "13, hall above 30, true", "2, p2 above 30, true"})
     void aSecondProbeLeavesNoSensorBehind(int rows, String rule, boolean isShown) throws IOException, UsageException {
         fridge(i -> "5");

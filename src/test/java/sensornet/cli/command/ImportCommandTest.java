@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.cli.Subcommands;
@@ -177,6 +178,7 @@ class ImportCommandTest {
     }
 
     @Test
+    @Tag("long")
     void anInterruptedImportIsCompletedByTheSameCommand() throws Exception {
         String file = minutes("a-sensor-with-a-name-so-long-that-its-rows-need-two-requests.csv", 0, 8_000);
         dies = 4;

@@ -76,6 +76,7 @@ class SensorsByNameTest {
     }
 
     @Test
+    @Tag("long")
     void tailFindsItsSensorAmongManyThatAreCalledAlike() throws Exception {
         peer.record(IntStream.range(0, 80).mapToObj(i -> "DATA|a-p4-room-" + i + "|" + Instant.now() + "|4||").toList());
         run(new NameCommand(), "p5", "room");

@@ -74,6 +74,7 @@ class SummaryCommandTest {
     }
 
     @Test
+    @Tag("long")
     void theTextFollowsTheRecordTheAlarmsAndTheUnit() throws IOException {
         List<String> rows = new ArrayList<>();
         for (int ago = 160; ago >= 0; ago--) {

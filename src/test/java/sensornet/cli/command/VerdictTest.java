@@ -71,6 +71,7 @@ class VerdictTest {
     }
 
     @Test
+    @Tag("long")
     void aFreezerThatWasUnheardForThreeDaysHasALineAndDidNotStayWithinLimits() throws IOException, UsageException {
         probe("f1", "lab1", i -> "-80");
         probe("f2", "lab1", THREE_DAYS_SILENT);
@@ -82,6 +83,7 @@ class VerdictTest {
     }
 
     @Test
+    @Tag("long")
     void theSensorsOfADeadHostShareALineThatNamesIt() throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         probe("f2", "lab2", THREE_DAYS_SILENT);
@@ -94,6 +96,7 @@ class VerdictTest {
     }
 
     @Test
+    @Tag("long")
     void aSharedLineDoesNotGiveEachSensorTheLongestGap() throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         probe("f2", "lab2", i -> i >= TUESDAY && i < TUESDAY + 12 ? null : "-80");
@@ -177,6 +180,7 @@ class VerdictTest {
     }
 
     @Test
+    @Tag("long")
     void aProbeThatMovesToAnotherFreezerLeavesNoSilenceBehind() throws IOException, UsageException {
         record.change(BEFORE, "anna", Edit.put("name", "p", Map.of("name", "f-old")));
         probe("p", "lab1", i -> i == TUESDAY ? null : "-80");
@@ -188,6 +192,7 @@ class VerdictTest {
     }
 
     @Test
+    @Tag("long")
     void aThawSaysWhoAcknowledgedAndWhatNobodyDid() throws IOException, UsageException {
         probe("f1", "lab1", i -> i >= TUESDAY && i < TUESDAY + 60 ? "-4" : "-20");
         Map<String, String> limit = Map.of("type", "limit", "sensor", "f1", "quantity", "temperature_c");
@@ -243,6 +248,7 @@ class VerdictTest {
     }
 
     @Test
+    @Tag("long")
     void bluetoothThermometersThatNobodyHasNamedOrEverWatchedAreOnlyCounted() throws IOException, UsageException {
         probe("f1", "lab1", i -> "-80");
         probe("ble-d00000000001", "lab1", THREE_DAYS_SILENT);

@@ -64,6 +64,7 @@ class ServicePeerTest {
     }
 
     @Test
+    @Tag("long")
     void itWaitsBeyondItsLimitForAFetchAndSaysHowFarThatIs() throws IOException {
         assertTrue(awaitTwoHosts(FETCHING, FETCHING, FETCHING, JOINED));
         assertEquals(NEWS, said.toString(UTF_8).strip());

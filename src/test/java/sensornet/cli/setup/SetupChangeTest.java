@@ -62,6 +62,7 @@ class SetupChangeTest {
     }
 
     @Test
+    @Tag("long")
     void onlyANewChannelIsShownAndTested() throws Exception {
         setup("a", "", "--yes", "--notify", NTFY + "anna");
         String out = setup("a", "", "--notify", NTFY + "ben");
@@ -89,6 +90,7 @@ class SetupChangeTest {
     }
 
     @Test
+    @Tag("long")
     void aPersonGetsATopicOnTheSameServerWithTheSameLogin() throws Exception {
         setup("a", "", "--yes", "--notify", "ntfy://lab:pw@127.0.0.1:1/lab?dark=45m&auth=basic");
         String out = setup("a", "13\n\nntfy\n4711\nJörg O'Neill\n30\nsoon\n1 hour\n");

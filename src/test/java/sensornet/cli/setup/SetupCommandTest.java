@@ -139,6 +139,7 @@ class SetupCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aSecondRunChangesOneThing() throws Exception {
         write("a/peer.env", Files.readString(Path.of("src/deb/peer.env")).replace("/etc/sensornet", dir.resolve("a").toString()));
         setup("a", "", "--yes", "--sensor", "mock", "--notify", NTFY);
@@ -260,6 +261,7 @@ class SetupCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aSlipIsToldAlsoBeforeItCostsAReading() throws Exception {
         setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.resolve("data").toString(), "--sensor", "stdin", "--notify", NTFY);
         write("data/a/journal", "");
@@ -270,6 +272,7 @@ class SetupCommandTest {
     }
 
     @Test
+    @Tag("long")
     void anotherGroupNameIsToldAlsoWhileThePeerIsStopped() throws Exception {
         runningLab(Edit.put("channels", "b", Map.of()));
         assertTrue(setup("a", "", "--force", "--group=other").contains("this host and b record apart"));
@@ -314,6 +317,7 @@ class SetupCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aListenerGetsATokenThatTheServiceFinds() throws Exception {
         write("sys/class/net/lab0/carrier", "1");
         setup("a", "", "--yes", "--peer-id", "a", "--bind", "lab0");
@@ -332,6 +336,7 @@ class SetupCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aVariableIsChangedInTheFileThatWins() throws Exception {
         setup("a", "", "--yes", "--peer-id", "a", "--sensor", "mock");
         String shared = read("a/peer.env");
@@ -347,6 +352,7 @@ class SetupCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aNewProbeTakesTheNameOfTheOldOneInOneRun() throws Exception {
         runningLab();
         attach(1, "w1_slave_temp", "28-00000000000b", -19_000);

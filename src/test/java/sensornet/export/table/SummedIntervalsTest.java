@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.catalog.Catalog;
@@ -31,6 +32,7 @@ class SummedIntervalsTest {
     Path dir;
 
     @Test
+    @Tag("long")
     void theCellsAreThoseOfTheRows() throws IOException {
         Random random = new Random(1);
         write("dense", ROWS, 0, random);

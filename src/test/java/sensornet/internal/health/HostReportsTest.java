@@ -55,6 +55,7 @@ class HostReportsTest {
     }
 
     @Test
+    @Tag("long")
     void anUnsteadyFaultIsAlwaysToldAndSeldomWritten() {
         for (long now = 0; now < DAY; now += 20_000) {
             Finding present = fault("probe" + now / 20_000 % 2, "bad");

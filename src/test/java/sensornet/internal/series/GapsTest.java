@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class GapsTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"1,1,60", "3,5,600", "5,60,1800", "10,1,300", "12,30,1800", "30,2,900", "60,1,600", "2,120,1800"})
     void burstsHaveNoGapButTheirOutage(int readings, int apart, int every) {
         IntPredicate isRead = s -> s % every < readings * apart && s % every % apart == 0;

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
@@ -25,6 +26,7 @@ class BurstTest {
     }
 
     @Test
+    @Tag("long")
     void theLogbookIsNotReadAgainForEachMessage() {
         Set<DeliveryState> reads = new HashSet<>();
         group.service = (host, send) -> {
@@ -38,6 +40,7 @@ class BurstTest {
     }
 
     @Test
+    @Tag("long")
     void aFailureInTheMiddlePassesTheTurnAndNothingIsLostOrDoubled() {
         group.service = (host, send) -> host.equals("a") && group.now > 110 ? SendResult.failed("503") : SendResult.SENT;
         List<String> texts = hand(State.RAISED);

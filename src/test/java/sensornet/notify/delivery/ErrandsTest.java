@@ -119,6 +119,7 @@ class ErrandsTest {
     }
 
     @Test
+    @Tag("long")
     void darkIsRenewedEachThirdWhileTheGroupRecordsAndCancelledWhenTheOptionGoes() {
         group.service = (host, send) -> new SendResult(new ServiceAnswer.Scheduled("id", group.now + 45 * MINUTE, 0));
         startThree(false, 45 * MINUTE, PHONE);

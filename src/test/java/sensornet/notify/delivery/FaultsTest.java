@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
@@ -103,6 +104,7 @@ class FaultsTest {
     }
 
     @Test
+    @Tag("long")
     void aCutUplinkIsOneLineThatEndsByItselfAndCostsTheLogbookLittle() {
         start(PHONE);
         group.run(HOUR);

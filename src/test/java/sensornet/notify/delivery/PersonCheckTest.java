@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
@@ -51,6 +52,7 @@ class PersonCheckTest {
     }
 
     @Test
+    @Tag("long")
     void eachHostChecksTheBaseDailyAndOneChecksHer() {
         List<String> daily = List.of("a Anna", "a Ben", "a owner", "b owner", "c owner");
         assertEquals(daily, checks());
@@ -89,6 +91,7 @@ class PersonCheckTest {
     }
 
     @Test
+    @Tag("long")
     void aDenialOfOnlyTheOwnersTopicIsNotHers() {
         group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.refused("HTTP 403") : SendResult.SENT;
         group.run(DAY);
@@ -96,6 +99,7 @@ class PersonCheckTest {
     }
 
     @Test
+    @Tag("long")
     void aDenialThatOneDailyCheckFindsIsCheckedByAllEvenAfterATimeout() {
         int[] checksOfHer = {0};
         group.service = (host, send) -> {
@@ -132,6 +136,7 @@ class PersonCheckTest {
     }
 
     @Test
+    @Tag("long")
     void aRefusalOfHerTopicOutlastsTheGoodChecksOfHerBaseAndEndsWithItsCause() {
         group.service = (host, send) -> send.channel().id().equals("Anna") && !(send.errand() instanceof Errand.Listen)
                 ? SendResult.refused("HTTP 403") : SendResult.SENT;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import sensornet.journal.StoreOp;
@@ -232,6 +233,7 @@ class FurtherColumnsTest {
     }
 
     @Test
+    @Tag("long")
     void valuesThatHadNoColumnGetOneWhenOldRowsLeave() throws IOException {
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         for (int i = 0; i < 300; i++) {

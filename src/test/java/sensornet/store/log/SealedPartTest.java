@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.journal.StoreOp;
@@ -305,6 +306,7 @@ class SealedPartTest {
 
     /** Files are copied one after another in any order while the peer goes on. */
     @Test
+    @Tag("long")
     void aCopyOfARunningDirectoryIsWhole() throws IOException {
         Random random = new Random(1);
         int n = 300;

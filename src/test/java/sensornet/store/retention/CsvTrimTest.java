@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.store.MemoryDisk;
 import sensornet.store.StoreFixture;
@@ -76,6 +77,7 @@ class CsvTrimTest {
     }
 
     @Test
+    @Tag("long")
     void whatStaysIsWhatAPeerWritesThatNeverHadTheOldRows() throws IOException {
         for (int seed = 0; seed < 150; seed++) {
             Random random = new Random(seed);
