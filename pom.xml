@@ -751,8 +751,8 @@
                   <argLine>-XX:+UseParallelGC -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500</argLine>
                   <groups>long | sweep</groups>
                   <systemPropertyVariables>
-                    <sim.from>41</sim.from>
-                    <sim.seeds>760</sim.seeds>
+                    <sim.from>17</sim.from>
+                    <sim.seeds>784</sim.seeds>
                   </systemPropertyVariables>
                 </configuration>
               </execution>

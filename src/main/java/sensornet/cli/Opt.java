@@ -40,7 +40,7 @@ public enum Opt {
               follow:COMMAND             keeps running and prints one reading per line
               stdin                      one reading per line
               none                       no sensor
-            With --keep-data, or a --bind that other machines can reach, the default changes to none."""),
+            With --keep-data, or a --bind that other machines can reach, a peer has no sensor unless you name one."""),
     SENSOR_OPTION("--sensor-option", "[ID:]KEY=VALUE", null, "For one sensor, or for all: temperature-offset, humidity-offset,"
             + " pressure-offset (added to each value); temperature-range, humidity-range, pressure-range (MIN..MAX; other"
             + " values are rejected); temperature-unit (auto, celsius, milli-celsius);"

@@ -12,12 +12,13 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.FullTier;
 
 /** A7 and A8: what an acknowledgement covers, and when all is clear. */
+@FullTier
 class AcknowledgedAlarmTest extends FreezerScenario {
     private static final String RULE = "freezer outside -30..-15";
 
@@ -65,7 +66,6 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void theCommandCoversTheNewestMessageAndAnswersWithThePresentValue() throws RuleException {
         g.ask((desk, now) -> desk.snooze("freezer", "1h", now)); // or else the worse value would be in a message
         goesTo(6);
@@ -81,7 +81,6 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void aPageOrAButtonCoversTheValueThatItShowed() throws RuleException {
         goesTo(-10);
         g.ask((desk, now) -> desk.acknowledge("freezer", "", -10.5, now));
@@ -119,7 +118,6 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void defrostPeaksRingTwiceAtMostAndAThawAfterThemStillRings() throws RuleException {
         acknowledge();
         for (int peak = 0; peak < 5; peak++) {
@@ -136,7 +134,6 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void aPeakThatIsShorterThanForIsNoNewsUnlessItPassesWhatWasSeen() throws RuleException {
         g.reports("vat", 4);
         g.add("vat above -15 for 20m");
@@ -151,7 +148,6 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @CsvSource({"temperature_c, outside 2..8, 1.8, 0.5, -3", "temperature_c, below 2, 1.8, 0.5, -3", "level_cm, above 20, 22, 24, 40",
         "level_pct, above 90, 91, 93, 100", "level_cm, above 0, 2, 2.2, 5", "co2_ppm, above 1400, 1450, 1600, 2000",
         "battery_v, below 11.8, 11.7, 11.4, 10.5", "pressure_hpa, below 980, 979, 975, 960", "ph, outside 6.5..7.5, 7.6, 7.8, 8.2"})
@@ -187,7 +183,6 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void theSnoozeOfOneAlarmLeavesTheOthers() throws RuleException {
         g.ask((desk, now) -> desk.snooze(last().alarm(), "1d", now));
         after(2 * HOUR);
@@ -209,7 +204,6 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void anEditedRuleKeepsItsPlaceAndTheAlarmThatStillBreaksIt() throws RuleException {
         g.add("freezer silent for 1h");
         acknowledge();

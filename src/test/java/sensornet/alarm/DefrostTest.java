@@ -10,15 +10,16 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 import sensornet.internal.health.Part;
 import sensornet.internal.message.Errand;
 import sensornet.notify.delivery.ChannelSpec;
 
 /** A snooze that ends with a recovery. The rule rings after ten minutes, and clears after five. */
+@FullTier
 class DefrostTest {
     private static final String RULE = "freezer* above -15 for 10m until -17";
     private static final String RECOVERED = "phone: freezer is watched again: it is back within its limits, so its snooze has ended.";
@@ -90,7 +91,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void anOpenDoorDoesNotEndItAndItsTimeEndsQuietly() throws RuleException {
         defrost("freezer", "2h");
         reads(-5, 9 * MINUTE);
@@ -99,7 +99,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void ifItIsStillWarmAtItsEndItRings() throws RuleException {
         defrost("freezer", "2h");
         reads(15, 0);
@@ -109,7 +108,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void anOpenAlarmCountsAndNoDeputyIsWokenForIt() throws RuleException {
         reads(15, 11 * MINUTE);
         hears("phone: raised", "siren: raised");
@@ -120,7 +118,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void aPlainSnoozeLastsItsTime() throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
@@ -130,7 +127,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void whileAnotherSnoozeHoldsNobodyReadsThatItIsWatched() throws RuleException {
         g.ask((desk, now) -> desk.snooze("free*", "9h", now));
         defrost("freezer", "24h");
@@ -141,7 +137,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void moreTimeKeepsThatItWasWarmButTheNextDefrostBeginsAnew() throws RuleException {
         defrost("freezer", "2h");
         reads(15, HOUR);
@@ -157,7 +152,6 @@ class DefrostTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @ValueSource(strings = {"restart", "takeover", "cut"})
     void whatHappensToTheHostsWhileItCoolsChangesNothing(String fault) throws RuleException {
         defrost("freezer", "24h");
@@ -185,7 +179,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void theSideThatHasOnlySeenItColdDoesNotEndIt() throws RuleException {
         defrost("freezer", "24h");
         g.cut(List.of("a"), List.of("b", "c"));
@@ -199,7 +192,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void anotherHostEndsItIfTheWatcherHangs() throws RuleException {
         defrost("freezer", "24h");
         g.member("a").hung.add(Part.ALARM);
@@ -210,7 +202,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void aSensorThatFallsSilentHasNotRecovered() throws RuleException {
         defrost("freezer", "3h");
         reads(15, HOUR);
@@ -224,7 +215,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void aDefrostThatArrivesInOneUploadEndsItToo() throws RuleException {
         defrost("freezer", "24h");
         g.stops("freezer");
@@ -239,7 +229,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void everyLimitHasToBeKept() throws RuleException {
         g.add("freezer below -30 for 1h");
         defrost("freezer", "24h");
@@ -252,7 +241,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void aRuleThatIsReplacedMeanwhileDoesNotKeepItGoing() throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
@@ -263,7 +251,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void bothProbesOfAPairHaveToBeCold() throws RuleException {
         List.of("freezer", "second").forEach(id -> names.give(id, "freezer"));
         g.reports("b", "second", Rule.TEMPERATURE, -20);
@@ -279,7 +266,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void aClockThatIsAheadMakesNoPastAlarmOfIt() throws RuleException {
         g.ask((desk, now) -> desk.put(RULE, "freezer above -15", null, now));
         g.clockErrors.put("b", 20 * SECOND);
@@ -293,7 +279,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void aPatternMakesOneForEachSensorAndEndsThemAll() throws RuleException {
         List.of("freezer2", "freezer3", "fridge").forEach(id -> g.reports(id, -20));
         assertTrue(defrost("freezer*", "24h").startsWith("Snoozed freezer, freezer2 and freezer3 for at most 24 h. Each is not"));
@@ -325,7 +310,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void aWeakBatteryDoesNotKeepItGoing() throws RuleException {
         weakBattery(2);
         g.add("freezer battery_pct below 20");
@@ -343,7 +327,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void theEndOfAPlainPatternSnoozeLeavesADefrost() throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
@@ -361,7 +344,6 @@ class DefrostTest {
     }
 
     @Test
-    @Tag("long")
     void aSilenceDoesNotCountAsWarm() throws RuleException {
         defrost("freezer", "24h");
         g.stops("freezer");
@@ -372,7 +354,6 @@ class DefrostTest {
 
     /** A logger hands in what it has buffered only after the defrost has ended. */
     @Test
-    @Tag("long")
     void aLateThawOfBeforeItIsStillTold() throws RuleException {
         g.stops("freezer");
         long thawed = g.wall("c");

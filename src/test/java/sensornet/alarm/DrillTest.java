@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import sensornet.FullTier;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.Part;
 import sensornet.internal.message.Errand;
@@ -31,6 +31,7 @@ import sensornet.summary.DrillBook;
 import sensornet.summary.DrillStatus;
 
 /** Drills on three hosts, on virtual time. It begins at 03:00 on 2 November, which is a first Monday. */
+@FullTier
 class DrillTest {
     private static final long DAY = 24 * HOUR;
     private static final String MONTHLY = "monthly Mon 04:00 UTC";
@@ -120,7 +121,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void oneThatWasDueBeforeItWasSetIsNotMadeUpFor() {
         set("monthly Mon 02:00 UTC");
         fastForward(DAY);
@@ -129,7 +129,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void aWrongClockIsOutvoted() {
         g.clockErrors.put("a", 30 * MINUTE);
         set(MONTHLY);
@@ -138,7 +137,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void anAlarmThatNobodyHasAcknowledgedPutsItOffToTheNextDay() throws RuleException {
         set(MONTHLY);
         g.reports("f1", -4);
@@ -152,7 +150,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void aDrillThatWaitsForTheServerAlsoWaitsForAnAlarm() throws RuleException {
         set(MONTHLY);
         g.offline.addAll(List.of("a", "b", "c"));
@@ -165,7 +162,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void oneThatWasMissedInAPowerCutComesAtItsUsualTime() {
         set(MONTHLY);
         g.run(HOUR - MINUTE);
@@ -180,7 +176,6 @@ class DrillTest {
 
     /** The boards have no battery, and come back at night with the time of the cut. */
     @Test
-    @Tag("long")
     void oneThatAPowerCutHasInterruptedDoesNotRingWhenThePowerIsBack() {
         set(MONTHLY);
         g.offline.addAll(List.of("a", "b", "c"));
@@ -195,7 +190,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void aClockThatIsSetPastItsTimeDoesNotRing() {
         set(MONTHLY);
         g.run(MINUTE);
@@ -205,7 +199,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void itWaitsAnHourForTheServerAndThenForTheNextDayAndBlamesNoPhone() {
         set(MONTHLY);
         g.offline.addAll(List.of("a", "b", "c"));
@@ -225,7 +218,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void aLowQuotaIsLeftToAlarmsAlsoOnAChannelThatHasNeverSent() {
         set(MONTHLY);
         g.quotaLeft = 0.4;
@@ -236,7 +228,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void aHostThatHasTheTurnAndDoesNotSendIsRelieved() {
         set(MONTHLY);
         g.member("a").hung.add(Part.NOTIFY);
@@ -245,7 +236,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void threeDaysWithoutAnAnswerAreAFindingThatATapOrANewCodeEnds() {
         set("daily 04:00 UTC");
         fastForward(3 * DAY);
@@ -267,7 +257,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void aPhoneThatItDidNotReachGetsItAloneTheNextDayAndANewcomerDoesNot() {
         set(MONTHLY);
         g.unreachable.add("Ben");
@@ -282,7 +271,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void itWaitsWhileAMemberIsOlder() {
         g.logbooks.noDeputies.add("c");
         g.view("a", "b", "c");
@@ -296,7 +284,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void whatAClockFarAheadHasWrittenHoldsOffNoDrill() {
         long nextYear = now() + 365 * DAY;
         append(List.of(new PhoneAsked("owner", "0".repeat(16), nextYear, nextYear, nextYear).edit()));
@@ -306,7 +293,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void aTapCountsAlthoughTheNextHostHasAskedAgain() {
         set(MONTHLY);
         g.run(HOUR + MINUTE);
@@ -316,7 +302,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void manySilentPhonesAreOneFinding() {
         append(List.of(new Person("Cleo", 0, "3", "owner").edit("Added"), new Person("Dan", 0, "4", "owner").edit("Added")));
         set(MONTHLY);
@@ -334,7 +319,6 @@ class DrillTest {
     }
 
     @Test
-    @Tag("long")
     void noneComesOnceItIsOffNotEvenOneThatWaitsForTheServer() {
         set("daily 04:00 UTC");
         g.offline.addAll(List.of("a", "b", "c"));

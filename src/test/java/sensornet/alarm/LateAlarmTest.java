@@ -10,12 +10,13 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.FullTier;
 
 /** A5: an excursion is told however its rows arrive, and once. */
+@FullTier
 class LateAlarmTest extends FreezerScenario {
     private static final String THAW = "freezer was above -15 °C from 03:20 to 03:50; the worst was 3 °C";
 
@@ -27,7 +28,6 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void aThawInABufferIsToldOnceThroughRestartsAndRepeatedUploads() throws RuleException {
         offlineForAnHour();
         upload(10 * MINUTE, -20, -5, 3, -5, -20, -20);
@@ -64,7 +64,6 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void aSnoozeExcusesOnlyWhatWasMeasuredInIt() throws RuleException {
         offlineForAnHour();
         g.ask((desk, now) -> desk.snooze("freezer", "1h", now));
@@ -103,7 +102,6 @@ class LateAlarmTest extends FreezerScenario {
 
     @ParameterizedTest
     @CsvSource({"9, 1", "4, 1", "3, 0"})
-    @Tag("long")
     void aTemperatureThatIsBadForFourFifthsOfTheTimeRings(int badInARow, int messages) throws RuleException {
         watch("freezer above -15 for 20m until -18");
         for (int minute = 0; minute < 90; minute++) {
@@ -117,7 +115,6 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void aColdProbeHidesNeitherTheThawNorTheDeathOfItsTwin() throws RuleException {
         List.of("p1", "p2").forEach(id -> names.give(id, "freezer"));
         g.reports("p1", 8);
@@ -152,7 +149,6 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void aMildAlarmDoesNotCoverTheThawThatIsHandedInAfterItsEnd() throws RuleException {
         offlineForAnHour();
         upload(0, -14);
@@ -169,7 +165,6 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void hoursOfThawBetweenTwoAlarmsAreNoFlapping() throws RuleException {
         watch("freezer above -15");
         g.add("freezer silent for 2d");
@@ -184,7 +179,6 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void anAcknowledgementDoesNotCoverAPeakInALaterUpload() throws RuleException {
         offlineForAnHour();
         upload(0, -14);

@@ -5,12 +5,13 @@ import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
 import static sensornet.alarm.AlarmGroup.SECOND;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 
 /** Readings whose timestamps are far from the present: those of a wrong clock ring, and those of an old file do not. */
+@FullTier
 class OddClockAlarmTest extends FreezerScenario {
     private static final long YEAR = 365 * 24 * HOUR;
 
@@ -47,7 +48,6 @@ class OddClockAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void theUsualIntervalOfACrawlingClockIsThatOfItsArrivals() throws RuleException {
         watch("freezer* above -15");
         send(6, 5 * MINUTE, 1, -20);
@@ -107,7 +107,6 @@ class OddClockAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void aMemberThatCatchesUpOnHoursKeepsTheTimerOfAnOlderRule() throws RuleException {
         watch("freezer* above -15 for 4h");
         g.add("freezer* silent for 2d");

@@ -6,13 +6,14 @@ import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.FullTier;
 import sensornet.notify.delivery.ChannelSpec;
 
 /** A Pi with a freezer and a channel, and a retired laptop. */
+@FullTier
 class OnlookerAlarmTest {
     private final AlarmGroup g = new AlarmGroup();
     private final List<ChannelSpec> channels = g.channels;
@@ -35,7 +36,6 @@ class OnlookerAlarmTest {
     @ParameterizedTest
     @CsvSource({"freezer above -15, pi, laptop", "freezer above -15, laptop, pi", "freezer silent for 1m, pi, laptop",
         "freezer silent for 1m, laptop, pi", "host pi missing for 30s, laptop, pi"})
-    @Tag("long")
     void tripsToAnotherNetworkSendNothing(String rule, String leader, String other) throws RuleException {
         start(rule, List.of());
         for (long trip : new long[] {3 * MINUTE, 3 * MINUTE, 3 * MINUTE, 3 * MINUTE, 3 * HOUR}) {

@@ -8,13 +8,14 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 import sensornet.internal.health.Finding;
 
 /** A freezer with the probe p1 on host b and p2 on host c. Each test begins at 03:01. */
+@FullTier
 class PairAlarmTest extends FreezerScenario {
     private static final String MISSING = "freezer has lost a probe. It reported as p1: "
             + "mend it, give a new probe the same name, or do without it: peer name p1 --undo";
@@ -120,7 +121,6 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    @Tag("long")
     void givingUpAWarmProbeIsNoAllClear() throws RuleException {
         reads("p1", -12);
         after(5 * MINUTE, "raised");

@@ -9,9 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.FullTier;
 import sensornet.internal.health.Finding;
 
 /** A rule's delay spares the phone, and makes nothing green. */
+@FullTier
 class SensorStatesTest extends FreezerScenario {
     private PresentState state(String name) {
         PresentState state = g.member("a").watcher.states(g.member("a").now()).get(name);

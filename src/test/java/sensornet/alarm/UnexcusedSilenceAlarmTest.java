@@ -9,12 +9,13 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 
 /** A6: nothing but the owner puts a silence off. */
+@FullTier
 class UnexcusedSilenceAlarmTest extends FreezerScenario {
     @BeforeEach
     void watchTheFreezer() throws RuleException {
@@ -167,7 +168,6 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @ValueSource(booleans = {true, false})
     void anotherSilenceHidesNoOutageAndMakesNoneOfAReboot(boolean isOutage) {
         g.stops("other");

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.FullTier;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.query.Pace;
 import sensornet.query.SensorTable.Last;
 
+@FullTier
 class SensorProbesTest {
     private static final long MINUTE = 60_000;
 

@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import sensornet.FullTier;
 
+@FullTier
 class PlanTest {
     private static final long HOUR = 3_600_000;
 

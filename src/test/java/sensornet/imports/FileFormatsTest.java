@@ -20,9 +20,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.FullTier;
 import sensornet.imports.file.FileLimits;
 import sensornet.imports.file.InputFile;
 import sensornet.imports.file.UnreadableFile;
@@ -31,6 +31,7 @@ import sensornet.imports.plan.ImportOptions;
 import sensornet.imports.send.RowSpool;
 
 /** Workbooks, archives and the limits of a file. */
+@FullTier
 class FileFormatsTest {
     private static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa";
 
@@ -107,7 +108,6 @@ class FileFormatsTest {
     }
 
     @Test
-    @Tag("long")
     void filesPastALimitAreRefused() throws IOException {
         Path file = directory.resolve("file");
         assertRefused(Files.writeString(file, "time,temp\n" + "1".repeat(FileLimits.LINE + 1)), "line 2 is longer");

@@ -20,11 +20,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.FullTier;
 import sensornet.sensor.guard.ClockCheck;
 import sensornet.sensor.source.FormerIds;
 import sensornet.submit.MemoryRecord;
 
 /** What devices send, and what becomes of it. */
+@FullTier
 class DeviceRoutesTest {
     @TempDir
     Path dir;

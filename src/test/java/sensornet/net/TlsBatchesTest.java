@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import sensornet.FullTier;
 import sensornet.base.Counters;
 import sensornet.model.Identity;
 import sensornet.model.Member;
@@ -27,6 +27,7 @@ import sensornet.wire.Codec;
 import sensornet.wire.Message;
 
 /** Which TLS records the accepting end handles together. The client collects its records, and sends them with one write. */
+@FullTier
 class TlsBatchesTest {
     private static final TestCa CA = new TestCa("group");
 
@@ -117,7 +118,6 @@ class TlsBatchesTest {
     }
 
     @Test
-    @Tag("long")
     void nothingIsHandledFromAChangedRecordOn() throws Exception {
         sayNumbers(1, 1);
         send(collected.size());
@@ -135,7 +135,6 @@ class TlsBatchesTest {
 
     /** Lines end anywhere in a record, records anywhere in a read, and all of it is many times what the buffers hold. */
     @Test
-    @Tag("long")
     void aLongStreamOfRecordsOfAllSizesArrivesInOrder() throws Exception {
         ByteBuffer all = lines(100_000);
         for (int size = 1; all.position() < all.capacity(); size = size * 7 % 20_011) {
@@ -145,7 +144,6 @@ class TlsBatchesTest {
     }
 
     @Test
-    @Tag("long")
     void fourRecordsAtMostLeaveWithOneWriteAndWhatItDoesNotTakeFollows() throws Exception {
         ByteBuffer all = lines(100_000);
         room = 0;

@@ -16,16 +16,17 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.FullTier;
 import sensornet.InProcessPeer;
 import sensornet.cli.PeerCommand;
 
 /** The commands {@code name}, {@code note} and {@code hide}, and what the routes then show. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh and tail")
+@FullTier
 class CareOfTheRecordTest {
     private static final String DAY = "&from=2026-03-01&to=2026-03-02&points=1";
 
@@ -64,7 +65,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void twoIdsHaveOneHistoryWithoutItsExcludedStretch() {
         assertEquals("0 old is now called Freezer <1>", run("name", "old", "Freezer <1>"));
         assertTrue(run("name", "new", "Freezer <1>").startsWith("0 "));
@@ -88,7 +88,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void theNewestPlaceHoldsAndOutlastsANewNameAndANewId() {
         assertEquals("null", placeOf("old"));
         assertEquals("0 * is in Room 2.14: new, old", run("place", "*", "Room 2.14"));
@@ -110,7 +109,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void whatToDoIsGivenLikeAPlaceAndStandsUnderTheOpenAlarm() throws IOException {
         run("place", "old", "Basement");
         assertEquals("0 Alarms of * end with 'Call Anna.': new, old", run("instruct", "*", "Call\nAnna."));
@@ -133,7 +131,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void unitAndTitleAreSetForTheGroup() {
         assertEquals("0 Temperatures are shown in °F", run("set", "unit", "f"));
         assertEquals("0 The title is -80 store", run("set", "title", "-80\nstore"));
@@ -147,7 +144,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void hiddenSensorsAreListedOnlyOnRequestAndStoppedOnesAreCounted() throws IOException {
         assertEquals("0 o* is hidden and no longer recorded: old", run("hide", "o*", "--stop-recording"));
         assertFalse(peer.get("/sensors").contains("\"old\"") || peer.get("/status").contains("\"old\""));
@@ -161,7 +157,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void aChangeThatLeavesASensorUnwatchedSaysSo() {
         run("name", "new", "Freezer 1");
         assertTrue(run("alarm", "add", "Freezer* above 30").startsWith("0 "));
@@ -180,7 +175,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void aRuleIsShownWithThePresentNameOfItsSensor() {
         run("name", "new", "Freezer 1");
         run("alarm", "add", "\"Freezer 1\" above 30");
@@ -194,7 +188,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void aNameMayBeginWithAMinusAndAMisspeltOptionIsNoName() {
         assertEquals("0 new is now called -80 freezer", run("name", "new", "-80 freezer"));
         assertTrue(run("note", "-80 freezer", "-60 after defrost").endsWith(": -60 after defrost"));
@@ -217,7 +210,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void aCalibrationGoesToThePresentProbeAndOnlyWhereItCorrectsSomething() throws IOException {
         run("calibrate", "old", "--due", "2020-01-01");
         peer.record(List.of("new,2026-03-01T15:00:00Z,20,50,", "damp,2026-03-01T15:00:00Z,,50,"));
@@ -231,7 +223,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void anAccentMayBeTypedInEitherForm() {
         run("name", "new", "Ku\u0308hler");
         assertTrue(run("alarm", "add", "\"Ku\u0308hler\" above 30").startsWith("0 "));
@@ -241,7 +232,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void aHiddenSensorAndAnIdThatWasReplacedAreNotQuietForPrometheus() throws IOException {
         peer.record(List.of("old,2026-03-01T11:01:00Z,9,,", "old,2026-03-01T11:02:00Z,9,,"));
         Await.until("it is quiet", () -> peer.get("/metrics").contains("sensornet_sensor_quiet{sensor_id=\"old\"} 1"));
@@ -256,7 +246,6 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    @Tag("long")
     void aSensorThatNeverGaveAValueCanBeHiddenToo() throws IOException {
         try (InProcessPeer other = InProcessPeer.ready(Files.createDirectory(dir.resolve("other")), "--sensor", "junk=exec:false")) {
             Await.until("it is silent", () -> other.get("/status").contains("\"silent_sensors\":[{"));

@@ -21,12 +21,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.FullTier;
 
 /** Every answer is compared with one that is computed from all rows. */
+@FullTier
 class SensorHistoryTest {
     private static final long START = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
     private static final long DAY = 86_400_000;
@@ -83,7 +84,6 @@ class SensorHistoryTest {
     }
 
     @Test
-    @Tag("long")
     void aSpanGetsAllItsRowsAlthoughEarlierBlocksArePassedOver() throws IOException {
         CsvReadings readings = new CsvReadings(new SensorHistory(dir));
         for (int part = 0; part < 3; part++) {
@@ -152,7 +152,6 @@ class SensorHistoryTest {
     }
 
     @Test
-    @Tag("long")
     void everyPartHasTheValuesOfItsTimeHoweverLateTheyCame() throws IOException {
         write(3);
         checkMany();
@@ -164,7 +163,6 @@ class SensorHistoryTest {
     }
 
     @Test
-    @Tag("long")
     void whatAMergeCutOffIsForgotten() throws IOException {
         write(8_000);
         checkMany();
@@ -177,7 +175,6 @@ class SensorHistoryTest {
     }
 
     @Test
-    @Tag("long")
     void aNewColumnOrADamagedIndexMeansThatItIsMadeAnew() throws IOException {
         write(3_000);
         checkMany();

@@ -4,12 +4,14 @@ import static sensornet.sim.Flow.flow;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import sensornet.FullTier;
 import sensornet.wire.Message;
 
 /**
  * A peer whose disk hangs still answers whatever needs no disk. It must not keep others waiting for what does. See G11 in
  * docs/guarantees.md.
  */
+@FullTier
 class ScenarioHungDiskTest {
     /** Milliseconds: 3 heartbeat timeouts, 24 election timeouts and 4 join timeouts, and half as long again. */
     private static final long BOUND = (3 * 1_000 + 24 * 500 + 4 * 300) * 3 / 2;

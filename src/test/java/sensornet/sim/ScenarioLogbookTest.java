@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import sensornet.FullTier;
 import sensornet.logbook.Edit;
 import sensornet.logbook.EventText;
 import sensornet.logbook.Events;
@@ -19,6 +19,7 @@ import sensornet.logbook.Roster;
 import sensornet.wire.Message;
 
 /** The logbook in a group. {@link Logbooks} checks each confirmation against the disks, and each "caught up" against the others. */
+@FullTier
 class ScenarioLogbookTest {
     private ScenarioGroup g = ScenarioGroup.withLogbook(1, "A", "B", "C");
 
@@ -154,7 +155,6 @@ class ScenarioLogbookTest {
 
     /** More origins than one LOGBOOK_HAVE names, and more events than one block of the index. */
     @Test
-    @Tag("long")
     void aPeerThatComesBackFetchesOnlyTheEndOfALongHistory() {
         g.withNineRows("A", "B");
         List<String> history = IntStream.rangeClosed(1, 2_100)
@@ -174,7 +174,6 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    @Tag("long")
     void aFullLogbookRefusesMoreAndTakesRemovals() {
         g.withNineRows("A");
         Map<String, String> large = Map.of("a", "x".repeat(2_000), "b", "x".repeat(2_000), "c", "x".repeat(2_000), "d", "x".repeat(2_000));

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import sensornet.FullTier;
 
 /** What is older than {@code --keep-for} leaves all peers, and whoever was away finds its way back. See "Retention" in docs/protocol.md. */
+@FullTier
 class ScenarioRetentionTest {
     private static final long KEPT_MS = 5_000;
     private static final long YEAR_MS = 365L * 86_400_000;

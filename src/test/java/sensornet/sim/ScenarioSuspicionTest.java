@@ -4,10 +4,12 @@ import static sensornet.sim.Flow.flow;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import sensornet.FullTier;
 import sensornet.model.ViewId;
 import sensornet.wire.Message;
 
 /** Who is dead, who only looks it, and who looks alive but is not: attacks F18, F19, F20, F27. */
+@FullTier
 class ScenarioSuspicionTest {
     private static final long TIMEOUT_MS = 1_000;
 

@@ -3,12 +3,14 @@ package sensornet.sim;
 import static sensornet.sim.Flow.flow;
 
 import org.junit.jupiter.api.Test;
+import sensornet.FullTier;
 import sensornet.wire.Message;
 
 /**
  * Peers of the release that cannot read further quantities beside present ones, whose sensors have one in each reading here. See
  * "Versions" in docs/protocol.md.
  */
+@FullTier
 class ScenarioUpgradeTest {
     private static final long OLD_PEERS_ARE_EXPECTED_BACK_MS = 60_000;
 

@@ -20,12 +20,12 @@ class SimulationSweepTest {
     /** {@code -Dsim.seeds=N -Dsim.from=S} for more or others. */
     @Test
     void noSeedBreaksAGuarantee() throws InterruptedException {
-        sweep(Environment.REAL, Long.getLong("sim.seeds", 40));
+        sweep(Environment.REAL, Long.getLong("sim.seeds", 16));
     }
 
     @Test
     void noSeedBreaksAGuaranteeOfTheLogbook() throws InterruptedException {
-        sweep(Environment.WITH_LOGBOOK, Long.getLong("sim.seeds", 40) / 8);
+        sweep(Environment.WITH_LOGBOOK, Long.getLong("sim.seeds", 16) / 8);
     }
 
     private static void sweep(Environment environment, long seeds) throws InterruptedException {

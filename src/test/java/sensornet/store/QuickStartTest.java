@@ -18,12 +18,12 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 import sensornet.csvfile.PageSums;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreOp;
@@ -32,6 +32,7 @@ import sensornet.model.Identity;
 import sensornet.store.file.ChangedByOthers;
 
 /** A start with saved checksums leaves old rows unread, and still comes to the files of a start that reads everything. */
+@FullTier
 class QuickStartTest {
     private static final String SUMS = "checked-pages";
     private static final String FILE = "s1.csv";
@@ -170,7 +171,6 @@ class QuickStartTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @ValueSource(strings = {"column", "expiry", "reader"})
     void damageInOldRowsIsRepairedWhenItIsMet(String by) throws IOException {
         fill();
@@ -199,7 +199,6 @@ class QuickStartTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @ValueSource(ints = {100, -100})
     void theStartItselfFindsDamageAtTheEnds(int offset) throws IOException {
         byte[] sound = fill();
@@ -213,7 +212,6 @@ class QuickStartTest {
 
     /** A store on a plain disk does what 0.8.0 does: it writes notes, and leaves the sums as they are. */
     @ParameterizedTest
-    @Tag("long")
     @ValueSource(strings = {"missing", "empty", "damaged", "of another note"})
     void withoutValidSumsOneStartReadsEverything(String sums) throws IOException {
         fill();
@@ -241,7 +239,6 @@ class QuickStartTest {
     }
 
     @Test
-    @Tag("long")
     void theJournalOfALongRecordIsCheckedOnlyAfterARest() throws IOException {
         Store plain = new Store(memory, true, false, () -> nanos, () -> 0, null, 1 << 20);
         plain.open();
@@ -261,7 +258,6 @@ class QuickStartTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @MethodSource("seeds")
     void afterAnyCrashItComesToTheSameFilesAsAPlainStart(int seed) throws IOException {
         Random random = new Random(seed);

@@ -15,17 +15,18 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 import sensornet.cli.UsageException;
 import sensornet.logbook.Edit;
 import sensornet.report.DailyCheck;
 
 /** The June of a vaccine fridge that was installed on the 12th at noon, and reports every five minutes. */
+@FullTier
 class FirstReportTest {
     private static final int DAY = 288;
     private static final Duration STEP = Duration.ofMinutes(5);
@@ -78,7 +79,6 @@ class FirstReportTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @CsvSource({"12, 13:00", "15, 13:15"})
     void aFrostRightAfterAThawIsNoPartOfIt(int start, String time) throws IOException, UsageException {
         fridge(i -> i < 12 ? "20" : i < start ? null : i < start + 12 ? "-3" : "5");
@@ -126,7 +126,6 @@ class FirstReportTest {
     }
 
     @Test
-    @Tag("long")
     void theWorstIsNamedAlsoAfterTooManyToJudge() throws IOException, UsageException {
         record.add("Fridge", INSTALLED, Duration.ofMinutes(1), 27_000, i -> i == 25_920 ? "30" : i % 2 == 0 ? "9" : "5");
         rule(INSTALLED, "Fridge above 8");
@@ -167,7 +166,6 @@ class FirstReportTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @ValueSource(booleans = {false, true})
     void aProbeThatReplacesADeadOneMakesNoSensorNew(boolean hasExpired) throws IOException, UsageException {
         record.add(hasExpired ? "hall" : "dead", BEFORE, "5");
@@ -189,7 +187,6 @@ class FirstReportTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @CsvSource({"2025-06-05, false, false", "2025-05-05, true, false", "2025-05-05, false, true"})
     void expiredRowsMakeNoSensorNew(String keptFrom, boolean wasWatched, boolean isNew) throws IOException, UsageException {
         record.add("hall", keptFrom + "T00:00:00Z", STEP, 2, i -> "20");
@@ -240,7 +237,6 @@ class FirstReportTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @CsvSource({"2, hall above 30, false", "12, * battery_pct below 10, false", "13, hall above 30, true", "2, p2 above 30, true"})
     void aSecondProbeLeavesNoSensorBehind(int rows, String rule, boolean isShown) throws IOException, UsageException {
         fridge(i -> "5");

@@ -12,15 +12,16 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.FullTier;
 import sensornet.cli.UsageException;
 import sensornet.logbook.Edit;
 
 /** The report goes by the silence limit and the judge of the alarms. The probe reports every five minutes, from 20 May to July. */
+@FullTier
 class JudgedReportTest {
     private static final int DAY = 288;
     private static final int JUNE = 12 * DAY;
@@ -72,7 +73,6 @@ class JudgedReportTest {
 
     @ParameterizedTest
     @CsvSource({"above -15, 25", "above -15 for 45m, 25", "silent for 1h, 0", "silent for 20m, 25"})
-    @Tag("long")
     void theRulesOfThatTimeSetTheLimit(String condition, long minutes) throws IOException, UsageException {
         probe(i -> i > JUNE + 100 && i < JUNE + 106 ? null : "-20");
         rule(BEFORE, "freezer " + condition);
@@ -90,7 +90,6 @@ class JudgedReportTest {
 
     @ParameterizedTest
     @CsvSource({"3, false", "4, true"})
-    @Tag("long")
     void theVerdictTellsDoorsFromAThaw(int readings, boolean breaksRule) throws IOException, UsageException {
         probe(i -> i % 24 < (i / 24 == 200 ? readings : 1) ? "-5" : "-20");
         rule(BEFORE, "freezer above -15 for 20m");

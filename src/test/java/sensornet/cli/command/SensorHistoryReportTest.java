@@ -17,9 +17,9 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.FullTier;
 import sensornet.cli.UsageException;
 import sensornet.internal.timeline.LiveTimeline;
 import sensornet.internal.timeline.SensorTimeline;
@@ -27,6 +27,7 @@ import sensornet.logbook.Edit;
 import sensornet.query.SensorHistory;
 
 /** Which rows and limits go into a report. The freezer thaws for six hours in June. */
+@FullTier
 class SensorHistoryReportTest {
     private static final Duration STEP = Duration.ofMinutes(10);
     private static final int DAY = 144;
@@ -81,7 +82,6 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    @Tag("long")
     void aSpareLeavesItsTimeOnTheBenchAndItsNoteBehind() throws IOException, UsageException {
         freezer(41);
         record.add("b", JUNE, STEP, 70 * DAY, i -> i < 39 * DAY ? "22" : "-20");
@@ -102,7 +102,6 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    @Tag("long")
     void aSuccessorCountsFromWhenItsPredecessorFellSilent() throws IOException, UsageException {
         freezer(20);
         record.add("b", JUNE, STEP, 50 * DAY, i -> i < 20 * DAY ? "22" : "-20");

@@ -17,16 +17,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 import sensornet.cli.UsageException;
 import sensornet.logbook.Edit;
 
 /** A sensor is out of range while any living probe is, and has data while any has. The probes report for a day, and a little longer. */
+@FullTier
 class TwoProbesReportTest {
     private static final Instant DAY = Instant.parse("2025-06-03T00:00:00Z");
     private static final int SECONDS = 86_400;
@@ -85,7 +86,6 @@ class TwoProbesReportTest {
 
     @ParameterizedTest
     @CsvSource({"15, 15, 6", "15, 15, 0", "60, 60, 59", "15, 600, 7", "180, 5, 1"})
-    @Tag("long")
     void aWarmProbeBesideAColdOneIsOneExcursion(int warmEvery, int coldEvery, int offset) throws IOException, UsageException {
         probe("a", 0, warmEvery, second -> within(second, TEN_O_CLOCK, 180) ? "-4" : "-21");
         probe("b", offset, coldEvery, second -> "-21");
@@ -102,7 +102,6 @@ class TwoProbesReportTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    @Tag("long")
     void theTimeOutOfRangeIsThatOfEitherProbe(long seed) throws IOException, UsageException {
         Random random = new Random(seed);
         boolean[] isOut = new boolean[SECONDS];

@@ -14,16 +14,17 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.FullTier;
 import sensornet.base.ThisRelease;
 import sensornet.cli.UsageException;
 import sensornet.logbook.Edit;
 
 /** What an auditor reads on the first sheet of June. Each probe reports every five minutes, from the last day of May into July. */
+@FullTier
 class VerdictTest {
     private static final int DAY = 288;
     /** The number of the reading on Tuesday 3 June at 10:00. */
@@ -71,7 +72,6 @@ class VerdictTest {
     }
 
     @Test
-    @Tag("long")
     void aFreezerThatWasUnheardForThreeDaysHasALineAndDidNotStayWithinLimits() throws IOException, UsageException {
         probe("f1", "lab1", i -> "-80");
         probe("f2", "lab1", THREE_DAYS_SILENT);
@@ -83,7 +83,6 @@ class VerdictTest {
     }
 
     @Test
-    @Tag("long")
     void theSensorsOfADeadHostShareALineThatNamesIt() throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         probe("f2", "lab2", THREE_DAYS_SILENT);
@@ -96,7 +95,6 @@ class VerdictTest {
     }
 
     @Test
-    @Tag("long")
     void aSharedLineDoesNotGiveEachSensorTheLongestGap() throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         probe("f2", "lab2", i -> i >= TUESDAY && i < TUESDAY + 12 ? null : "-80");
@@ -106,7 +104,6 @@ class VerdictTest {
 
     @ParameterizedTest
     @CsvSource({"2025-06-03T10:00:00Z, 1", "2025-06-04T10:00:00Z, 48"})
-    @Tag("long")
     void aHostThatWasBackSoonOrDiedLaterIsNotTheCause(String since, int hours) throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         alarm(Map.of("type", "host", "host", "lab2"), since, Duration.ofHours(hours), "");
@@ -162,7 +159,6 @@ class VerdictTest {
     }
 
     @Test
-    @Tag("long")
     void gapsThatWouldNotRingGetNoLine() throws IOException, UsageException {
         probe("f-radio", "lab1", i -> (i % DAY > 100 && i % DAY < 108) || (i > 5 * DAY + 200 && i < 5 * DAY + 210) ? null : "-80");
         record.add("f-radio", "2025-05-24T00:00:00Z", Duration.ofMinutes(5), 7 * DAY, i -> i % DAY > 100 && i % DAY < 108 ? null : "-80");
@@ -180,7 +176,6 @@ class VerdictTest {
     }
 
     @Test
-    @Tag("long")
     void aProbeThatMovesToAnotherFreezerLeavesNoSilenceBehind() throws IOException, UsageException {
         record.change(BEFORE, "anna", Edit.put("name", "p", Map.of("name", "f-old")));
         probe("p", "lab1", i -> i == TUESDAY ? null : "-80");
@@ -192,7 +187,6 @@ class VerdictTest {
     }
 
     @Test
-    @Tag("long")
     void aThawSaysWhoAcknowledgedAndWhatNobodyDid() throws IOException, UsageException {
         probe("f1", "lab1", i -> i >= TUESDAY && i < TUESDAY + 60 ? "-4" : "-20");
         Map<String, String> limit = Map.of("type", "limit", "sensor", "f1", "quantity", "temperature_c");
@@ -248,7 +242,6 @@ class VerdictTest {
     }
 
     @Test
-    @Tag("long")
     void bluetoothThermometersThatNobodyHasNamedOrEverWatchedAreOnlyCounted() throws IOException, UsageException {
         probe("f1", "lab1", i -> "-80");
         probe("ble-d00000000001", "lab1", THREE_DAYS_SILENT);

@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.FullTier;
 import sensornet.cli.Opt;
 import sensornet.cli.Subcommands;
 import sensornet.cli.UsageException;
@@ -42,6 +42,7 @@ import sensornet.tls.SecretFiles;
 
 /** Everything up to the files. No peer is started here; {@code WalkIT} does that. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sysfs and file modes")
+@FullTier
 class SetupCommandTest {
     private static final String NTFY = "ntfy://127.0.0.1:1/lab";
 
@@ -139,7 +140,6 @@ class SetupCommandTest {
     }
 
     @Test
-    @Tag("long")
     void aSecondRunChangesOneThing() throws Exception {
         write("a/peer.env", Files.readString(Path.of("src/deb/peer.env")).replace("/etc/sensornet", dir.resolve("a").toString()));
         setup("a", "", "--yes", "--sensor", "mock", "--notify", NTFY);
@@ -157,7 +157,6 @@ class SetupCommandTest {
     }
 
     @Test
-    @Tag("long")
     void noProbeTakesTheIdOfAnother() throws Exception {
         attach(0, "w1_slave_temp", "28-00000000000a", 4_000);
         setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.toString());
@@ -221,7 +220,6 @@ class SetupCommandTest {
     }
 
     @Test
-    @Tag("long")
     void whatAChangeWouldDeleteOrLeaveUnwatchedIsToldAndNeedsMoreThanYes() throws Exception {
         runningLab();
         String before = read("a/peer.env");
@@ -261,7 +259,6 @@ class SetupCommandTest {
     }
 
     @Test
-    @Tag("long")
     void aSlipIsToldAlsoBeforeItCostsAReading() throws Exception {
         setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.resolve("data").toString(), "--sensor", "stdin", "--notify", NTFY);
         write("data/a/journal", "");
@@ -272,7 +269,6 @@ class SetupCommandTest {
     }
 
     @Test
-    @Tag("long")
     void anotherGroupNameIsToldAlsoWhileThePeerIsStopped() throws Exception {
         runningLab(Edit.put("channels", "b", Map.of()));
         assertTrue(setup("a", "", "--force", "--group=other").contains("this host and b record apart"));
@@ -317,7 +313,6 @@ class SetupCommandTest {
     }
 
     @Test
-    @Tag("long")
     void aListenerGetsATokenThatTheServiceFinds() throws Exception {
         write("sys/class/net/lab0/carrier", "1");
         setup("a", "", "--yes", "--peer-id", "a", "--bind", "lab0");
@@ -336,7 +331,6 @@ class SetupCommandTest {
     }
 
     @Test
-    @Tag("long")
     void aVariableIsChangedInTheFileThatWins() throws Exception {
         setup("a", "", "--yes", "--peer-id", "a", "--sensor", "mock");
         String shared = read("a/peer.env");
@@ -352,7 +346,6 @@ class SetupCommandTest {
     }
 
     @Test
-    @Tag("long")
     void aNewProbeTakesTheNameOfTheOldOneInOneRun() throws Exception {
         runningLab();
         attach(1, "w1_slave_temp", "28-00000000000b", -19_000);

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import sensornet.FullTier;
 import sensornet.alarm.Notice;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
@@ -23,6 +23,7 @@ import sensornet.notify.Receipt;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.Delivery.Send;
 
+@FullTier
 class ErrandsTest {
     private static final long MINUTE = 60_000;
     private static final long HOUR = 60 * MINUTE;
@@ -99,7 +100,6 @@ class ErrandsTest {
     }
 
     @Test
-    @Tag("long")
     void eachMemoArrivesThroughRandomDeathsAndOutagesAndTwiceOnlyIfItsSenderDied() {
         Random random = new Random(1);
         group.service = (host, send) -> random.nextInt(3) == 0 ? SendResult.failed("down") : SendResult.SENT;
@@ -119,7 +119,6 @@ class ErrandsTest {
     }
 
     @Test
-    @Tag("long")
     void darkIsRenewedEachThirdWhileTheGroupRecordsAndCancelledWhenTheOptionGoes() {
         group.service = (host, send) -> new SendResult(new ServiceAnswer.Scheduled("id", group.now + 45 * MINUTE, 0));
         startThree(false, 45 * MINUTE, PHONE);

@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 import sensornet.alarm.Notice.State;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.ServiceAnswer;
@@ -24,6 +24,7 @@ import sensornet.logbook.Edit;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
 /** What must not keep an alarm from its reader: quotas, pauses, lost channels, and members of an earlier release. */
+@FullTier
 class MessageArrivesTest {
     private static final long MINUTE = 60_000;
     private static final long HOUR = 60 * MINUTE;
@@ -81,7 +82,6 @@ class MessageArrivesTest {
     }
 
     @Test
-    @Tag("long")
     void hoveringSensorsLeaveRoomForANewAlarmAndTheirAllClearStillComes() {
         group.traits.put("phone", new ChannelTraits("ntfy", "t", false, 0));
         group.service = (host, send) -> new SendResult(new ServiceAnswer.Quota(1 - group.received("phone").size() / 250.0));

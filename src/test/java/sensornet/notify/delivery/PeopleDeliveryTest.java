@@ -10,10 +10,10 @@ import static sensornet.notify.Notices.raised;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
@@ -23,6 +23,7 @@ import sensornet.logbook.Edit;
 import sensornet.notify.Notices;
 
 /** People come and go while three hosts deliver on virtual time. */
+@FullTier
 class PeopleDeliveryTest {
     private static final long MINUTE = 60_000;
     private static final ChannelSpec OWNER = ChannelSpec.of("owner", ChannelSpec.Kind.NTFY, 0);
@@ -170,7 +171,6 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    @Tag("long")
     void theOwnerComesFirstWhenTheServerRationsRequests() {
         write(IntStream.range(0, 12).mapToObj(n -> new Person("p" + n, 0, "salt" + n, "owner").edit("")).toArray(Edit[]::new));
         nextRequestAt = group.now;
@@ -185,7 +185,6 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    @Tag("long")
     void peopleTryOneAfterTheOtherWhenTheServerRationsRequests() {
         write(IntStream.range(0, 12).mapToObj(n -> new Person("p" + n, 0, "salt" + n, "owner").edit("")).toArray(Edit[]::new));
         nextRequestAt = group.now;
@@ -198,7 +197,6 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    @Tag("long")
     void theirStreamsOfTapsQueueBehindTheirAlarmsWhenAHostDies() {
         group.traits.put("owner", new ChannelTraits("ntfy", "owner", false, 0));
         List.of("a", "b", "c").forEach(host -> group.start(host, OWNER));

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import sensornet.FullTier;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
@@ -15,6 +15,7 @@ import sensornet.notify.Notices;
 import sensornet.notify.Receipt;
 
 /** Three hosts check the owner's topic, and Anna and Ben share it as their base. */
+@FullTier
 class PersonCheckTest {
     private static final long MINUTE = 60_000;
     private static final long DAY = 24 * 60 * MINUTE;
@@ -52,7 +53,6 @@ class PersonCheckTest {
     }
 
     @Test
-    @Tag("long")
     void eachHostChecksTheBaseDailyAndOneChecksHer() {
         List<String> daily = List.of("a Anna", "a Ben", "a owner", "b owner", "c owner");
         assertEquals(daily, checks());
@@ -91,7 +91,6 @@ class PersonCheckTest {
     }
 
     @Test
-    @Tag("long")
     void aDenialOfOnlyTheOwnersTopicIsNotHers() {
         group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.refused("HTTP 403") : SendResult.SENT;
         group.run(DAY);
@@ -99,7 +98,6 @@ class PersonCheckTest {
     }
 
     @Test
-    @Tag("long")
     void aDenialThatOneDailyCheckFindsIsCheckedByAllEvenAfterATimeout() {
         int[] checksOfHer = {0};
         group.service = (host, send) -> {
@@ -136,7 +134,6 @@ class PersonCheckTest {
     }
 
     @Test
-    @Tag("long")
     void aRefusalOfHerTopicOutlastsTheGoodChecksOfHerBaseAndEndsWithItsCause() {
         group.service = (host, send) -> send.channel().id().equals("Anna") && !(send.errand() instanceof Errand.Listen)
                 ? SendResult.refused("HTTP 403") : SendResult.SENT;

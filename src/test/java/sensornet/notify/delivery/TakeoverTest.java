@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.FullTier;
 import sensornet.alarm.Notice;
 import sensornet.internal.capacity.LogbookShare;
 import sensornet.internal.health.DegradedHosts;
@@ -24,6 +25,7 @@ import sensornet.logbook.Edit;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
 /** Host a has every turn. Taken from the nodes, it stays in the view and does nothing. */
+@FullTier
 class TakeoverTest {
     private static final long MINUTE = 60_000;
     private static final ChannelSpec PHONE = ChannelSpec.of("phone", Kind.NTFY, 0);

@@ -11,8 +11,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.FullTier;
 
 /** What the page says of an alarm is what the channels get. The siren waits for 10 minutes, Anna for 30 and Ben for 45. */
+@FullTier
 class TellingTest {
     private static final long MINUTE = 60_000;
     private static final ChannelSpec OWNER = ChannelSpec.of("owner", ChannelSpec.Kind.NTFY, 0);

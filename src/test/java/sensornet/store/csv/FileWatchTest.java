@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.FullTier;
 import sensornet.Needs;
 import sensornet.base.file.FileChanges;
 import sensornet.journal.StoreOp;
@@ -37,6 +38,7 @@ import sensornet.store.Store;
 import sensornet.store.StoreFixture;
 
 /** A running peer's files are removed or changed by somebody else; two sensors send in turn, a reading a second. */
+@FullTier
 class FileWatchTest {
     @TempDir
     Path dir;

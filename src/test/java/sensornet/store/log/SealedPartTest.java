@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.FullTier;
 import sensornet.journal.StoreOp;
 import sensornet.model.Base;
 import sensornet.model.History;
@@ -32,6 +32,7 @@ import sensornet.store.MemoryDisk;
 import sensornet.store.StoreFixture;
 
 /** What is old is sealed, and is the same journal as before. The sealed files hold 2000 bytes of text here. */
+@FullTier
 class SealedPartTest {
     private final StoreFixture f = new StoreFixture();
     private List<String> all;
@@ -306,7 +307,6 @@ class SealedPartTest {
 
     /** Files are copied one after another in any order while the peer goes on. */
     @Test
-    @Tag("long")
     void aCopyOfARunningDirectoryIsWhole() throws IOException {
         Random random = new Random(1);
         int n = 300;

@@ -25,6 +25,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.FullTier;
 import sensornet.base.LogLines;
 import sensornet.base.file.FileChanges;
 import sensornet.journal.StoreOp;
@@ -43,6 +44,7 @@ import sensornet.store.file.ChangedByOthers;
 import sensornet.store.file.SideFile;
 
 /** Rows that leave are in the archive, by month, each once. */
+@FullTier
 class ArchiveTest {
     private static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa";
     private static final long DEADLINE_NANOS = 60_000_000_000L;
