@@ -274,13 +274,15 @@ public final class Replication implements ViewListener {
             exchanges.put(partner.identity(), new Exchange(group, this, log, partner));
         }
         exchanges.values().forEach(Exchange::request);
-        List<Member> older = members.stream().filter(m -> !m.identity().reads(WireVersion.CALIBRATION)).toList();
-        List<Member> withoutPeople = members.stream().filter(m -> !m.identity().reads(WireVersion.PEOPLE)).toList();
-        List<Member> withoutDrills = members.stream().filter(m -> !m.identity().reads(WireVersion.DRILLS)).toList();
-        setRoster(new Roster(roster.self(), ids(keepers), ids(members), view.quorate(), exchanges.isEmpty(), ids(older),
-                ids(keepers.stream().filter(m -> m.identity().reads(WireVersion.FINDINGS)).toList()), ids(withoutPeople),
-                ids(withoutDrills)));
+        List<String> deputies = ids(keepers.stream().filter(m -> m.identity().reads(WireVersion.FINDINGS)).toList());
+        setRoster(new Roster(roster.self(), ids(keepers), ids(members), view.quorate(), exchanges.isEmpty(),
+                olderThan(WireVersion.CALIBRATION, members), deputies, olderThan(WireVersion.PEOPLE, members),
+                olderThan(WireVersion.DRILLS, members), olderThan(WireVersion.COVERAGE, members)));
         advance();
+    }
+
+    private static List<String> olderThan(int version, List<Member> members) {
+        return ids(members.stream().filter(member -> !member.identity().reads(version)).toList());
     }
 
     private static List<String> ids(List<Member> members) {
@@ -331,7 +333,7 @@ public final class Replication implements ViewListener {
         boolean inView = !roster.keepers().isEmpty();
         if (inView && behind == 0 && !roster.caughtUp()) {
             setRoster(new Roster(roster.self(), roster.keepers(), roster.members(), roster.recording(), true, roster.older(),
-                    roster.deputies(), roster.withoutPeople(), roster.withoutDrills()));
+                    roster.deputies(), roster.withoutPeople(), roster.withoutDrills(), roster.withoutCoverage()));
         }
         confirm(inView ? lowest : -1);
     }

@@ -16,9 +16,12 @@ import sensornet.base.Internal;
  * @param deputies the keepers that stand in for a watcher that does not act: those of release 0.5.0 or later
  * @param withoutPeople the members that run a release before 0.8.0, and so do not know the people in the logbook
  * @param withoutDrills the members that run a release before 0.9.0, and so know neither drills nor snoozes that end with a recovery
+ * @param withoutCoverage the members that run a release before 0.10.0. They apply a sensor-only snooze to hosts too, and may monitor a
+ *     retired probe
  */
 public record Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp, List<String> older,
-        List<String> deputies, @Internal List<String> withoutPeople, @Internal List<String> withoutDrills) {
+        List<String> deputies, @Internal List<String> withoutPeople, @Internal List<String> withoutDrills,
+        @Internal List<String> withoutCoverage) {
     @Internal
     public Roster {
         keepers = List.copyOf(keepers);
@@ -27,13 +30,14 @@ public record Roster(String self, List<String> keepers, List<String> members, bo
         deputies = List.copyOf(deputies);
         withoutPeople = List.copyOf(withoutPeople);
         withoutDrills = List.copyOf(withoutDrills);
+        withoutCoverage = List.copyOf(withoutCoverage);
     }
 
-    /** Where no member runs release 0.8.0. */
+    /** Where no member runs release 0.8.0 or 0.9.0. */
     @Internal
     public Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp, List<String> older,
             List<String> deputies, List<String> withoutPeople) {
-        this(self, keepers, members, recording, caughtUp, older, deputies, withoutPeople, withoutPeople);
+        this(self, keepers, members, recording, caughtUp, older, deputies, withoutPeople, withoutPeople, withoutPeople);
     }
 
     /** Where all deputies run this release. */

@@ -20,8 +20,11 @@ public final class WireVersion {
     /** Release 0.9.0. It has no new message, and says that a peer knows drills, and snoozes that end with a recovery. */
     @Internal
     public static final int DRILLS = 7;
+    /** Release 0.10.0. It has no new message, and says that a peer knows sensor-only snoozes, and ignores retired probes. */
+    @Internal
+    public static final int COVERAGE = 8;
     /** What this release reads. */
-    public static final int NEWEST = DRILLS;
+    public static final int NEWEST = COVERAGE;
 
     private WireVersion() {
     }
