@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -24,6 +23,7 @@ import sensornet.alarm.AlarmDesk;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.AlarmThread;
 import sensornet.alarm.AlarmWatcher;
+import sensornet.alarm.Coverage;
 import sensornet.alarm.Lookback;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Now;
@@ -36,9 +36,11 @@ import sensornet.alarm.RuleTrial;
 import sensornet.base.Threads;
 import sensornet.base.host.ExitMarks;
 import sensornet.base.text.UserText;
+import sensornet.catalog.LiveCatalog;
 import sensornet.feed.RecordFeed;
 import sensornet.http.AlarmService;
 import sensornet.http.ChangeRefused;
+import sensornet.http.CheckedChange;
 import sensornet.http.LogbookChanges;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.Part;
@@ -68,18 +70,22 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     private final Logbook logbook;
     private final Lookback lookback;
+    private final LiveCatalog catalog;
     private final List<String> ownChannels;
     private final Notifier notifier;
     private final AlarmWatcher watcher;
     private final AlarmThread thread;
+    private final CoverageSnapshots snapshots;
     /** Both are set before any thread starts. */
     private SelfCheck selfCheck;
     private SelfCheckThread checking;
 
     /** @param link the address of this peer's page, or empty if other machines cannot reach it */
-    PeerAlarms(Logbook logbook, Lookback lookback, OwnHost own, NotifySettings channels, Supplier<String> link, WatchedSite site) {
+    PeerAlarms(Logbook logbook, Lookback lookback, LiveCatalog catalog, OwnHost own, NotifySettings channels, Supplier<String> link,
+            WatchedSite site) {
         this.logbook = logbook;
         this.lookback = lookback;
+        this.catalog = catalog;
         ownChannels = channels.specs().stream().map(ChannelSpec::id).toList();
         watcher = new AlarmWatcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());
         notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::vouches, site);
@@ -87,6 +93,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         // A watcher that hangs from the start must not hold back the messages of the others.
         notifier.sendOnlyIf(() -> watcher.isInformed() || selfCheck.stalled().contains(Part.ALARM));
         thread = new AlarmThread(watcher, notifier::wake);
+        snapshots = new CoverageSnapshots(watcher, thread::now);
     }
 
     /** For the feed. */
@@ -244,8 +251,12 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         }
         List<Rule> rules = AlarmRecords.rules(logbook);
         Map<String, List<Rule>> chosen = new LinkedHashMap<>();
-        sensors.forEach(id -> chosen.put(id, limits.containsKey(id) ? limits.get(id)
-                : rules.stream().filter(rule -> lookback.names().selects(rule.subject(), id)).toList()));
+        for (String id : sensors) {
+            // The dashboard asks by a sensor's first id, which may be that of a retired probe.
+            String probe = catalog.isRetired(id) ? catalog.ids(id).stream().filter(limits::containsKey).findFirst().orElse(id) : id;
+            chosen.put(id, limits.containsKey(probe) ? limits.get(probe)
+                    : rules.stream().filter(rule -> catalog.selects(rule.subject(), id)).toList());
+        }
         return chosen;
     }
 
@@ -278,18 +289,21 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     @Override
     public String change(String author, Request request) throws IOException {
         LogbookChanges.awaitCatchUp(logbook);
-        AlarmDesk.Accepted accepted;
-        CompletableFuture<Logbook.Outcome> outcome;
+        CheckedChange change;
         try {
             synchronized (watcher) {
-                accepted = request.put(new AlarmDesk(watcher), thread.now());
-                outcome = LogbookChanges.append(logbook, author, accepted.edits());
+                AlarmDesk.Accepted accepted = request.put(new AlarmDesk(watcher), thread.now());
+                change = CheckedChange.apply(logbook, catalog, snapshots::take, author, accepted);
             }
         } catch (RuleException | IllegalArgumentException e) {
             throw new ChangeRefused(400, e.getMessage());
         }
-        LogbookChanges.awaitConfirmed(outcome);
-        return accepted.text();
+        return change.awaitResponse();
+    }
+
+    @Override
+    public Optional<Coverage> coverage() {
+        return isStalled() ? Optional.empty() : snapshots.takeWithTimeout();
     }
 
     /** Takes only exact ids of open alarms that nobody has acknowledged, and returns those. Waits for no confirmation. */

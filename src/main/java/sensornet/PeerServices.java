@@ -85,7 +85,7 @@ final class PeerServices implements AutoCloseable {
         imports = new PeerImports(protocol, delivered, limit, feed, logbook, catalog, undone);
         currentValues = SensorTable.following(feed, history, imports.rows());
         site = new PeerSite(config.group(), logbook, this::alarms, () -> health().findings(), catalog, currentValues);
-        alarms = new PeerAlarms(logbook, new Lookback(feed.past(), imports.rows(), catalog), host, config.notifySettings(),
+        alarms = new PeerAlarms(logbook, new Lookback(feed.past(), imports.rows(), catalog), catalog, host, config.notifySettings(),
                 () -> PageLink.of(page.get()), site);
         sharing = new PeerSharing(config.peerId(), logbook);
         health = new PeerHealth(config, logbook, alarms, catalog, currentValues, sharing);

@@ -56,11 +56,18 @@ public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> sno
      * @param comment why, or empty
      * @param untilRecovered it ends early when its sensor has been beyond a limit and has recovered
      * @param wasBeyondLimit only that recovery is missing
+     * @param isSensorOnly it does not apply to a host that its subject matches
      */
     public record Snooze(String subject, long until, String author, String name, @Internal String comment, @Internal boolean untilRecovered,
-            @Internal boolean wasBeyondLimit) {
+            @Internal boolean wasBeyondLimit, @Internal boolean isSensorOnly) {
         @Internal
         public Snooze {
+        }
+
+        @Internal
+        public Snooze(String subject, long until, String author, String name, String comment, boolean untilRecovered,
+                boolean wasBeyondLimit) {
+            this(subject, until, author, name, comment, untilRecovered, wasBeyondLimit, untilRecovered);
         }
 
         public Snooze(String subject, long until, String author, String name) {
@@ -68,7 +75,18 @@ public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> sno
         }
     }
 
-    /** A watched sensor that has missed three readings, whether or not that is an alarm yet. */
-    public record QuietSensor(String id, String name, long since) {
+    /**
+     * A watched sensor that has missed three readings, whether or not that is an alarm yet.
+     *
+     * @param hasOtherProbe whether another probe of the sensor still reports
+     */
+    public record QuietSensor(String id, String name, long since, @Internal boolean hasOtherProbe) {
+        @Internal
+        public QuietSensor {
+        }
+
+        public QuietSensor(String id, String name, long since) {
+            this(id, name, since, false);
+        }
     }
 }

@@ -21,6 +21,8 @@ final class AlarmBook {
     static final String REMINDER = "alarm.reminder";
     static final String ACK = "alarm.ack";
     static final String SNOOZE = "alarm.snooze";
+    /** This field of a snooze keeps it from matching a host. Setup gives a host's first probe the id of the host. */
+    static final String SENSOR_ONLY = "sensor-only";
     static final String HELD = "alarm.held";
     static final String GONE = "host.gone";
     static final String RETIRED = "retire";
@@ -105,11 +107,15 @@ final class AlarmBook {
         return memos.has(id) && memos.get(id).value().pairing().isDiscarded(names.isName(names.name(id)));
     }
 
+    /** An expired snooze stays in the logbook until the watcher removes it. */
+    List<LogbookEntry<Long>> runningSnoozes(Now now) {
+        return snoozes.all().stream().filter(snooze -> snooze.at(now) + snooze.value() > now.steady()).toList();
+    }
+
     /** Those of that alarm itself, and of its sensor or host. */
     Stream<LogbookEntry<Long>> snoozes(Alarm alarm, SensorNames names) {
         return snoozes.all().stream()
-                .filter(snooze -> snooze.event().key().equals(alarm.id()) || concerns(new Selector(snooze.event().key()), alarm.source(),
-                        names));
+                .filter(snooze -> snooze.event().key().equals(alarm.id()) || covers(snooze.event(), alarm.source(), names));
     }
 
     /** The event of an open alarm's newest message. Its field {@code value} is what people know; release 0.4.0 gave a reminder none. */
@@ -140,8 +146,21 @@ final class AlarmBook {
 
     /** The steady time at which the last snooze for that sensor or host ends; it may have passed. */
     long snoozedUntil(Alarm.Source source, SensorNames names, Now now) {
-        return snoozes.all().stream().filter(snooze -> concerns(new Selector(snooze.event().key()), source, names))
+        return snoozes.all().stream().filter(snooze -> covers(snooze.event(), source, names))
                 .mapToLong(snooze -> snooze.at(now) + snooze.value()).max().orElse(Now.LONG_AGO);
+    }
+
+    /** Returns whether the snooze applies to all alarms of that sensor or host. */
+    static boolean covers(LogbookEvent snooze, Alarm.Source source, SensorNames names) {
+        if (source.sensor().isEmpty() && isSensorOnly(snooze)) {
+            return false;
+        }
+        return concerns(new Selector(snooze.key()), source, names);
+    }
+
+    /** A defrost is sensor-only without the field, so this also holds for the defrosts that release 0.9.0 stored. */
+    static boolean isSensorOnly(LogbookEvent snooze) {
+        return snooze.field(SENSOR_ONLY).equals("true") || snooze.field(Defrost.UNTIL_RECOVERED).equals("true");
     }
 
     /** An alarm about the whole group answers to the word {@code group}. */

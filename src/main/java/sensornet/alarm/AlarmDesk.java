@@ -29,8 +29,16 @@ public final class AlarmDesk {
      *
      * @param edits none if everything is as asked already
      * @param text the answer for people
+     * @param silenced the sensors that the text names as snoozed or retired, which therefore need no warning
      */
-    public record Accepted(List<Edit> edits, String text) {
+    public record Accepted(List<Edit> edits, String text, @Internal Set<String> silenced) {
+        @Internal
+        public Accepted {
+        }
+
+        public Accepted(List<Edit> edits, String text) {
+            this(edits, text, Set.of());
+        }
     }
 
     private final AlarmWatcher watcher;
@@ -56,6 +64,12 @@ public final class AlarmDesk {
      */
     public Accepted put(String which, String text, TemperatureScale seen, Now now) throws RuleException {
         return new RuleChanges(watcher, now).put(which, text, seen);
+    }
+
+    /** Like {@link #put}, but changes a pattern rule for only one of its sensors. */
+    @Internal
+    public Accepted putForOne(String which, String text, String sensor, TemperatureScale seen, Now now) throws RuleException {
+        return new PatternSplit(new RuleChanges(watcher, now)).changeOne(which, text, sensor, seen);
     }
 
     /** @param which a rule in any spelling, or its number in the list */
@@ -153,7 +167,13 @@ public final class AlarmDesk {
     /** The same with a reason, which the report quotes. */
     @Internal
     public Accepted snooze(String subject, String length, String typedComment, Now now) throws RuleException {
-        return new SnoozeChanges(watcher, now).snooze(subject, Spans.parse(length), comment(typedComment));
+        return new SnoozeChanges(watcher, now).snooze(subject, false, Spans.parse(length), comment(typedComment));
+    }
+
+    /** Unlike {@link #snooze}, it never covers a host that has the same id. */
+    @Internal
+    public Accepted snoozeSensor(String sensor, String length, String typedComment, Now now) throws RuleException {
+        return new SnoozeChanges(watcher, now).snooze(sensor, true, Spans.parse(length), comment(typedComment));
     }
 
     /** A snooze of each sensor that is meant, which ends early when that sensor has been beyond a limit and has recovered. */

@@ -37,7 +37,7 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
         found.addAll(states.lostProbes());
         Set<String> told = Stream.concat(board.alarms().stream().map(AlarmBoard.Open::name), pastLimits.stream().map(Finding::subject))
                 .collect(Collectors.toSet());
-        found.addAll(silences(board.quiet().stream().filter(one -> !told.contains(result.names.name(one.id()))).toList(), states.all()));
+        found.addAll(silences(board.quiet().stream().filter(one -> !told.contains(result.names.name(one.id()))).toList()));
         board.rules().stream().filter(listed -> listed.sensors() == 0).forEach(listed -> found.add(withoutSensor(listed.rule())));
         watched.sensors().stream().sorted(Comparator.comparing(sensor -> sensor.name)).forEach(sensor -> {
             if (!sensor.hasLimits() && sensor.series().stream().anyMatch(t -> t.lastSign() != null && isThermometer.test(t.owner.id))) {
@@ -72,10 +72,9 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
                 .meaning("a rule for " + rule.subject().presentName(result.names) + " cannot ring, since it watches no sensor");
     }
 
-    /** A sensor that is well although one of its ids is quiet has another probe. */
-    private List<Finding> silences(List<AlarmBoard.QuietSensor> quiet, Map<String, PresentState> states) {
+    private static List<Finding> silences(List<AlarmBoard.QuietSensor> quiet) {
         Map<Boolean, List<String>> hasOtherProbe = quiet.stream().sorted(Comparator.comparing(AlarmBoard.QuietSensor::name))
-                .collect(Collectors.partitioningBy(one -> states.get(result.names.name(one.id())) == PresentState.OK,
+                .collect(Collectors.partitioningBy(AlarmBoard.QuietSensor::hasOtherProbe,
                         Collectors.mapping(AlarmBoard.QuietSensor::name, Collectors.toList())));
         return Stream.of(silence("silent, and so not watched: ", hasOtherProbe.get(false)),
                 silence("one probe is silent, and the other still watches: ", hasOtherProbe.get(true))).flatMap(Optional::stream).toList();

@@ -35,7 +35,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
                     .forEach(set -> users.merge(set, 1, Integer::sum));
             Optional<WatchedSeries> missed = shown.stream().filter(series -> series.isQuiet(now)).findFirst();
             missed.ifPresent(series -> quiet.add(new AlarmBoard.QuietSensor(series.owner.id, series.owner.name(),
-                    now.toWall(series.lastSign().heard()))));
+                    now.toWall(series.lastSign().heard()), !SensorStates.isSilent(sensor, now))));
             if (!shown.isEmpty()) {
                 shownNames.add(sensor.name);
             }
@@ -134,7 +134,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         Optional<Defrost> defrost = result.defrosts.stream().filter(each -> each.snooze() == snooze).findAny();
         return new AlarmBoard.Snooze(snooze.event().key(), now.toWall(snooze.at(now) + snooze.value()), snooze.event().author(),
                 AlarmBook.snoozed(snooze.event(), names), snooze.event().field("comment"), defrost.isPresent(),
-                defrost.filter(each -> !each.held().isEmpty()).isPresent());
+                defrost.filter(each -> !each.held().isEmpty()).isPresent(), AlarmBook.isSensorOnly(snooze.event()));
     }
 
     private List<String> troubles(String self, Set<String> channels) {

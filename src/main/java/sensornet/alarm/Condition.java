@@ -11,6 +11,7 @@ public sealed interface Condition {
     record Limits(double low, double high, double goodLow, double goodHigh) implements Condition {
         /** A limit that is more °C than this from every recent temperature is most likely a slip. */
         private static final double FAR = 20;
+        private static final double TOLERANCE = 1e-12;
 
         public boolean isBad(double value) {
             return (value < low && !isAt(value, low)) || (value > high && !isAt(value, high));
@@ -45,6 +46,13 @@ public sealed interface Condition {
         /** Whether one of the two values of a state is bad and the other is not, as under {@code door open}. */
         boolean separateZeroFromOne() {
             return isBad(0) != isBad(1);
+        }
+
+        /** Returns whether these limits are nowhere wider than the others. The tolerance allows for a limit that was shown in °F. */
+        boolean liesWithin(Limits other) {
+            boolean raisesNoLater = low >= other.low - TOLERANCE && high <= other.high + TOLERANCE;
+            boolean clearsNoSooner = goodLow >= other.goodLow - TOLERANCE && goodHigh <= other.goodHigh + TOLERANCE;
+            return raisesNoLater && clearsNoSooner;
         }
 
         boolean allowEveryPercent(String quantity) {

@@ -12,7 +12,7 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
 
     /** Returns the absent hosts whose going the logbook has to remember. {@code silence} has run, and knows their watched sensors. */
     List<String> run(SilenceCheck silence) {
-        List<String> missed = presence.absent().stream().filter(host -> isMissed(host, silence)).toList();
+        List<String> missed = presence.absent().stream().filter(host -> isMonitored(host, silence.hasSensorsOn(host))).toList();
         missed.forEach(host -> judge(host, silence));
         for (LogbookEntry<String> disk : book.disks.all()) {
             String host = disk.event().key();
@@ -59,11 +59,11 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
     }
 
     /** A laptop that only looked on may leave without an alarm. */
-    private boolean isMissed(String host, SilenceCheck silence) {
+    boolean isMonitored(String host, boolean hasSensors) {
         if (book.retired.has(host)) {
             return false;
         }
-        return !rulesAbout(host).isEmpty() || silence.hasSensorsOn(host) || (hasChannel && book.permanent.has(host));
+        return !rulesAbout(host).isEmpty() || hasSensors || (hasChannel && book.permanent.has(host));
     }
 
     private List<Rule> rulesAbout(String host) {

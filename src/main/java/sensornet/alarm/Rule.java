@@ -164,10 +164,19 @@ public record Rule(String text, Selector subject, String quantity, Condition con
             return text;
         }
         try {
-            return new Selector(name) + " " + new RuleWords(text).after(subject.text());
+            return textWithSubject(name);
         } catch (RuleException e) {
             return text; // a rule that no parser has made
         }
+    }
+
+    /** Returns the same rule for the sensor with that name. */
+    Rule forSensor(String name) throws RuleException {
+        return RuleParser.parse(textWithSubject(name));
+    }
+
+    private String textWithSubject(String name) throws RuleException {
+        return new Selector(name) + " " + new RuleWords(text).after(subject.text());
     }
 
     /** The same in terms of a column that stands in for its quantity: see {@link WatchedColumns}. */

@@ -38,14 +38,14 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
                     + " rules, which is the limit: remove some, or use patterns such as freezer*");
         }
         List<String> ids = rule.isAboutHosts() ? hosts(rule.subject()) : subjects.of(rule, now);
-        String bearer = rule.isAboutHosts() || rule.subject().isPattern() ? "" : ids.get(0);
+        String bearer = subjects.bearer(rule, ids);
         checkChannels(rule);
         return new AlarmDesk.Accepted(edits(old, rule, bearer),
                 words + matches(rule, ids, scale) + advice.hours(rule, all) + advice.general(rule));
     }
 
     /** @param old null if the rule replaces none */
-    private List<Edit> edits(Rule old, Rule rule, String bearer) {
+    List<Edit> edits(Rule old, Rule rule, String bearer) {
         String words = quoted(rule.withBearer(bearer));
         if (old != null) {
             return RuleEdit.edits(book, book.rules.get(old.text()), rule, bearer, "Changed the rule " + quoted(old) + " to " + words);
@@ -53,7 +53,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         return List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, "Added the rule " + words, "bearer", bearer)));
     }
 
-    private String quoted(Rule rule) {
+    String quoted(Rule rule) {
         return Sentences.quoted(rule, rule.subject().presentName(names()), watcher.scale());
     }
 
@@ -69,7 +69,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         return rule.subject().isPattern() ? "\nIt now matches " + Sentences.some(ids) + "." : "";
     }
 
-    private Rule read(String text, TemperatureScale seen) throws RuleException {
+    Rule read(String text, TemperatureScale seen) throws RuleException {
         Rule rule = subjects.withWholeName(RuleParser.parse(text));
         if ((seen == null ? watcher.scale() : seen) == TemperatureScale.C) {
             return rule;
@@ -121,7 +121,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
     }
 
     /** @param which a rule in any spelling, or its number in the list */
-    private List<Rule> find(String which) throws RuleException {
+    List<Rule> find(String which) throws RuleException {
         List<Rule> rules = book.ruleList();
         if (which.strip().matches("\\d{1,9}")) {
             int number = Integer.parseInt(which.strip());

@@ -35,7 +35,7 @@ record RuleSubjects(Lookback lookback) {
      */
     List<String> of(Rule rule, Now now) throws RuleException {
         List<String> all = lookback.sensors();
-        List<String> ids = all.stream().filter(id -> lookback.names().selects(rule.subject(), id)).toList();
+        List<String> ids = selected(rule.subject(), all);
         if (ids.isEmpty()) {
             List<String> known = new ArrayList<>();
             all.stream().filter(id -> !lookback.names().isHidden(id)).forEach(id -> known.addAll(List.of(id, lookback.names().name(id))));
@@ -52,5 +52,22 @@ record RuleSubjects(Lookback lookback) {
                 : rule.subject() + " has no ")
                 + rule.quantity() + ": " + Nearest.of(rule.quantity(), quantities).map(name -> "did you mean " + name + "?"
                 + (quantities.size() > 1 ? " There are " + Sentences.some(List.copyOf(quantities)) : "")).orElse("it reports no values"));
+    }
+
+    /** A retired probe is meant if no other probe is. A rule for it brings it back. */
+    private List<String> selected(Selector subject, List<String> all) {
+        List<String> matching = all.stream().filter(id -> lookback.names().selectsEvenIfRetired(subject, id)).toList();
+        List<String> inService = matching.stream().filter(id -> !lookback.names().isRetired(id)).toList();
+        return inService.isEmpty() ? matching : inService;
+    }
+
+    /** Returns the id that a new rule follows through renames. A retired probe that the rule names by its id is in use again. */
+    String bearer(Rule rule, List<String> ids) {
+        if (rule.isAboutHosts() || rule.subject().isPattern()) {
+            return "";
+        }
+        String subject = rule.subject().text();
+        boolean isIdOfNamedProbe = !lookback.names().name(subject).equals(subject);
+        return isIdOfNamedProbe ? subject : ids.get(0);
     }
 }

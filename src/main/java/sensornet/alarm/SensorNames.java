@@ -1,6 +1,7 @@
 package sensornet.alarm;
 
 import java.util.List;
+import sensornet.base.Internal;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.past.Stint;
 
@@ -40,6 +41,18 @@ public interface SensorNames {
         return false;
     }
 
+    /** A retired probe matches no rule, even if a probe that is in service shares its name. */
+    @Internal
+    default boolean isRetired(String id) {
+        return false;
+    }
+
+    /** Returns whether peers refuse the readings of that id. */
+    @Internal
+    default boolean isStopped(String id) {
+        return false;
+    }
+
     /** The value of a measured or derived quantity; NaN if the reading does not give it. Called for every watched reading. */
     default double value(CommittedReading reading, String quantity) {
         return reading.number(quantity);
@@ -67,6 +80,12 @@ public interface SensorNames {
 
     /** Whether the selector means the sensor with that id, by its name, any of its ids, or a former name that is free now. */
     default boolean selects(Selector selector, String id) {
+        return !isRetired(id) && selectsEvenIfRetired(selector, id);
+    }
+
+    /** Like {@link #selects}, for a command that can bring a retired probe back. */
+    @Internal
+    default boolean selectsEvenIfRetired(Selector selector, String id) {
         boolean matches = selector.matches(name(id));
         for (String other : matches ? List.<String>of() : ids(id)) {
             matches |= selector.matches(other);

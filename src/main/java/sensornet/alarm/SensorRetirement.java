@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookEvent;
 
 /**
  * Takes a sensor out of service, in two steps that older releases of Sensornet understand too. The sensor is hidden, so that patterns such
@@ -24,44 +25,65 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
 
     /** The rules go last, so that after a crash in between they can still be found. */
     AlarmDesk.Accepted retire() {
+        List<String> inService = names.ids(id).stream().filter(each -> !names.isRetired(each)).toList();
+        List<String> probes = inService.isEmpty() ? hiddenLast() : inService;
         List<String> own = book.ruleList().stream()
-                .filter(rule -> !rule.isAboutHosts() && !rule.subject().isPattern() && names.selects(rule.subject(), id))
+                .filter(rule -> !rule.isAboutHosts() && !rule.subject().isPattern() && names.selectsEvenIfRetired(rule.subject(), id))
                 .map(Rule::text).toList();
-        Set<String> all = removed();
+        Set<String> all = removed(probes);
         all.addAll(own);
         List<Edit> edits = new ArrayList<>();
-        names.ids(id).forEach(each -> edits.add(Edit.put(HIDE, each, Map.of(RULES, String.join("\n", all), Edit.SUMMARY, "Retired " + name,
+        probes.forEach(each -> edits.add(Edit.put(HIDE, each, Map.of(RULES, String.join("\n", all), Edit.SUMMARY, "Retired " + name,
                 "retired", "true",
                 "stop-recording", watcher.logbook.get(HIDE, each).map(hiding -> hiding.field("stop-recording")).orElse("false")))));
         own.forEach(rule -> edits.add(book.rules.remove(rule, "Removed the rule " + quoted(rule))));
         return new AlarmDesk.Accepted(edits, "Retired " + name + ": it is hidden, and rings no more. Its readings and past reports stay."
-                + lines("Removed", own));
+                + lines("Removed", own), Set.of(name));
     }
 
     /** The same with the command that takes it back. */
     AlarmDesk.Accepted retireByCommand() {
         AlarmDesk.Accepted done = retire();
-        return new AlarmDesk.Accepted(done.edits(), done.text() + "\nTo watch it again: peer retire " + new Selector(name) + " --undo");
+        return new AlarmDesk.Accepted(done.edits(), done.text() + "\nTo watch it again: peer retire " + new Selector(name) + " --undo",
+                done.silenced());
     }
 
     AlarmDesk.Accepted undo() throws RuleException {
-        List<String> hidden = names.ids(id).stream().filter(each -> watcher.logbook.get(HIDE, each).isPresent()).toList();
+        List<String> hidden = hiddenLast();
         if (hidden.isEmpty()) {
             throw new RuleException(name + " is not retired: peer alarm list shows what watches it");
         }
-        List<String> back = removed().stream().filter(rule -> !book.rules.has(rule)).toList();
+        List<String> back = removed(hidden).stream().map(this::restored).distinct().filter(rule -> !book.rules.has(rule)).toList();
         if (book.rules.keys().size() + back.size() > AlarmDesk.MAX_RULES) {
             throw new RuleException("the rules of " + name + " would pass the limit of " + AlarmDesk.MAX_RULES + ": remove some others");
         }
         List<Edit> edits = new ArrayList<>();
-        back.forEach(rule -> edits.add(book.rules.put(rule, Map.of(Edit.SUMMARY, "Added the rule " + quoted(rule), "bearer", id))));
+        String bearer = hidden.get(0);
+        back.forEach(rule -> edits.add(book.rules.put(rule, Map.of(Edit.SUMMARY, "Added the rule " + quoted(rule), "bearer", bearer))));
         hidden.forEach(each -> edits.add(Edit.remove(HIDE, each, Map.of(Edit.SUMMARY, name + " is no longer retired"))));
         return new AlarmDesk.Accepted(edits, "No longer retired: " + name + lines("Added", back));
     }
 
-    /** The rules that it had before it was retired. */
-    private Set<String> removed() {
-        return names.ids(id).stream().flatMap(each -> watcher.logbook.get(HIDE, each).stream())
+    /** Returns the sensor's hidden ids, without the probes of an earlier freezer that was retired under the same name. */
+    private List<String> hiddenLast() {
+        List<LogbookEvent> hidings = names.ids(id).stream().flatMap(each -> watcher.logbook.get(HIDE, each).stream()).toList();
+        long last = hidings.stream().max(LogbookEvent.ORDER).map(LogbookEvent::timeMs).orElse(0L);
+        return hidings.stream().filter(hiding -> hiding.timeMs() == last || !names.isRetired(hiding.key())).map(LogbookEvent::key).toList();
+    }
+
+    /** A rule may have been written with a former name. If that name now leads to another sensor, the rule gets the current one. */
+    private String restored(String text) {
+        try {
+            Rule rule = book.rules.has(text) ? book.rules.get(text).value() : RuleParser.parse(text).withBearer(id);
+            return names.selectsEvenIfRetired(rule.subject(), id) ? text : rule.forSensor(name).text();
+        } catch (RuleException e) {
+            return text; // A later release wrote it.
+        }
+    }
+
+    /** Returns the rules that these probes had before they were retired. */
+    private Set<String> removed(List<String> probes) {
+        return probes.stream().flatMap(each -> watcher.logbook.get(HIDE, each).stream())
                 .flatMap(hiding -> hiding.field(RULES).lines()).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

@@ -34,7 +34,7 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
         if (sensor.series().stream().anyMatch(this::isPastLimit)) {
             return PresentState.PAST_LIMIT;
         }
-        return isSilent(sensor) ? PresentState.SILENT : PresentState.OK;
+        return isSilent(sensor, result.now) ? PresentState.SILENT : PresentState.OK;
     }
 
     private boolean isPastLimit(WatchedSeries series) {
@@ -42,10 +42,10 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
     }
 
     /** A sensor with two probes is measured for as long as one of them reports. One that was only imported is not measured at all. */
-    private boolean isSilent(WatchedSensor sensor) {
+    static boolean isSilent(WatchedSensor sensor, Now now) {
         List<WatchedSeries> expected = sensor.series().stream().filter(WatchedSeries::isExpected).toList();
-        return expected.isEmpty() || expected.stream().anyMatch(series -> series.lacksValue(result.now)
-                && sensor.otherProbes(series).allMatch(other -> other.lacksValue(result.now)));
+        return expected.isEmpty() || expected.stream().anyMatch(series -> series.lacksValue(now)
+                && sensor.otherProbes(series).allMatch(other -> other.lacksValue(now)));
     }
 
     /** The worst first. An alarm about something else, such as the battery, does not hide that a freezer gets warm. */

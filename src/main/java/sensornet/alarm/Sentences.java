@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,6 +22,7 @@ public final class Sentences {
 
     private static final Pattern PRESENT_VALUE = Pattern.compile(" is ((?:back )?at -?\\d.*?)(?=[,;]| after | \\(|$)");
     private static final int MOST_NAMED = 5;
+    private static final int MANY_NAMED = 20;
     /** For the sensors of a missing host. The rest of {@link Notice#MAX_TEXT} is for the words around them, and those of a reminder. */
     private static final int SENSORS_BYTES = 700;
 
@@ -220,6 +222,11 @@ public final class Sentences {
     /** "a, b and c", or the first few and how many more. */
     static String some(List<String> names) {
         return some(names, MOST_NAMED);
+    }
+
+    /** Like {@link #some}, but for a list in which every name matters, so only a very long one ends with a count. */
+    static String many(Collection<String> names) {
+        return some(List.copyOf(names), MANY_NAMED);
     }
 
     private static String some(List<String> names, int most) {

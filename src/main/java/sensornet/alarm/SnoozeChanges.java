@@ -22,27 +22,67 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         this(watcher, watcher.book, watcher.lookback.names(), now);
     }
 
-    Accepted snooze(String subject, long ms, String comment) throws RuleException {
+    Accepted snooze(String subject, boolean wantsSensorOnly, long ms, String comment) throws RuleException {
         Optional<Alarm> one = watcher.board(now).alarms().stream().map(AlarmBoard.Open::alarm).filter(alarm -> alarm.id().equals(subject))
                 .findAny();
         Selector selector = AlarmDesk.selector(subject);
         if (ms == 0) {
             return end(selector);
         }
-        Collection<String> known = new TreeSet<>(watcher.presence.known());
-        known.add("group");
-        watcher.lookback.sensors().forEach(id -> known.addAll(List.of(id, names.name(id))));
-        if (one.isEmpty() && known.stream().noneMatch(selector::matches)) {
-            throw RuleSubjects.unknown("sensor or host", selector, known);
+        if (one.isEmpty()) {
+            checkKnown(selector, wantsSensorOnly);
         }
         String key = key(selector);
         checkRoom(List.of(key), "use a pattern such as freezer*");
         String what = one.map(alarm -> "one alarm of " + AlarmBook.subject(alarm.source(), names)).orElse(names.name(selector.text()));
         String text = "Snoozed " + what + " for " + Spans.words(ms);
+        Map<String, String> fields = one.map(Alarm::fields).orElseGet(HashMap::new);
         boolean replacesDefrost = Defrost.all(book).stream().anyMatch(defrost -> defrost.sensor().equals(key) && defrost.isRunning(now));
-        String warning = replacesDefrost ? "\nWarning: it replaces the snooze for a defrost, and does not end with a recovery." : "";
-        return new Accepted(List.of(put(key, one.map(Alarm::fields).orElseGet(HashMap::new), ms, text, comment)),
-                text + ". If it is still bad then, a message comes." + warning);
+        String warnings = replacesDefrost ? "\nWarning: it replaces the snooze for a defrost, and does not end with a recovery."
+                : warnOfReplaced(List.of(key));
+        boolean isByName = !key.equals(selector.text());
+        if (wantsSensorOnly || isByName) {
+            fields.put(AlarmBook.SENSOR_ONLY, "true");
+            warnings += warnOfOlderMembers(List.of(key));
+        }
+        return new Accepted(List.of(put(key, fields, ms, text, comment)), text + ". If it is still bad then, a message comes." + warnings,
+                Set.of(names.name(key)));
+    }
+
+    private void checkKnown(Selector selector, boolean isSensorOnly) throws RuleException {
+        Collection<String> known = new TreeSet<>();
+        watcher.lookback.sensors().forEach(id -> known.addAll(List.of(id, names.name(id))));
+        if (!isSensorOnly) {
+            known.addAll(watcher.presence.known());
+            known.add("group");
+        }
+        if (known.stream().noneMatch(selector::matches)) {
+            throw RuleSubjects.unknown(isSensorOnly ? "sensor" : "sensor or host", selector, known);
+        }
+    }
+
+    /** The logbook holds one snooze for each key, and a host shares its key with the sensor that has its id. */
+    private String warnOfReplaced(Collection<String> keys) {
+        List<String> replaced = new ArrayList<>();
+        for (LogbookEntry<Long> old : book.runningSnoozes(now)) {
+            String key = old.event().key();
+            if (keys.contains(key)) {
+                boolean coveredHost = watcher.presence.known().contains(key) && !AlarmBook.isSensorOnly(old.event());
+                replaced.add(coveredHost ? "host " + key : snoozed(key));
+            }
+        }
+        return replaced.isEmpty() ? "" : "\nWarning: it replaces the earlier snooze for " + Sentences.some(replaced) + ".";
+    }
+
+    private String warnOfOlderMembers(Collection<String> keys) {
+        List<String> older = watcher.logbook.roster().withoutCoverage();
+        List<String> hosts = watcher.presence.known().stream()
+                .filter(host -> keys.stream().anyMatch(key -> new Selector(key).matches(host))).toList();
+        if (older.isEmpty() || hosts.isEmpty()) {
+            return "";
+        }
+        return "\nWarning: upgrade " + Sentences.some(older) + ". A release before 0.10.0 applies this snooze to host "
+                + Sentences.many(hosts) + " too, and raises no alarm if it fails.";
     }
 
     /** One {@link Defrost} for each sensor, since each recovers at its own time. */
@@ -62,9 +102,10 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         String length = " for at most " + Spans.words(ms);
         List<Edit> edits = new ArrayList<>();
         keys.forEach((name, key) -> edits.add(put(key, defrostFields(key, selector), ms, "Snoozed " + name + length, comment)));
-        return new Accepted(edits, "Snoozed " + Sentences.some(List.copyOf(keys.keySet())) + length + ". "
+        return new Accepted(edits, "Snoozed " + Sentences.many(keys.keySet()) + length + ". "
                 + (keys.size() == 1 ? "It" : "Each") + " is not watched until it has been beyond a limit and has recovered, or until that"
-                + " time. If it is still bad then, a message comes.");
+                + " time. If it is still bad then, a message comes." + warnOfReplaced(keys.values()) + warnOfOlderMembers(keys.values()),
+                keys.keySet());
     }
 
     /** Whoever gives a running defrost more time must not have to let the freezer get warm again. */
@@ -114,9 +155,11 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
     /** A sensor is snoozed by an id, which outlasts its name. */
     private String key(Selector selector) {
         List<String> ids = watcher.lookback.sensors();
-        return ids.contains(selector.text()) || selector.isPattern() ? selector.text()
-                : ids.stream().filter(id -> names.name(id).equals(selector.text())).max(Comparator.comparing(book.snoozes::has))
-                        .orElse(selector.text());
+        if (ids.contains(selector.text()) || selector.isPattern()) {
+            return selector.text();
+        }
+        Comparator<String> preferred = Comparator.comparing(book.snoozes::has).thenComparing(id -> !names.isRetired(id));
+        return ids.stream().filter(id -> names.name(id).equals(selector.text())).max(preferred).orElse(selector.text());
     }
 
     private void checkRoom(Collection<String> keys, String remedy) throws RuleException {

@@ -103,6 +103,10 @@ final class WatchList {
 
     /** Null if no rule names it. */
     private WatchedId resolve(String id, WatchedId known, Stream<Rule> candidates, Now now) {
+        if (names.isRetired(id)) {
+            unwatched.add(id);
+            return null;
+        }
         String name = names.name(id);
         if (!byName.containsKey(name)) {
             BitSet own = new BitSet();

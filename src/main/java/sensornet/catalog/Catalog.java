@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.DoubleBinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ public final class Catalog {
     private final Map<String, List<ChosenTitle>> titles;
     /** Null if it was not read from one. */
     private final Logbook logbook;
+    private final Set<String> retired;
 
     /** @param names by id, in the order in which they were given */
     public Catalog(Map<String, String> names, List<Hiding> hidings, List<Note> notes) {
@@ -54,6 +56,7 @@ public final class Catalog {
         this.names.forEach((id, name) -> idsByName.computeIfAbsent(name, n -> new ArrayList<>(1)).add(id));
         this.hidings = List.copyOf(hidings);
         this.notes = notes.stream().sorted(Comparator.comparingLong(Note::from)).toList();
+        retired = logbook == null ? Set.of() : new RetiredProbes(logbook, this::name, this::ids).all();
     }
 
     static Catalog of(Logbook logbook) {
@@ -67,20 +70,6 @@ public final class Catalog {
                 logbook.all(Note.KIND).stream().map(Note::of).flatMap(Optional::stream).toList(),
                 new SensorTexts(logbook.all(SensorTexts.PLACE)), new SensorTexts(logbook.all(SensorTexts.INSTRUCTION)),
                 FirstChoices.titles(logbook), logbook);
-    }
-
-    /** As it will be when these ids have that name; with null, when they have none. */
-    Catalog named(List<String> ids, String name) {
-        Map<String, String> next = new LinkedHashMap<>(names);
-        ids.forEach(id -> next.compute(id, (same, old) -> name));
-        return new Catalog(next, hidings, notes, places, instructions, titles, null);
-    }
-
-    /** As it will be when these patterns are hidden too. */
-    Catalog hiding(List<String> patterns, boolean stopRecording) {
-        List<Hiding> next = new ArrayList<>(hidings);
-        patterns.forEach(pattern -> next.add(Hiding.of(pattern, stopRecording)));
-        return new Catalog(names, next, notes, places, instructions, titles, null);
     }
 
     /** The one that it was read from, which also knows what held earlier. */
@@ -142,15 +131,31 @@ public final class Catalog {
         return hidings;
     }
 
-    /** Whether {@code retire} has made it. Before 0.9.0, only the rules that it removed showed that. */
+    /** Whether {@code retire} has made it. */
     @Internal
     public boolean isRetirement(Hiding hiding) {
-        return logbook().flatMap(all -> all.get(Hiding.KIND, hiding.pattern().text()))
-                .filter(event -> event.field("retired").equals("true") || !event.field(Hiding.RULES).isEmpty()).isPresent();
+        return retirement(hiding.pattern().text()).isPresent();
     }
 
-    /** A sensor with several ids is hidden by its name, or when all its ids are. */
+    Optional<LogbookEvent> retirement(String id) {
+        return logbook().flatMap(all -> all.get(Hiding.KIND, id)).filter(RetiredProbes::isRetirement);
+    }
+
+    /** See {@link RetiredProbes}. */
+    boolean isRetired(String id) {
+        return retired.contains(id);
+    }
+
+    /** Returns whether the probe is retired, and a probe that is in service has its name now. */
+    boolean isSuperseded(String id) {
+        return isRetired(id) && !retired.containsAll(ids(id));
+    }
+
+    /** A sensor with several ids is hidden by its name, or when all its ids are. A retired probe is hidden by itself. */
     public boolean isHidden(String id) {
+        if (isRetired(id)) {
+            return true;
+        }
         return !hidings.isEmpty() && ids(id).stream().allMatch(each -> hidings.stream().anyMatch(hiding -> hides(hiding, each)));
     }
 
@@ -211,7 +216,7 @@ public final class Catalog {
         }
         Map<String, Last> newest = new HashMap<>();
         for (Last last : all) {
-            if (idsByName.containsKey(name(last.id()))) {
+            if (idsByName.containsKey(name(last.id())) && !isSuperseded(last.id())) {
                 newest.merge(name(last.id()), last, (a, b) -> b.pace().heard() >= a.pace().heard() ? b : a);
             }
         }

@@ -5,10 +5,13 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Rule;
 import sensornet.alarm.Selector;
@@ -41,20 +44,32 @@ public final class CatalogDesk {
 
     private final Catalog catalog;
     private final Set<String> recorded;
-    private final List<Rule> rules;
+    private final Function<List<Edit>, String> ruleWarnings;
     private final ZoneId zone;
 
     /** @param recorded the ids in the record */
     public CatalogDesk(Catalog catalog, Set<String> recorded) {
-        this(catalog, recorded, List.of(), ZoneOffset.UTC);
+        this(catalog, recorded, ZoneOffset.UTC);
+    }
+
+    /** @param zone of the times in answers */
+    @Internal
+    public CatalogDesk(Catalog catalog, Set<String> recorded, ZoneId zone) {
+        this(catalog, recorded, zone, edits -> "");
     }
 
     /**
      * @param rules the answer warns if one of them loses a sensor
      * @param zone of the times in answers
+     * @deprecated as in release 0.9.0; a peer compares what is monitored before and after each change instead
      */
+    @Deprecated
     public CatalogDesk(Catalog catalog, Set<String> recorded, List<Rule> rules, ZoneId zone) {
-        this.rules = rules;
+        this(catalog, recorded, zone, edits -> RuleWarnings.of(rules, recorded, catalog, edits));
+    }
+
+    private CatalogDesk(Catalog catalog, Set<String> recorded, ZoneId zone, Function<List<Edit>, String> ruleWarnings) {
+        this.ruleWarnings = ruleWarnings;
         this.zone = zone;
         this.catalog = catalog;
         this.recorded = recorded;
@@ -79,16 +94,17 @@ public final class CatalogDesk {
                 .filter(id -> !ids.contains(id)).toList();
         boolean isWholeSensor = ids.containsAll(catalog.ids(ids.get(0)));
         String who = isWholeSensor ? catalog.name(ids.get(0)) + " is" : theyAre(ids);
-        return new Decision(who + " now called " + name + (others.isEmpty() ? "" : ", and is one sensor with " + listed(others))
-                + warnings(catalog.named(all, name)),
-                all.stream().map(id -> Edit.put(Catalog.NAME, id, Map.of(Catalog.NAME, name, Edit.SUMMARY, id + " is called " + name)))
-                        .toList());
+        Renaming renaming = new Renaming(catalog, ids, others, name);
+        return decision(who + " now called " + name + (others.isEmpty() ? "" : ", and is one sensor with " + listed(others))
+                + renaming.sideEffects(), all.stream().map(renaming::edit).toList());
     }
 
     public Decision removeName(String sensor) {
         List<String> ids = idsMeantBy(sensor).stream().filter(catalog.names()::containsKey).toList();
-        return new Decision(ids.isEmpty() ? sensor + " has no name" : theyAre(ids) + " no longer called " + catalog.name(ids.get(0))
-                + warnings(catalog.named(ids, null)),
+        String sideEffects = ids.stream().map(id -> new Renaming(catalog, List.of(id), List.of(), id).sideEffects())
+                .collect(Collectors.joining());
+        return decision(ids.isEmpty() ? sensor + " has no name" : theyAre(ids) + " no longer called " + catalog.name(ids.get(0))
+                + sideEffects,
                 ids.stream().map(id -> Edit.remove(Catalog.NAME, id, Map.of(Edit.SUMMARY, id + " is no longer called " + catalog.name(id))))
                         .toList());
     }
@@ -103,15 +119,26 @@ public final class CatalogDesk {
         if (stopRecording && pattern.text().matches("\\*+")) {
             throw new IllegalArgumentException("'" + pattern.text() + "' would stop every sensor: give a narrower pattern");
         }
-        List<String> keys = pattern.isPattern() ? List.of(pattern.text()) : catalog.resolve(pattern.text(), recorded);
+        List<String> keys = pattern.isPattern() ? List.of(pattern.text()) : currentIds(pattern.text());
         if (keys.isEmpty()) {
             throw new IllegalArgumentException(unknown(pattern.text()).getMessage().replaceFirst("(?<!\\?)$", ".")
                     + " To hide one without readings, write '" + pattern.text() + "*'");
         }
         String what = hiddenHow(keys, stopRecording);
-        return new Decision(catalog.name(pattern.text()) + " is " + what + which(pattern) + warnings(catalog.hiding(keys, stopRecording)),
-                keys.stream().map(key -> Edit.put(Hiding.KIND, key, Map.of(Hiding.STOPS, Boolean.toString(stopRecording),
-                        Hiding.RULES, retiredRules(key), Edit.SUMMARY, catalog.name(key) + " is " + what))).toList());
+        return decision(catalog.name(pattern.text()) + " is " + what + which(pattern),
+                keys.stream().map(key -> hiding(key, stopRecording, catalog.name(key) + " is " + what)).toList());
+    }
+
+    /** Hiding or showing a freezer must not touch the retired probe whose name it has taken over. */
+    private List<String> currentIds(String sensor) {
+        return catalog.resolve(sensor, recorded).stream().filter(id -> !catalog.isSuperseded(id)).toList();
+    }
+
+    private Edit hiding(String key, boolean stopRecording, String summary) {
+        Map<String, String> fields = new HashMap<>(Map.of(Hiding.STOPS, Boolean.toString(stopRecording), Hiding.RULES, "",
+                Edit.SUMMARY, summary));
+        catalog.retirement(key).map(RetiredProbes::fieldsToKeep).ifPresent(fields::putAll);
+        return Edit.put(Hiding.KIND, key, fields);
     }
 
     private String hiddenHow(List<String> keys, boolean stopRecording) {
@@ -123,7 +150,7 @@ public final class CatalogDesk {
 
     /** Only its hiding remembers the rules of a retired sensor, so no other command may drop them. */
     private String retiredRules(String key) {
-        return catalog.logbook().flatMap(logbook -> logbook.get(Hiding.KIND, key)).map(hiding -> hiding.field(Hiding.RULES)).orElse("");
+        return catalog.retirement(key).map(hiding -> hiding.field(Hiding.RULES)).orElse("");
     }
 
     /** The end of an answer: the sensors that a pattern stands for. */
@@ -188,13 +215,13 @@ public final class CatalogDesk {
         return catalog.hidings().stream().anyMatch(hiding -> hiding.stopsRecording() && keys.contains(hiding.pattern().text()));
     }
 
-    private String warnings(Catalog after) {
-        return RuleWarnings.of(rules, recorded, catalog, after);
+    private Decision decision(String text, List<Edit> edits) {
+        return new Decision(text + ruleWarnings.apply(edits), edits);
     }
 
     public Decision show(String typed) {
         String pattern = text("the pattern", typed, MAX_NAME);
-        List<String> ids = catalog.resolve(pattern, recorded);
+        List<String> ids = currentIds(pattern);
         List<String> all = catalog.hidings().stream().map(hiding -> hiding.pattern().text()).toList();
         List<String> keys = all.stream().filter(key -> key.equals(pattern) || ids.contains(key)).toList();
         List<String> wider = catalog.hidings().stream().filter(hiding -> ids.stream().anyMatch(id -> catalog.hides(hiding, id)))

@@ -9,12 +9,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import sensornet.alarm.SensorNames;
+import sensornet.base.Internal;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.choice.FirstChoices;
 import sensornet.internal.past.Stint;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
+import sensornet.logbook.Roster;
 
 /** The present {@link Catalog}. It is built on demand, so that a joiner does not build one for each event. Any thread. */
 public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
@@ -45,15 +47,35 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
     public static LiveCatalog following(Logbook logbook, Consumer<Predicate<String>> stopRecording, Function<String, List<Stint>> stints) {
         LiveCatalog live = new LiveCatalog(logbook, stopRecording, stints);
         logbook.addListener(new Logbook.Listener() {
+            private List<String> older = List.of();
+
             @Override
             public void onEvent(LogbookEvent event) {
-                if (KINDS.contains(event.kind())) {
+                if (live.dependsOn(event.kind())) {
                     live.changed();
                 }
+            }
+
+            @Override
+            public void onRoster(Roster roster) {
+                if (!roster.withoutCoverage().equals(older) && live.hasRetirements()) {
+                    live.changed();
+                }
+                older = roster.withoutCoverage();
             }
         });
         live.changed();
         return live;
+    }
+
+    /** Returns whether events of that kind can change the catalog. A rule can, since it may bring a retired probe back. */
+    @Internal
+    public boolean dependsOn(String kind) {
+        return KINDS.contains(kind) || (kind.equals(RetiredProbes.RULE) && hasRetirements());
+    }
+
+    private boolean hasRetirements() {
+        return logbook.all(Hiding.KIND).stream().anyMatch(RetiredProbes::isRetirement);
     }
 
     /** The logbook tells its listeners a moment later, and whoever has just appended should see the effect at once. */
@@ -101,6 +123,18 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
     @Override
     public boolean isHidden(String id) {
         return get().isHidden(id);
+    }
+
+    @Override
+    @Internal
+    public boolean isRetired(String id) {
+        return get().isRetired(id);
+    }
+
+    @Override
+    @Internal
+    public boolean isStopped(String id) {
+        return get().isStopped(id);
     }
 
     @Override

@@ -34,7 +34,8 @@ public final class SensorProbes {
     public SensorProbes(Catalog catalog, List<Last> all, Map<String, ProbeRole> judged) {
         this.catalog = catalog;
         this.judged = judged;
-        all.stream().filter(last -> catalog.ids(last.id()).size() > 1).forEach(last -> byId.put(last.id(), last));
+        all.stream().filter(last -> catalog.ids(last.id()).size() > 1 && !catalog.isSuperseded(last.id()))
+                .forEach(last -> byId.put(last.id(), last));
     }
 
     /**

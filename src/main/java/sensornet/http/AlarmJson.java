@@ -39,10 +39,12 @@ final class AlarmJson {
         json.endArray().name("snoozes").beginArray();
         board.snoozes().forEach(snooze -> json.beginObject().member("sensor", snooze.subject()).member("until", time(snooze.until()))
                 .member("by", snooze.author()).member("name", snooze.name()).member("comment", snooze.comment())
-                .member("until_recovered", snooze.untilRecovered()).member("was_beyond_limit", snooze.wasBeyondLimit()).endObject());
+                .member("until_recovered", snooze.untilRecovered()).member("was_beyond_limit", snooze.wasBeyondLimit())
+                .member("sensor_only", snooze.isSensorOnly()).endObject());
         json.endArray().member("quiet_count", board.quiet().size()).name("quiet").beginArray();
         board.quiet().stream().limit(mostQuiet).forEach(quiet -> json.beginObject().member("sensor", quiet.id())
-                .member("name", quiet.name()).member("since", time(quiet.since())).endObject());
+                .member("name", quiet.name()).member("since", time(quiet.since()))
+                .member("has_other_probe", quiet.hasOtherProbe()).endObject());
         json.endArray().member("within_limits", board.withinLimits()).member("coverage", board.withinLimits() + " within limits"
                 + (board.unwatched().isEmpty() ? "" : ", " + board.unwatched().size() + " without a rule")).name("unwatched").beginArray();
         board.unwatched().forEach(json::value);

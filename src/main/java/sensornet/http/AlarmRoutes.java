@@ -44,6 +44,7 @@ public final class AlarmRoutes {
         front.serve("/alarms/suggest", routes::suggest);
         front.serveChange("/alarms/add", request -> routes.put(request, null, request.text("rule")));
         front.serveChange("/alarms/edit", request -> routes.put(request, request.text("rule"), request.text("to")));
+        front.serveChange("/alarms/edit/sensor", routes::putForOne);
         front.serveChange("/alarms/remove", request -> {
             String rule = request.text("rule");
             return routes.change(request, (desk, now) -> desk.remove(rule, now));
@@ -58,6 +59,9 @@ public final class AlarmRoutes {
             String subject = request.text("sensor");
             String length = request.text("for");
             String comment = request.text("comment", "");
+            if (request.flag("sensor_only")) {
+                return routes.change(request, (desk, now) -> desk.snoozeSensor(subject, length, comment, now));
+            }
             return routes.change(request, (desk, now) -> desk.snooze(subject, length, comment, now));
         });
         // A route of its own, since an earlier release would overlook a further member and make a plain snooze.
@@ -89,10 +93,23 @@ public final class AlarmRoutes {
     }
 
     private String put(ChangeRequest request, String old, String rule) throws IOException {
-        String unit = request.text("unit", "");
-        TemperatureScale seen = unit.isEmpty() ? null
-                : TemperatureScale.parse(unit).orElseThrow(() -> new ChangeRefused(400, "the member unit must be C or F"));
+        TemperatureScale seen = seenScale(request);
         return change(request, (desk, now) -> desk.put(old, rule, seen, now));
+    }
+
+    private String putForOne(ChangeRequest request) throws IOException {
+        String old = request.text("rule");
+        String rule = request.text("to");
+        String sensor = request.text("sensor");
+        TemperatureScale seen = seenScale(request);
+        return change(request, (desk, now) -> desk.putForOne(old, rule, sensor, seen, now));
+    }
+
+    /** Returns null if the request names no unit. */
+    private static TemperatureScale seenScale(ChangeRequest request) throws ChangeRefused {
+        String unit = request.text("unit", "");
+        return unit.isEmpty() ? null
+                : TemperatureScale.parse(unit).orElseThrow(() -> new ChangeRefused(400, "the member unit must be C or F"));
     }
 
     private static TemperatureScale scale(Query query, TemperatureScale otherwise) throws IOException {

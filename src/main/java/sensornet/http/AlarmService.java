@@ -3,9 +3,11 @@ package sensornet.http;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.AlarmDesk;
 import sensornet.alarm.AlarmRecords;
+import sensornet.alarm.Coverage;
 import sensornet.alarm.Now;
 import sensornet.alarm.PresentState;
 import sensornet.alarm.ProbeRole;
@@ -67,6 +69,12 @@ public interface AlarmService {
     /** @param sensor an id, a name or a pattern */
     default List<RuleSuggestion> suggest(String sensor, TemperatureScale scale) throws RuleException {
         throw new RuleException("this peer suggests no rules: ask another");
+    }
+
+    /** Returns what is monitored now, or nothing if the alarm thread is stalled. */
+    @Internal
+    default Optional<Coverage> coverage() {
+        return Optional.empty();
     }
 
     /** By the id of each open alarm that has a message. */

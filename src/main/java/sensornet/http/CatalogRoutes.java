@@ -7,7 +7,9 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import sensornet.alarm.AlarmDesk;
 import sensornet.alarm.AlarmRecords;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.CatalogDesk;
@@ -34,8 +36,11 @@ public final class CatalogRoutes {
     private final Logbook logbook;
     private final SensorTable sensors;
     private final SensorHistory history;
+    /** Null if a program serves these routes without alarms. */
+    private final AlarmService alarms;
 
-    private CatalogRoutes(LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history) {
+    private CatalogRoutes(LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history, AlarmService alarms) {
+        this.alarms = alarms;
         this.catalog = catalog;
         this.logbook = logbook;
         this.sensors = sensors;
@@ -47,20 +52,21 @@ public final class CatalogRoutes {
     public static void serve(HttpFront front, LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history) {
         ShareRoutes.serve(front, logbook);
         new CalibrationRoutes(catalog, logbook, sensors, history).serve(front);
-        serveOwn(front, catalog, logbook, sensors, history);
+        serveOwn(front, catalog, logbook, sensors, history, null);
     }
 
     /** @param front not started yet */
-    static void serveOwn(HttpFront front, LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history) {
-        CatalogRoutes routes = new CatalogRoutes(catalog, logbook, sensors, history);
+    static void serveOwn(HttpFront front, LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history,
+            AlarmService alarms) {
+        CatalogRoutes routes = new CatalogRoutes(catalog, logbook, sensors, history, alarms);
         front.serve("/catalog", routes::all);
-        front.serveChange("/name", r -> routes.change(r, desk -> r.flag("undo") ? desk.removeName(r.text("sensor"))
+        front.serveChange("/name", r -> routes.changeChecked(r, desk -> r.flag("undo") ? desk.removeName(r.text("sensor"))
                 : desk.name(r.text("sensor"), r.text("name"))));
         front.serveChange("/place", r -> routes.change(r, desk -> desk.place(r.text("pattern"), r.flag("undo") ? null : r.text("place"))));
         front.serveChange("/instruct", r -> routes.change(r,
                 desk -> desk.instruct(r.text("sensor"), r.flag("undo") ? null : r.text("text"))));
         front.serveChange("/set", r -> routes.change(r, desk -> desk.set(r.text("setting"), r.flag("undo") ? null : r.text("value"))));
-        front.serveChange("/hide", r -> routes.change(r, desk -> r.flag("undo") ? desk.show(r.text("pattern"))
+        front.serveChange("/hide", r -> routes.changeChecked(r, desk -> r.flag("undo") ? desk.show(r.text("pattern"))
                 : desk.hide(r.text("pattern"), r.flag("stop_recording"))));
         front.serveChange("/note", r -> routes.change(r, desk -> r.flag("undo")
                 ? desk.removeNote(r.text("sensor"), r.text("text", ""), time(r, "from"), time(r, "to"))
@@ -83,18 +89,37 @@ public final class CatalogRoutes {
     }
 
     private String change(ChangeRequest request, Request what) throws IOException {
-        LogbookChanges.awaitCatchUp(logbook);
-        CatalogDesk.Decision decision;
-        try {
-            decision = what.put(new CatalogDesk(catalog.get(), RecordedSensors.lastHeard(sensors, history).keySet(),
-                    AlarmRecords.rules(logbook), zone(request)));
-        } catch (IllegalArgumentException e) {
-            throw new ChangeRefused(400, e.getMessage());
-        }
+        CatalogDesk.Decision decision = decide(request, what);
         CompletableFuture<Logbook.Outcome> outcome = LogbookChanges.append(logbook, request.author(), decision.edits());
         catalog.changed();
         LogbookChanges.awaitConfirmed(outcome);
-        return new JsonWriter().beginObject().member("text", decision.text()).endObject().toString();
+        return response(decision.text());
+    }
+
+    /** Names and hiding decide which rules and snoozes apply to a sensor. */
+    private String changeChecked(ChangeRequest request, Request what) throws IOException {
+        if (alarms == null) {
+            return change(request, what);
+        }
+        CatalogDesk.Decision decision = decide(request, what);
+        AlarmDesk.Accepted change = new AlarmDesk.Accepted(decision.edits(), decision.text());
+        return response(CheckedChange.apply(logbook, catalog, alarms::coverage, request.author(), change).awaitResponse());
+    }
+
+    @SuppressWarnings("deprecation") // Without alarms there is no coverage to compare, so the desk has to warn by itself.
+    private CatalogDesk.Decision decide(ChangeRequest request, Request what) throws IOException {
+        LogbookChanges.awaitCatchUp(logbook);
+        Set<String> recorded = RecordedSensors.lastHeard(sensors, history).keySet();
+        try {
+            return what.put(alarms == null ? new CatalogDesk(catalog.get(), recorded, AlarmRecords.rules(logbook), zone(request))
+                    : new CatalogDesk(catalog.get(), recorded, zone(request)));
+        } catch (IllegalArgumentException e) {
+            throw new ChangeRefused(400, e.getMessage());
+        }
+    }
+
+    private static String response(String text) {
+        return new JsonWriter().beginObject().member("text", text).endObject().toString();
     }
 
     private void all(HttpExchange exchange) throws IOException {

@@ -114,7 +114,7 @@ public final class PeerPages {
                                     Summaries summaries, Supplier<FindingList> findings, ExportRoutes exports) {
         front.serve(FindingList.PATH, x -> Answers.json(x, findings.get().json()));
         front.serve(LogbookHandler.PATH, new LogbookHandler(logbook));
-        CatalogRoutes.serveOwn(front, catalog, logbook, sources.sensors(), sources.history());
+        CatalogRoutes.serveOwn(front, catalog, logbook, sources.sensors(), sources.history(), sources.alarms());
         new CalibrationRoutes(catalog, logbook, sources.sensors(), sources.history()).serve(front);
         ShareRoutes.serve(front, logbook);
         ImportRoutes.serve(front, imports, logbook);

@@ -33,11 +33,18 @@ public record Roster(String self, List<String> keepers, List<String> members, bo
         withoutCoverage = List.copyOf(withoutCoverage);
     }
 
+    /** Where no member runs release 0.9.0. */
+    @Internal
+    public Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp, List<String> older,
+            List<String> deputies, List<String> withoutPeople, List<String> withoutDrills) {
+        this(self, keepers, members, recording, caughtUp, older, deputies, withoutPeople, withoutDrills, withoutDrills);
+    }
+
     /** Where no member runs release 0.8.0 or 0.9.0. */
     @Internal
     public Roster(String self, List<String> keepers, List<String> members, boolean recording, boolean caughtUp, List<String> older,
             List<String> deputies, List<String> withoutPeople) {
-        this(self, keepers, members, recording, caughtUp, older, deputies, withoutPeople, withoutPeople, withoutPeople);
+        this(self, keepers, members, recording, caughtUp, older, deputies, withoutPeople, withoutPeople);
     }
 
     /** Where all deputies run this release. */

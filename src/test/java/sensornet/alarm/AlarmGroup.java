@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.ImportedRows;
 import sensornet.http.AlarmService;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
+import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Delivery;
@@ -48,6 +50,8 @@ final class AlarmGroup {
     final List<Delivery.Send> sends = new ArrayList<>();
     List<ChannelSpec> channels = List.of(ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0));
     SensorNames names = SensorNames.IDS;
+    /** Gives a host its names, which may follow its logbook. */
+    Function<Logbook, SensorNames> namesIn = logbook -> names;
     ImportedRows imported = ImportedRows.NONE;
 
     private final Map<String, AlarmMember> running = new LinkedHashMap<>();
@@ -80,7 +84,7 @@ final class AlarmGroup {
     }
 
     Lookback lookback(String id) {
-        return new Lookback(records.computeIfAbsent(id, host -> new MemoryReadings()), imported, names);
+        return new Lookback(records.computeIfAbsent(id, host -> new MemoryReadings()), imported, namesIn.apply(logbooks.host(id)));
     }
 
     /** The others do not notice before {@link #view}. */

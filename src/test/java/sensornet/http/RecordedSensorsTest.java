@@ -46,7 +46,7 @@ class RecordedSensorsTest {
         LiveCatalog catalog = LiveCatalog.following(logbook, stopped -> { });
         SensorTable behind = new SensorTable(new CsvReadings(record.history()), () -> { });
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
-        CatalogRoutes.serveOwn(front, catalog, logbook, behind, record.history());
+        CatalogRoutes.serveOwn(front, catalog, logbook, behind, record.history(), null);
         new CalibrationRoutes(catalog, logbook, behind, record.history()).serve(front);
         front.allowChanges(HttpToken.of(TOKEN));
         front.start();

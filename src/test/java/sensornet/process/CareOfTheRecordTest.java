@@ -161,12 +161,12 @@ class CareOfTheRecordTest {
         run("name", "new", "Freezer 1");
         assertTrue(run("alarm", "add", "Freezer* above 30").startsWith("0 "));
         assertEquals("0 Freezer 1 is now called Freezer 2", run("name", "new", "Freezer 2"));
-        assertEquals("0 Freezer 2 is now called Seeds\nWarning: the rule 'Freezer* above 30' no longer watches Seeds.",
-                run("name", "new", "Seeds"));
+        assertEquals("0 Freezer 2 is now called Seeds\nWarning: the rule 'Freezer* above 30' no longer watches Seeds."
+                + "\nWarning: no longer monitored: host a.", run("name", "new", "Seeds"));
         run("name", "new", "Freezer 2");
-        assertTrue(run("hide", "n*").endsWith("\nWarning: the rule 'Freezer* above 30' no longer watches Freezer 2."));
+        assertTrue(run("hide", "n*").contains("\nWarning: the rule 'Freezer* above 30' no longer watches Freezer 2."));
         run("hide", "n*", "--undo");
-        assertTrue(run("name", "new", "--undo").endsWith("no longer watches new."));
+        assertTrue(run("name", "new", "--undo").contains("no longer watches new."));
 
         run("alarm", "add", "new below 0");
         assertTrue(run("hide", "new", "--stop-recording").endsWith("\nThe rule 'new below 0' will report new as silent: remove it."));

@@ -83,7 +83,7 @@ class FindingsIT {
                 new Row("limit_far", "fz1 can hardly ring", false, 0, lab -> lab.start(-20, "fz1 above 15")),
                 new Row("past_limit", "fz1 is at 6 °C, above -15 °C for 25 h", false, 0, "past_limit",
                         lab -> lab.start(6, RULE + " for 2d")),
-                new Row("sensor_quiet", "silent", false, 0, "silent", lab -> {
+                new Row("sensor_quiet", "silent, and so not watched", false, 0, "silent", lab -> {
                     lab.silentSeconds = 35 * 60;
                     lab.start(-20, RULE + " for 90m");
                 }),
@@ -132,7 +132,7 @@ class FindingsIT {
         });
         assertFalse(findings(hosts.get(0)).json().contains("hunter2"), "what a program prints stays on its host");
         for (PeerProcess host : hosts) {
-            assertSays(row, peers.ask(host, "status").out().replace("watched and quiet", "silent"));
+            assertSays(row, peers.ask(host, "status").out());
             Jar.Ended doctor = peers.execute(List.of("doctor", "--peer-id", host.id()));
             assertTrue(doctor.code() == 3 && doctor.out().contains(row.words()), doctor::toString);
             assertEquals(row.isWell(), doctor.out().lines().allMatch(line -> line.startsWith("advice: ")), doctor::toString);

@@ -122,10 +122,19 @@ final class AlarmTables {
         if (!quiet.isEmpty()) {
             long more = ((Number) board.get("quiet_count")).longValue() - Math.min(MOST_QUIET, quiet.size());
             line(text, "watched and quiet: " + quiet.stream().limit(MOST_QUIET).map(sensor -> String.valueOf(sensor.get("name")))
-                    .collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : ""), false);
+                    .collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : "") + explainQuiet(quiet), false);
         }
         objects(board, "snoozes").forEach(s -> line(text, snoozed(s), false));
         return text.toString();
+    }
+
+    /** The released prefix "watched and quiet" sounds like good news, so the line ends with the words that the summary uses. */
+    private static String explainQuiet(List<Map<?, ?>> quiet) {
+        long covered = quiet.stream().filter(sensor -> Boolean.TRUE.equals(sensor.get("has_other_probe"))).count();
+        if (covered == quiet.size()) {
+            return " (one probe is silent, and the other still watches)";
+        }
+        return " (silent, and so not watched" + (covered == 0 ? ")" : ", except for " + covered + " with another probe)");
     }
 
     private static String snoozed(Map<?, ?> snooze) {

@@ -98,6 +98,7 @@ final class ServedRecord implements AutoCloseable {
     }
 
     /** Decides as the routes of name, hide, note, place and set do. Returns the answer. */
+    @SuppressWarnings("deprecation") // This record has no alarms that could compare the coverage.
     String command(String time, Function<CatalogDesk, CatalogDesk.Decision> command) throws IOException {
         CatalogDesk.Decision decision = command.apply(new CatalogDesk(catalog.get(),
                 Set.copyOf(new CsvReadings(new SensorHistory(dir)).sensors()), AlarmRecords.rules(logbook), ZoneOffset.UTC));

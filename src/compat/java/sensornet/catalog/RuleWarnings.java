@@ -2,11 +2,14 @@ package sensornet.catalog;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import sensornet.alarm.Rule;
 import sensornet.alarm.SensorNames;
+import sensornet.logbook.Edit;
 
-/** What a change of the catalog does to the alarm rules. A new name must not leave a freezer unwatched without a word. */
+/** Words the warnings of the deprecated constructor of {@link CatalogDesk}. A peer compares {@link sensornet.alarm.Coverage} instead. */
 final class RuleWarnings {
     private static final int MAX_LINES = 5;
 
@@ -35,8 +38,22 @@ final class RuleWarnings {
     private RuleWarnings() {
     }
 
+    private static Catalog after(Catalog before, List<Edit> edits) {
+        Map<String, String> names = new LinkedHashMap<>(before.names());
+        List<Hiding> hidings = new ArrayList<>(before.hidings());
+        for (Edit edit : edits) {
+            if (edit.kind().equals(Catalog.NAME)) {
+                names.compute(edit.key(), (id, old) -> edit.fields().get(Catalog.NAME));
+            } else {
+                hidings.add(Hiding.of(edit.key(), Boolean.parseBoolean(edit.fields().get(Hiding.STOPS))));
+            }
+        }
+        return new Catalog(names, hidings, List.of());
+    }
+
     /** Sentences, each after a line feed; empty if no rule is concerned. */
-    static String of(List<Rule> rules, Collection<String> ids, Catalog before, Catalog after) {
+    static String of(List<Rule> rules, Collection<String> ids, Catalog before, List<Edit> edits) {
+        Catalog after = after(before, edits);
         SensorNames was = new Names(before);
         SensorNames is = new Names(after);
         List<String> lines = new ArrayList<>();

@@ -1,0 +1,141 @@
+package sensornet.alarm;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import sensornet.base.Internal;
+import sensornet.logbook.LogbookEvent;
+
+/** A snapshot of which sensors and hosts are monitored, and for what. Two snapshots show what a change has turned off (guarantee A10). */
+@Internal
+public final class Coverage {
+    enum Aspect {
+        UPPER("an upper limit"), LOWER("a lower limit"), STUCK("an alarm for an unchanged value"), SILENCE("an alarm for silence");
+
+        final String words;
+
+        Aspect(String words) {
+            this.words = words;
+        }
+    }
+
+    /** One way in which a rule can raise an alarm for a sensor. The column is {@link Rule#ANY} for the silence of the whole sensor. */
+    record Check(Rule rule, String column, Aspect aspect) {
+        /** Every rule on a quantity also raises an alarm when that quantity stops, so it covers a check for silence. */
+        boolean covers(Check other) {
+            if (other.aspect == Aspect.SILENCE) {
+                return column.equals(other.column) || other.column.equals(Rule.ANY);
+            }
+            return column.equals(other.column) && aspect == other.aspect;
+        }
+    }
+
+    /** A running snooze. The event identifies it across snapshots, and {@code until} is a time of day for people. */
+    record Muting(LogbookEvent event, String until, boolean isOfOneAlarm) {
+        /** A pattern is quoted, because only that pattern ends its snooze. */
+        String words() {
+            if (isOfOneAlarm) {
+                return "for one alarm, until " + until;
+            }
+            return new Selector(event.key()).isPattern() ? "for " + event.key() + ", until " + until : "until " + until;
+        }
+
+        boolean isAmong(List<Muting> snoozes) {
+            return snoozes.stream().anyMatch(other -> other.event.id().equals(event.id()));
+        }
+    }
+
+    /** @param probes the ids that are in service, without those that were replaced or given up */
+    record Sensor(String name, Set<String> probes, Set<String> rules, List<Check> checks, List<Muting> snoozes, boolean isHidden,
+            boolean isStopped) {
+        static Sensor unmonitored(String name) {
+            return new Sensor(name, Set.of(), Set.of(), List.of(), List.of(), false, false);
+        }
+    }
+
+    /** @param sensors the names of the monitored sensors that it reads */
+    record Host(boolean isMonitored, List<Muting> snoozes, List<String> sensors) {
+        static final Host UNKNOWN = new Host(false, List.of(), List.of());
+    }
+
+    /** Holds each sensor that a rule selects, under each of its ids. */
+    final Map<String, Sensor> sensors = new TreeMap<>();
+    final Map<String, Host> hosts = new TreeMap<>();
+    final Set<String> rules;
+    final SensorNames names;
+
+    /** The caller holds the watcher's lock. The finished snapshot can be used without it. */
+    public Coverage(AlarmWatcher watcher, Now now) {
+        watcher.refresh(now);
+        names = watcher.lookback.names();
+        rules = Set.copyOf(watcher.book.rules.keys());
+        Assessment state = new Assessment(watcher.book, names, watcher.zone, watcher.scale(), now);
+        SilenceCheck silence = new SilenceCheck(watcher.watched, watcher.presence, state);
+        Map<String, List<String>> sensorsByHost = new HashMap<>();
+        for (WatchedSensor watched : watcher.watched.sensors()) {
+            List<WatchedSeries> inService = watched.series().stream().filter(one -> one.exists() && !silence.isRetired(one.owner)).toList();
+            Sensor sensor = describe(watched, inService, state);
+            watched.ids().forEach(id -> sensors.put(id.id, sensor));
+            inService.forEach(series -> sensorsByHost.computeIfAbsent(series.owner.host(), host -> new ArrayList<>())
+                    .add(series.owner.name()));
+        }
+        HostCheck hostCheck = new HostCheck(watcher.presence, watcher.book, state, !watcher.channels.get().isEmpty());
+        for (String host : watcher.presence.known()) {
+            List<String> own = sensorsByHost.getOrDefault(host, List.of());
+            List<Muting> snoozes = snoozes(Alarm.Source.builtIn(Alarm.Kind.HOST, "", host), alarm -> alarm.host().equals(host), state);
+            hosts.put(host, new Host(hostCheck.isMonitored(host, !own.isEmpty()), snoozes, own));
+        }
+    }
+
+    /**
+     * Returns the lines that say what is no longer monitored, each after a line feed.
+     *
+     * @param silenced see {@link AlarmDesk.Accepted}
+     */
+    public String warningsSince(Coverage before, Set<String> silenced) {
+        return new CoverageWarnings(before, this, silenced).text();
+    }
+
+    private Sensor describe(WatchedSensor sensor, List<WatchedSeries> inService, Assessment state) {
+        String id = sensor.ids().get(0).id;
+        Set<String> probes = inService.stream().map(series -> series.owner.id).collect(Collectors.toSet());
+        List<Check> checks = new ArrayList<>();
+        for (WatchedSeries series : inService) {
+            for (Rule rule : series.rules().all().toList()) {
+                aspects(rule.onColumn(series.column)).forEach(aspect -> checks.add(new Check(rule, series.recordedIn, aspect)));
+            }
+        }
+        Alarm.Source anyAlarm = new Alarm.Source(Alarm.Kind.LIMIT, "", id, "", "", "");
+        return new Sensor(sensor.name, probes, sensor.rules().map(Rule::text).collect(Collectors.toSet()), checks,
+                snoozes(anyAlarm, alarm -> probes.contains(alarm.sensor()), state), names.isHidden(id),
+                !probes.isEmpty() && probes.stream().allMatch(names::isStopped));
+    }
+
+    private static List<Aspect> aspects(Rule rule) {
+        if (!(rule.condition() instanceof Condition.Limits limits)) {
+            return List.of(rule.isAboutValues() ? Aspect.STUCK : Aspect.SILENCE);
+        }
+        if (Double.isInfinite(limits.low())) {
+            return List.of(Aspect.UPPER);
+        }
+        return Double.isInfinite(limits.high()) ? List.of(Aspect.LOWER) : List.of(Aspect.UPPER, Aspect.LOWER);
+    }
+
+    /** Returns the running snoozes of a sensor or host, including those that hold back only one of its open alarms. */
+    private List<Muting> snoozes(Alarm.Source anyAlarm, Predicate<Alarm.Source> isOwnAlarm, Assessment state) {
+        List<Muting> found = new ArrayList<>();
+        for (LogbookEntry<Long> snooze : state.book.runningSnoozes(state.now)) {
+            LogbookEntry<Alarm> open = state.book.raised.get(snooze.event().key());
+            boolean isOfOneAlarm = open != null && isOwnAlarm.test(open.value().source());
+            if (isOfOneAlarm || AlarmBook.covers(snooze.event(), anyAlarm, names)) {
+                found.add(new Muting(snooze.event(), state.clock(snooze.at(state.now) + snooze.value()), isOfOneAlarm));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,160 @@
+package sensornet.alarm;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import sensornet.alarm.Coverage.Check;
+import sensornet.alarm.Coverage.Host;
+import sensornet.alarm.Coverage.Muting;
+import sensornet.alarm.Coverage.Sensor;
+import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.query.NaturalOrder;
+
+/** Words the difference between two {@link Coverage} snapshots. Sensors or hosts that are affected in the same way share a line. */
+final class CoverageWarnings {
+    private static final int MAX_LINES = 20;
+
+    /** The effects of a change, the most serious first. Each format takes the affected names, and then a detail. */
+    private enum Effect {
+        UNMONITORED("Warning: no longer monitored: %s."),
+        SNOOZED("Warning: snoozed, and so not monitored %2$s: %1$s."),
+        CHECK_LOST("Warning: now without %2$s: %1$s."),
+        RULE_LOST("Warning: the rule '%2$s' no longer watches %1$s."),
+        STILL_SNOOZED("Warning: another snooze (%2$s) still applies to %1$s."),
+        STOPPED("The rule '%2$s' will report %1$s as silent: remove it."),
+        HIDDEN("The rule '%2$s' goes on watching %1$s: remove it if that is over.");
+
+        private final String format;
+
+        Effect(String format) {
+            this.format = format;
+        }
+    }
+
+    private record Line(Effect effect, String detail, boolean isAboutHosts) {
+        static final Comparator<Line> ORDER = Comparator.comparing(Line::isAboutHosts).thenComparing(Line::effect)
+                .thenComparing(Line::detail);
+    }
+
+    private final Coverage before;
+    private final Coverage after;
+    private final Set<String> silenced;
+    private final Map<Line, Set<String>> lines = new TreeMap<>(Line.ORDER);
+
+    CoverageWarnings(Coverage before, Coverage after, Set<String> silenced) {
+        this.before = before;
+        this.after = after;
+        this.silenced = silenced;
+    }
+
+    String text() {
+        before.sensors.forEach((id, was) -> successor(id, was).ifPresent(is -> compare(was, is)));
+        after.sensors.forEach((id, is) -> {
+            if (is.probes().contains(id)) {
+                Sensor was = before.sensors.getOrDefault(id, Sensor.unmonitored(id));
+                compareSnoozes(is.name(), false, was.snoozes(), is.snoozes());
+            }
+        });
+        before.hosts.forEach((id, was) -> compare(id, was, after.hosts.getOrDefault(id, Host.UNKNOWN)));
+        return section(false) + section(true);
+    }
+
+    /** Hosts have a section of their own, so that many lines about sensors cannot crowd them out. */
+    private String section(boolean isAboutHosts) {
+        List<Line> all = lines.keySet().stream().filter(line -> line.isAboutHosts() == isAboutHosts).toList();
+        String text = all.stream().limit(MAX_LINES).map(line -> "\n" + words(line)).collect(Collectors.joining());
+        int more = all.size() - MAX_LINES;
+        return more > 0 ? text + "\nThe same holds for " + more + " more: see alarm list." : text;
+    }
+
+    /** Sensors are followed by id, since a change may rename them. A probe that is out of service matters only if it keeps the name. */
+    private Optional<Sensor> successor(String id, Sensor was) {
+        String name = after.names.name(id);
+        if (!was.probes().contains(id) && !name.equals(was.name())) {
+            return Optional.empty();
+        }
+        boolean hasMonitoredProbe = after.names.ids(id).stream().anyMatch(after.sensors::containsKey);
+        return Optional.of(after.sensors.getOrDefault(id, Sensor.unmonitored(hasMonitoredProbe ? name + " (" + id + ")" : name)));
+    }
+
+    private void compare(Sensor was, Sensor is) {
+        for (Check check : was.checks()) {
+            String rule = check.rule().text();
+            if (after.rules.contains(rule) && !is.rules().contains(rule)) {
+                add(Effect.RULE_LOST, rule, is);
+            } else if (is.checks().isEmpty()) {
+                add(Effect.UNMONITORED, "", is);
+            } else if (is.isStopped() && !was.isStopped()) {
+                add(Effect.STOPPED, rule, is);
+            } else if (is.isHidden() && !was.isHidden()) {
+                add(Effect.HIDDEN, rule, is);
+            } else {
+                warnUnlessCovered(check, is);
+            }
+        }
+    }
+
+    private void warnUnlessCovered(Check check, Sensor is) {
+        List<Rule> covering = is.checks().stream().filter(other -> other.covers(check)).map(Check::rule).toList();
+        if (covering.stream().anyMatch(rule -> rule.during() == null || Objects.equals(rule.during(), check.rule().during()))) {
+            return;
+        }
+        String quantity = check.column().equals(Rule.ANY) ? "" : " (" + ColumnMeaning.of(check.column()).label() + ")";
+        if (covering.isEmpty()) {
+            add(Effect.CHECK_LOST, check.aspect().words + quantity, is);
+        } else {
+            List<String> hours = covering.stream().map(rule -> rule.during().toString()).distinct().toList();
+            add(Effect.CHECK_LOST, check.aspect().words + quantity + " except during " + Sentences.some(hours), is);
+        }
+    }
+
+    private void compare(String host, Host was, Host is) {
+        if (is.isMonitored()) {
+            compareSnoozes(host, true, was.isMonitored() ? was.snoozes() : List.of(), is.snoozes());
+        } else if (was.isMonitored()) {
+            add(new Line(Effect.UNMONITORED, "", true), host);
+        }
+    }
+
+    private void compareSnoozes(String name, boolean isHost, List<Muting> was, List<Muting> is) {
+        boolean hasEndedOne = was.stream().anyMatch(old -> !old.isAmong(is));
+        for (Muting snooze : is) {
+            if (snooze.isAmong(was) && hasEndedOne) {
+                add(new Line(Effect.STILL_SNOOZED, snooze.words(), isHost), name);
+            } else if (!snooze.isAmong(was) && !snooze.isOfOneAlarm()) {
+                add(new Line(Effect.SNOOZED, "until " + snooze.until(), isHost), name);
+            }
+        }
+    }
+
+    private void add(Effect effect, String detail, Sensor sensor) {
+        add(new Line(effect, detail, false), sensor.name());
+    }
+
+    private void add(Line line, String name) {
+        if (line.isAboutHosts() || !silenced.contains(name)) {
+            lines.computeIfAbsent(line, first -> new TreeSet<>()).add(name);
+        }
+    }
+
+    private String words(Line line) {
+        Set<String> names = lines.get(line);
+        if (!line.isAboutHosts()) {
+            return line.effect().format.formatted(listed(names), line.detail());
+        }
+        String text = line.effect().format.formatted(listed(names.stream().map(host -> "host " + host).toList()), line.detail());
+        List<String> sensors = names.stream().flatMap(host -> after.hosts.getOrDefault(host, Host.UNKNOWN).sensors().stream()).toList();
+        return sensors.isEmpty() ? text : text + " A host failure can stop " + listed(sensors) + " without an alarm.";
+    }
+
+    private static String listed(Collection<String> names) {
+        return Sentences.many(names.stream().distinct().sorted(NaturalOrder::compare).toList());
+    }
+}

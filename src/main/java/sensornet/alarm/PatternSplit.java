@@ -1,0 +1,80 @@
+package sensornet.alarm;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import sensornet.alarm.AlarmDesk.Accepted;
+import sensornet.internal.quantity.TemperatureScale;
+import sensornet.logbook.Edit;
+
+/**
+ * Changes the limit of one sensor under a pattern rule such as {@code Freezer*}. Every rule raises its own alarms, so a stricter limit is
+ * just an additional rule. A wider limit takes effect only without the pattern, which is therefore split into one rule for each sensor.
+ */
+record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
+    PatternSplit(RuleChanges changes) {
+        this(changes, changes.watcher());
+    }
+
+    /** See {@link AlarmDesk#putForOne}. */
+    Accepted changeOne(String which, String text, String sensor, TemperatureScale seen) throws RuleException {
+        Rule pattern = changes.find(which).get(0);
+        String name = watcher.lookback.names().name(sensor);
+        Map<String, String> others = sensorsUnder(pattern);
+        if (!pattern.subject().isPattern() || !others.containsKey(name)) {
+            throw new RuleException("'" + pattern.text() + "' is not a pattern rule that monitors " + AlarmDesk.selector(name)
+                    + ": see alarm list");
+        }
+        others.remove(name);
+        Rule own = changes.read(text, seen).forSensor(name);
+        if (own.means(pattern.forSensor(name))) {
+            return new Accepted(List.of(), name + " has this limit already.");
+        }
+        Accepted added = changes.put(null, own.text(), seen);
+        return isStricter(own, pattern) ? added : split(pattern, others, added);
+    }
+
+    /** Returns an id of each sensor that the rule monitors, by the sensor's name. */
+    private Map<String, String> sensorsUnder(Rule rule) {
+        Map<String, String> sensors = new TreeMap<>();
+        watcher.watched.counting().stream().filter(series -> series.exists() && series.rules().all().anyMatch(rule::equals))
+                .forEach(series -> sensors.put(series.owner.sensor().name, series.owner.id));
+        return sensors;
+    }
+
+    /** Returns whether the sensor's own rule raises an alarm whenever the pattern does. */
+    private static boolean isStricter(Rule own, Rule pattern) {
+        if (!(own.condition() instanceof Condition.Limits inner) || !(pattern.condition() instanceof Condition.Limits outer)) {
+            return false;
+        }
+        boolean hasSameScope = own.quantity().equals(pattern.quantity()) && Objects.equals(own.during(), pattern.during())
+                && own.channels().equals(pattern.channels());
+        return hasSameScope && own.forMs() <= pattern.forMs() && inner.liesWithin(outer);
+    }
+
+    /** The pattern is removed last, so that a crash in between leaves no sensor unmonitored. */
+    private Accepted split(Rule pattern, Map<String, String> others, Accepted added) throws RuleException {
+        if (watcher.board(changes.now()).alarms().stream().anyMatch(open -> open.alarm().source().rule().equals(pattern.text()))) {
+            throw new RuleException("the rule for " + pattern.subject() + " has an open alarm, which would end if the rule were split:"
+                    + " wait for the all-clear, or change the limit for all of them");
+        }
+        List<Rule> existing = watcher.book.ruleList();
+        List<Edit> edits = new ArrayList<>(added.edits());
+        for (Map.Entry<String, String> other : others.entrySet()) {
+            Rule copy = pattern.forSensor(other.getKey());
+            if (existing.stream().noneMatch(copy::means)) {
+                edits.addAll(changes.edits(null, copy, other.getValue()));
+            }
+        }
+        if (existing.size() - 1 + edits.size() > AlarmDesk.MAX_RULES) {
+            throw new RuleException("one rule for each sensor would exceed the limit of " + AlarmDesk.MAX_RULES
+                    + " rules: rename this sensor so that " + pattern.subject() + " does not match it, and add a rule for it");
+        }
+        edits.add(watcher.book.rules.remove(pattern.text(), "Removed the rule " + changes.quoted(pattern)));
+        String kept = others.isEmpty() ? "" : "\nThe previous limit still applies to " + Sentences.many(others.keySet()) + ".";
+        return new Accepted(edits, added.text() + kept + "\nWarning: the rule for " + pattern.subject()
+                + " is now one rule for each sensor. Sensors that you add or bring back later get no limit from it.");
+    }
+}

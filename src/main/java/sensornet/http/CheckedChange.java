@@ -1,0 +1,47 @@
+package sensornet.http;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import sensornet.alarm.AlarmDesk;
+import sensornet.alarm.Coverage;
+import sensornet.base.Internal;
+import sensornet.catalog.LiveCatalog;
+import sensornet.logbook.Logbook;
+
+/**
+ * A change that is in force on this host, with its response. Every change that can turn off monitoring goes through {@link #apply}, so no
+ * command needs a warning of its own (guarantee A10).
+ */
+@Internal
+public record CheckedChange(String text, String warnings, CompletableFuture<Logbook.Outcome> outcome) {
+    private static final String NOT_CHECKED = "\nWarning: the effect on monitoring was not checked, because the alarms of this host do not"
+            + " respond. Check it with peer alarm list on another host.";
+
+    /**
+     * Appends the change, and compares what is monitored before and after it.
+     *
+     * @param snapshots returns nothing if the alarm thread is stalled
+     */
+    public static CheckedChange apply(Logbook logbook, LiveCatalog catalog, Supplier<Optional<Coverage>> snapshots, String author,
+            AlarmDesk.Accepted change) throws ChangeRefused {
+        Optional<Coverage> before = snapshots.get();
+        CompletableFuture<Logbook.Outcome> outcome = LogbookChanges.append(logbook, author, change.edits());
+        if (change.edits().stream().anyMatch(edit -> catalog.dependsOn(edit.kind()))) {
+            catalog.changed();
+        }
+        Optional<Coverage> after = before.isPresent() ? snapshots.get() : Optional.empty();
+        String warnings = after.map(now -> now.warningsSince(before.orElseThrow(), change.silenced())).orElse(NOT_CHECKED);
+        return new CheckedChange(change.text(), warnings, outcome);
+    }
+
+    /** Returns the response once every member has the change. An unconfirmed change stays in force, so its error has the warnings too. */
+    public String awaitResponse() throws ChangeRefused {
+        try {
+            LogbookChanges.awaitConfirmed(outcome);
+        } catch (ChangeRefused e) {
+            throw new ChangeRefused(e.status(), e.getMessage() + ". " + (text + warnings).replace('\n', ' '));
+        }
+        return text + warnings;
+    }
+}

@@ -1,0 +1,164 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.http.ChangeRefused;
+import sensornet.http.CheckedChange;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+
+/** Checks the warnings of guarantee A10, and that a harmless change has none. */
+class CoverageTest {
+    private static final String ON_LAB1 = "host lab1. A host failure can stop Freezer 1 and Vaccines without an alarm.";
+
+    private final CommandLab lab = new CommandLab();
+
+    private static void assertWarns(String response, String... warnings) {
+        assertEquals(List.of(warnings), response.lines().filter(line -> line.startsWith("Warning: "))
+                .map(line -> line.substring("Warning: ".length())).toList(), response);
+    }
+
+    @Test
+    void narrowingAPatternNamesTheOtherSensorsAndTheLostDirection() {
+        assertWarns(lab.edit("1", "Freezer 1 above -15"), "no longer monitored: Freezer 2 and Freezer 3.",
+                "now without a lower limit (temperature): Freezer 1.");
+    }
+
+    @Test
+    void removingAPatternLeavesOutWhatAnotherRuleCovers() {
+        lab.add("Freezer 1 outside -31..-14");
+        lab.add("Freezer 2 outside -31..-14 during 22:00-06:00 UTC");
+        String response = lab.remove("1");
+        assertTrue(response.contains("no longer monitored: Freezer 3.") && !response.contains("Freezer 1"), response);
+        assertTrue(response.contains("without an upper limit (temperature) except during 22:00-06:00 UTC: Freezer 2."), response);
+    }
+
+    @Test
+    void aLimitOnAnotherQuantityIsNoSubstitute() {
+        lab.group.record("lab1", "lab1-2", lab.group.wall("lab1"), "humidity_pct", 40);
+        lab.add("Vaccines humidity above 80");
+        assertWarns(lab.remove("3"), "now without an upper limit (humidity): Vaccines.");
+    }
+
+    @Test
+    void aLongListEndsWithACount() {
+        IntStream.rangeClosed(1, 30).forEach(n -> lab.group.record("lab1", "box" + n, lab.group.wall("lab1"), Rule.TEMPERATURE, -20));
+        lab.add("box* above -15");
+        assertTrue(lab.remove("3").endsWith("box18, box19 and 11 more."));
+    }
+
+    @Test
+    void harmlessChangesAndTheSensorThatWasAskedForGetNoWarning() {
+        assertWarns(lab.edit("1", "Freezer* outside -32..-12 for 5m"));
+        assertWarns(lab.add("Vaccines silent for 1h"));
+        assertWarns(lab.remove("3"));
+        assertWarns(lab.name("Vaccines", "Sera"));
+        assertWarns(lab.name("lab1-3", "Freezer 2"));
+        assertWarns(lab.snooze("Freezer 2", "2h"));
+        assertWarns(lab.snooze("Freezer 2", "0"));
+        assertWarns(lab.defrost("Freezer*"));
+        assertWarns(lab.retire("Freezer 3"));
+        assertWarns(lab.retire("Sera"));
+    }
+
+    @Test
+    void aSnoozedPatternNamesSensorsAndHosts() {
+        assertWarns(lab.snooze("lab1*", "2h"), "snoozed, and so not monitored until 05:00: Freezer 1 and Vaccines.",
+                "snoozed, and so not monitored until 05:00: " + ON_LAB1);
+    }
+
+    @Test
+    void aRetiredHostListsItsSensors() {
+        assertWarns(lab.retire("lab1"), "no longer monitored: " + ON_LAB1);
+        assertWarns(lab.undoRetire("lab1"));
+        lab.group.kill("lab1");
+        assertEquals(List.of("host lab1"), lab.raised());
+        assertWarns(lab.retire("lab1"), "no longer monitored: Freezer 1 and Vaccines.", "no longer monitored: host lab1.");
+    }
+
+    @Test
+    void takingTheLastLiveProbeFromAPairNamesTheFreezer() {
+        lab.name("lab2-2", "Freezer 1");
+        lab.raised();
+        lab.group.kill("lab1");
+        lab.raised();
+        lab.retire("lab1");
+        assertWarns(lab.name("lab2-2", "Freezer 3"), "no longer monitored: Freezer 1.");
+    }
+
+    @Test
+    void aSnoozedProbeTakesItsSnoozeToItsNewName() {
+        lab.snooze("lab1-3", "2h");
+        assertWarns(lab.name("lab1-3", "Freezer 2"), "snoozed, and so not monitored until 05:00: Freezer 2.");
+    }
+
+    @Test
+    void endingASnoozeNamesAnotherThatStillApplies() {
+        lab.snooze("Freezer*", "2h");
+        lab.snooze("Freezer 3", "1h");
+        assertWarns(lab.snooze("Freezer 3", "0"), "another snooze (for Freezer*, until 05:00) still applies to Freezer 3.");
+        lab.snooze("Freezer 3", "1h");
+        assertWarns(lab.snooze("Freezer*", "0"), "another snooze (until 04:00) still applies to Freezer 3.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"defrost", "name", "menu"})
+    void aSensorsSnoozeDoesNotCoverTheHostWithItsId(String how) {
+        assertWarns(switch (how) {
+            case "defrost" -> lab.defrost("lab1");
+            case "name" -> lab.snooze("Freezer 1", "2h");
+            default -> lab.snoozeFromMenu("lab1");
+        });
+        assertEquals("lab1", lab.group.board("lab2").snoozes().get(0).subject());
+        lab.reads("lab1", 20);
+        lab.group.kill("lab1");
+        assertEquals(List.of("host lab1"), lab.raised());
+    }
+
+    @Test
+    void aBareIdCoversTheHostTooUntilAnotherSnoozeReplacesIt() {
+        assertWarns(lab.snooze("lab1", "2h"), "snoozed, and so not monitored until 05:00: " + ON_LAB1);
+        lab.reads("lab1", 20);
+        lab.group.kill("lab1");
+        assertEquals(List.of(), lab.raised());
+        assertWarns(lab.defrost("Freezer 1"), "it replaces the earlier snooze for host lab1.");
+        assertEquals(List.of("host lab1"), lab.raised());
+    }
+
+    @Test
+    void aRenameNamesTheInstructionThatItDrops() {
+        lab.care(desk -> desk.instruct("Vacc*", "Call the pharmacy."));
+        assertWarns(lab.name("Vaccines", "Vaccines A"));
+        assertWarns(lab.name("Vaccines A", "Sera"), "the \"What to do\" text 'Call the pharmacy.' no longer applies to Sera.");
+    }
+
+    @Test
+    void hidingSaysWhichRulesRemain() {
+        assertTrue(lab.care(desk -> desk.hide("Vaccines", false)).endsWith("goes on watching Vaccines: remove it if that is over."));
+    }
+
+    @Test
+    void withoutASnapshotTheChangeIsMadeAndSaysSo() throws ChangeRefused {
+        AlarmDesk.Accepted rename = new AlarmDesk.Accepted(List.of(Edit.put("name", "lab1", Map.of("name", "Seeds"))), "Done");
+        CheckedChange change = CheckedChange.apply(lab.group.member("lab2").logbook, lab.catalog(), Optional::empty, "anna", rename);
+        assertEquals("Seeds", lab.catalog().name("lab1"));
+        assertTrue(change.warnings().contains("was not checked"));
+    }
+
+    @Test
+    void anUnconfirmedChangeKeepsItsWarnings() {
+        CheckedChange change = new CheckedChange("Done.", "\nWarning: lost.",
+                CompletableFuture.completedFuture(Logbook.Outcome.UNCONFIRMED));
+        assertTrue(assertThrows(ChangeRefused.class, change::awaitResponse).getMessage().endsWith("see status. Done. Warning: lost."));
+    }
+}

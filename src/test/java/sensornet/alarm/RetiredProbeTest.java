@@ -1,0 +1,98 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.logbook.Edit;
+
+/** The probe lab1-2 of the retired "Vaccines" lies on a bench, and lab1-3 is in the freezer that takes over its name. */
+class RetiredProbeTest {
+    private final CommandLab lab = new CommandLab();
+
+    private void replace() {
+        lab.retire("Vaccines");
+        lab.reads("lab1-2", 21);
+        assertTrue(lab.name("lab1-3", "Vaccines").contains("lab1-2 stays retired"));
+        lab.add("Vaccines above -15");
+    }
+
+    private void assertOnlyTheNewProbeIsMonitored() {
+        assertEquals(List.of(), lab.raised());
+        assertTrue(lab.catalog().isHidden("lab1-2") && !lab.catalog().isHidden("lab1-3"));
+        lab.reads("lab1-3", 0);
+        assertEquals(List.of("lab1-3"), lab.raised());
+    }
+
+    @Test
+    void aPatternDoesNotReviveIt() {
+        lab.retire("Freezer 3");
+        lab.reads("lab2-2", 21);
+        lab.name("lab1-3", "Freezer 3");
+        lab.reads("lab1-3", 0);
+        assertEquals(List.of("lab1-3"), lab.raised());
+    }
+
+    @Test
+    void commandsForTheNewFreezerLeaveItRetired() {
+        replace();
+        lab.name("Vaccines", "Sera");
+        lab.edit("2", "Sera above -14");
+        lab.care(desk -> desk.hide("Sera", false));
+        lab.care(desk -> desk.show("Sera"));
+        lab.retire("Sera");
+        lab.undoRetire("Sera");
+        assertOnlyTheNewProbeIsMonitored();
+    }
+
+    @Test
+    void aRuleThatTheLastReleaseStoredForTheNewFreezerLeavesItRetired() {
+        replace();
+        lab.group.member("lab2").logbook.append("anna", Edit.put("rule", "Vaccines above -15", Map.of("bearer", "lab1-2")));
+        lab.group.settle();
+        lab.name("Vaccines", "Sera");
+        assertOnlyTheNewProbeIsMonitored();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"name", "rule", "undo"})
+    void aCommandForTheProbeItselfBringsItBack(String how) {
+        replace();
+        switch (how) {
+            case "name" -> lab.name("lab1-2", "Freezer 1");
+            case "rule" -> lab.add("lab1-2 above -10");
+            default -> lab.undoRetire("lab1-2");
+        }
+        assertTrue(lab.raised().contains("lab1-2"));
+    }
+
+    @Test
+    void aProbeThatGotARuleStaysInService() {
+        lab.retire("Vaccines");
+        lab.add("Vaccines above -15");
+        lab.care(desk -> desk.hide("Vaccines", false));
+        lab.name("lab1-3", "Vaccines");
+        lab.edit("2", "Vaccines above -14");
+        lab.reads("lab1-2", 21);
+        assertEquals(List.of("lab1-2"), lab.raised());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUndoGivesTheRuleBackAlthoughItsNameWasReused(boolean otherHasSameRule) {
+        lab.name("Vaccines", "Sera");
+        lab.retire("Sera");
+        lab.name("lab1-3", "Vaccines");
+        if (otherHasSameRule) {
+            lab.add("Vaccines outside -30..-15");
+        }
+        lab.undoRetire("Sera");
+        lab.reads("lab1-2", 0);
+        lab.reads("lab1-3", 0);
+        assertEquals(otherHasSameRule ? List.of("lab1-2", "lab1-3") : List.of("lab1-2"), lab.raised());
+    }
+}
