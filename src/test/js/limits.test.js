@@ -13,7 +13,7 @@ const known = {
 
 test('a rule for several sensors names each of them once', () => {
   assert.match(cautionFor(known, shared, {sensor: 'Fridge*', quantity}),
-    /^This limit holds for Fridge A and Fridge B. A change is for all of them. For a stricter/);
+    /^This limit holds for Fridge A and Fridge B. A change is for all of them.$/);
 });
 
 test('giving a rule to one sensor says who loses it', () => {

@@ -151,10 +151,10 @@ export function showAlarms() {
 
 function row(alarm, isFolded, isOpen) {
   const target = alarm.sensor || alarm.host || 'group';
-  const snoozed = board.snoozes.find(one => [alarm.alarm, target, alarm.name].includes(one.sensor));
+  const snoozed = board.snoozes.find(one => [alarm.alarm, target, alarm.name].includes(one.sensor) && (alarm.sensor || !one.sensor_only));
   const what = make('span', {class: 'what'}), state = [make('span', {class: 'instruction'}), make('span', {class: 'handling'}), make('span', {class: 'who'})], buttons = make('span', {class: 'buttons'},
     alarm.state === 'raised' ? button('Acknowledge', () => acknowledge(alarm), {class: isFolded ? null : 'main'}) : null,
-    alarm.snoozed && snoozed ? button('End snooze', () => endSnooze(snoozed.sensor)) : button('Snooze', () => snooze(alarm.alarm, 'this alarm', sentence(alarm) + ' Other alarms still ring.')),
+    alarm.snoozed && snoozed ? button('End snooze', () => endSnooze(snoozed.sensor)) : button('Snooze', () => snooze({sensor: alarm.alarm}, 'this alarm', sentence(alarm) + ' Other alarms still ring.')),
     alarm.sensor && !view.sensor ? button('Chart', () => focusOn(canonical(alarm.sensor), alarm.quantity, Date.parse(alarm.since))) : null);
   const tag = isRinging(alarm) ? null : make('span', {class: 'tag warn'}, alarm.snoozed ? 'snoozed' : 'seen');
   return make('li', {'data-alarm': alarm.alarm, class: isRinging(alarm) ? 'ringing' : null}, isFolded
@@ -201,10 +201,11 @@ export function listen() {
   onChange(showAlarms);
 }
 
+/** @param target the members of the request that say what to snooze */
 export function snooze(target, name, about = 'None of its alarms is sent for this long.') {
   form({title: 'Snooze ' + name, about: about + ' If it is still bad afterwards, a message comes.', action: 'Snooze',
     fields: [field('For', select('length', SNOOZES, '2h'))],
-    send: ({length}) => commit('alarms/snooze', {sensor: target, for: length}, ['alarms/snooze', {sensor: target, for: '0'}])});
+    send: ({length}) => commit('alarms/snooze', {...target, for: length}, ['alarms/snooze', {...target, for: '0'}])});
 }
 
 export const endSnooze = target => act('End the snooze', 'alarms/snooze', {sensor: target, for: '0'});

@@ -35,7 +35,7 @@ export function showMenu(id) {
   const common = [
     hasLimit(id) ? ['Change the limit', () => changeLimit(sensorOf(id)), 'limit'] : ['Set a limit', () => suggestRule(id), 'limit'],
     ...sensorOf(id) ? [['Defrost or service', () => defrost(sensorOf(id)), 'defrost']] : [],
-    ['Snooze its alarms', () => snooze(ids.length > 1 ? name : id, name), 'snooze'],
+    ['Snooze its alarms', () => snooze({sensor: ids.length > 1 ? name : id, sensor_only: true}, name), 'snooze'],
     ['Add a note', () => addNote(id), 'note'],
   ];
   const watching = [

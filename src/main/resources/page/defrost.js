@@ -42,7 +42,8 @@ export function defrost({name, id}) {
   const send = ({comment, length}) => commit('alarms/defrost', {sensor: id, for: length, comment},
     ['alarms/snooze', {sensor: name, for: '0'}]);
   form({title: 'Defrost or service: ' + name, action: 'Begin', needsName: true, send,
-    about: 'It is not watched until it has been warm and is cold again, or until the time is over. If it is still warm then, it rings.',
+    about: 'It is not watched until it has been warm and is cold again, or until the time is over. If it is still warm then, it rings. '
+      + 'Leave its host running: switching off the host raises an alarm.',
     fields: [field('Why', why, 'The report says this, with your name.'),
       field('For how long at most', select('length', LENGTHS, '1d'),
         'A short service may never get it warm. Then tap “End now” on its tile.')]});

@@ -6,7 +6,7 @@ import {Refusal, tell} from './server.js';
 import {refresh} from './state.js';
 
 const DONE_MS = 12_000;
-let doneTimer = 0;
+const MOST_MESSAGES = 10;
 
 export const field = (label, input, hint) => make('label', {class: 'field'}, make('span', {}, label), input, hint ? make('small', {}, hint) : null);
 
@@ -111,12 +111,14 @@ export async function act(title, path, body, undo) {
   refresh();
 }
 
+/** Shows a response. A warning stays until it is dismissed, below any later response. Only the newest change can be undone. */
 export function done(text, undo) {
-  const hide = () => $('done').replaceChildren();
-  $('done').replaceChildren(make('span', {}, text), ...undo ? [button('Undo', () => { hide(); act('Undo', ...undo); })] : [],
-    button('×', hide, {'aria-label': 'Close'}));
-  clearTimeout(doneTimer);
-  if (!/warning/i.test(text)) doneTimer = setTimeout(hide, DONE_MS); // a warning stays until it is closed
+  const isWarning = /warning/i.test(text), hide = () => message.remove();
+  const message = make('span', {class: isWarning ? 'kept' : null}, make('span', {}, text),
+    undo ? button('Undo', () => { hide(); act('Undo', ...undo); }, {class: 'undo'}) : null, button('×', hide, {'aria-label': 'Close'}));
+  $('done').querySelector('.undo')?.remove();
+  $('done').replaceChildren(...[message, ...$('done').querySelectorAll('.kept')].slice(0, MOST_MESSAGES));
+  if (!isWarning) setTimeout(hide, DONE_MS);
 }
 
 export function showAccess() {

@@ -5,7 +5,6 @@ import {names} from './dom.js';
 /** @typedef {{sensors: Sensor[], limits: Limit[], rules: Rule[]}} Known all that the group has of each */
 
 const MOST_NAMED = 6;
-const FOR_ONE = 'For a stricter limit on one, add a rule. For a wider one, give each its own rule, and then remove this one.';
 
 /** @type {(sensor: Sensor, limit: Limit) => boolean} */
 const has = (sensor, limit) => sensor.ids.includes(limit.sensor);
@@ -18,7 +17,7 @@ function otherSensors({sensors, limits}, rule, chosen) {
   const own = limits.filter(limit => limit.rule === rule.rule);
   const watched = sensors.filter(sensor => own.some(limit => has(sensor, limit))).map(sensor => sensor.name);
   if (chosen === rule.name) {
-    return watched.length > 1 ? `This limit holds for ${names(watched, MOST_NAMED)}. A change is for all of them. ${FOR_ONE}` : '';
+    return watched.length > 1 ? `This limit holds for ${names(watched, MOST_NAMED)}. A change is for all of them.` : '';
   }
   const dropped = watched.filter(name => name !== chosen);
   return dropped.length ? `${names(dropped, MOST_NAMED)} will lose this limit.` : '';
@@ -43,4 +42,11 @@ function otherRules({sensors, limits, rules}, edited, chosen, quantity) {
  */
 export function cautionFor(known, edited, {sensor, quantity}) {
   return [edited && otherSensors(known, edited, sensor), otherRules(known, edited, sensor, quantity)].filter(text => text).join(' ');
+}
+
+/** @type {typeof cautionFor} the same if a pattern rule is to change for only one of its sensors */
+export function cautionForOne(known, pattern, {sensor, quantity}) {
+  const effect = `A stricter limit adds a rule for ${sensor}. A wider limit or a longer delay replaces the rule for ${pattern.name} with `
+    + 'one rule for each current sensor, so future sensors will no longer be covered.';
+  return `${effect} ${otherRules(known, pattern, sensor, quantity)}`.trim();
 }

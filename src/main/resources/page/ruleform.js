@@ -4,7 +4,7 @@ import {board} from './alarms.js';
 import {commit, field, form, menu, select} from './dialog.js';
 import {button, make, names, say} from './dom.js';
 import {wordsOf} from './kinds.js';
-import {cautionFor, rulesBehind} from './limits.js';
+import {cautionFor, cautionForOne, rulesBehind} from './limits.js';
 import {knownLimits, limitsOf} from './probes.js';
 import {everySensor} from './sensors.js';
 import {ask, attempt, now, Refusal} from './server.js';
@@ -22,6 +22,8 @@ import {capital, converted, degrees, described, isTemperature, moment, rawValues
  */
 
 const TEMPERATURE = 'temperature_c', DELAYS = [0, 60, 300, 600, 1200, 1800, 3600, 5400, 21_600];
+/** The name of the list that "Change the limit" has instead of the list of all sensors. */
+const SCOPE = 'scope';
 const NO_LIMIT = 'Type a limit under Below or Above.';
 /** A rule about a state may name no column, as in "Mains off". These are the words for its 0 and 1. */
 const STATES = new Map([['open', ['Closed', 'Open']], ['wet', ['Dry', 'Wet']], ['on', ['Off', 'On']]]);
@@ -90,10 +92,11 @@ export function conditionsFor(quantity, words, first) {
 /**
  * @param {Sensor[]} all
  * @param {Choices} first what is chosen when the dialog opens
+ * @param {HTMLSelectElement} sensor the list that chooses a name or a pattern
  * @param {(choices: Choices) => void} onChoice
  */
-function choiceFields(all, first, onChoice) {
-  const [sensor, quantity, condition, delay] = ['sensor', 'quantity', 'condition', 'delay'].map(name => select(name, [], ''));
+function choiceFields(all, first, sensor, onChoice) {
+  const [quantity, condition, delay] = ['quantity', 'condition', 'delay'].map(name => select(name, [], ''));
   const [low, high] = [['low', first.low], ['high', first.high]]
     .map(([name, value]) => make('input', {name, value, type: 'number', step: 'any'}));
   const limits = make('div', {class: 'row'}, field('', low), field('', high)), chosen = () => all.find(one => one.name === sensor.value);
@@ -113,18 +116,17 @@ function choiceFields(all, first, onChoice) {
     write();
   }
   function fillQuantities() {
-    const own = sensor.value === first.sensor && first.quantity ? [first.quantity] : [];
+    const own = (sensor.name === SCOPE || sensor.value === first.sensor) && first.quantity ? [first.quantity] : [];
     fill(quantity, [...new Set([...values().keys(), ...own])].map(name => [name, described(name).label]), first.quantity);
     fillConditions();
   }
-  fill(sensor, [...new Set([...all.map(one => one.name), first.sensor])].filter(name => name).map(name => [name, name]), first.sensor);
   fill(delay, [...new Set([...DELAYS, Number(first.delay)])].sort((a, b) => a - b)
     .map(seconds => [String(seconds), seconds ? 'after ' + delayText(seconds) : 'at once']), first.delay);
   sensor.addEventListener('change', fillQuantities);
   quantity.addEventListener('change', fillConditions);
   [condition, low, high, delay].forEach(input => input.addEventListener('input', write));
   fillQuantities();
-  return [make('div', {class: 'row'}, field('Sensor', sensor), field('What it measures', quantity)),
+  return [make('div', {class: 'row'}, sensor.name === SCOPE ? null : field('Sensor', sensor), field('What it measures', quantity)),
     make('div', {class: 'row'}, field('Alarm when it', condition), field('Ring', delay)), limits];
 }
 
@@ -144,30 +146,47 @@ async function tryRule(rule, place) {
   if (refused) say(place, refused);
 }
 
+/** @type {(all: Sensor[], chosen: string) => HTMLSelectElement} */
+const sensorList = (all, chosen) =>
+  select('sensor', [...new Set([...all.map(one => one.name), chosen])].filter(name => name).map(name => [name, name]), chosen);
+
+/** @type {(rule: Rule, sensor: Sensor) => HTMLSelectElement} only a pattern rule leaves a choice of whose limit changes */
+function scopeList(rule, {name}) {
+  const onlyOne = rule.name.includes('*') ? [[name, 'only this one: ' + name]] : [];
+  return select(SCOPE, [[rule.name, 'all of them: ' + rule.name], ...onlyOne], rule.name);
+}
+
 /**
  * @param {Sensor[]} all
  * @param {Choices | null} first null for a rule that only its text can show
  * @param {Rule} [edited] a rule that exists. Its text stays as it is until a choice is changed
+ * @param {HTMLSelectElement} [scope] see `scopeList`
  */
-function ruleFields(all, first, edited) {
+function ruleFields(all, first, edited, scope) {
   const text = make('input', {name: 'rule', maxlength: 300, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'});
   const tried = make('p', {class: 'about', role: 'status'});
   const caution = make('p', {class: 'caution', role: 'status'}), known = {sensors: all, limits: knownLimits(), rules: board.rules};
+  /** @type {(sensor: string, quantity: string) => void} */
+  const warn = (sensor, quantity) =>
+    say(caution, (scope && sensor !== edited.name ? cautionForOne : cautionFor)(known, edited, {sensor, quantity}));
   /** @param {Choices} chosen */
   function follow(chosen) {
     text.value = textOf(chosen);
     say(tried, '');
-    say(caution, cautionFor(known, edited, {sensor: chosen.sensor, quantity: chosen.condition === 'limits' ? chosen.quantity : ''}));
+    warn(chosen.sensor, chosen.condition === 'limits' ? chosen.quantity : '');
   }
-  const choices = first ? choiceFields(all, first, follow) : [];
-  if (!first) say(caution, cautionFor(known, edited, {sensor: edited.name, quantity: edited.quantity}));
+  const choices = first ? choiceFields(all, first, scope ?? sensorList(all, first.sensor), follow) : [];
+  if (!first) {
+    warn(scope?.value ?? edited.name, edited.quantity);
+    scope?.addEventListener('change', () => warn(scope.value, edited.quantity));
+  }
   text.value = edited?.editable ?? text.value;
   text.addEventListener('input', () => say(tried, ''));
   const asText = field('The rule', text, `Such as: freezer* above -15 for 20m. A temperature without a unit is in °${degrees()}.`);
   const trial = () => text.value ? tryRule(text.value, tried) : say(tried, NO_LIMIT);
   const folded = make('details', {}, make('summary', {}, 'As text: for several sensors, certain hours or people'));
   if (first) folded.append(asText);
-  return [caution, ...choices, first ? folded : asText,
+  return [scope?.length > 1 ? field('Change it for', scope) : null, caution, ...choices, first ? folded : asText,
     button('Would it have rung in the last 30 days?', trial, {class: 'link'}), tried];
 }
 
@@ -188,27 +207,36 @@ export async function addRule(id = charted()[0]) {
 }
 
 /** @param {Rule} rule */
-function removeRule({rule, text}) {
-  const undo = ['alarms/add', {rule, unit: 'C'}];
+function removeRule({rule, editable, text}) {
+  const undo = ['alarms/add', {rule: editable, unit: 'C'}];
   const about = `You will no longer get this alarm: “${text}”`;
   form({title: 'Remove this rule?', about, action: 'Remove', send: () => commit('alarms/remove', {rule}, undo)});
 }
 
-/** @param {Rule} rule */
-export async function editRule(rule, title = 'Edit the rule') {
-  const unit = degrees(), fields = ruleFields(await everySensor(), choicesOf(rule), rule);
+/**
+ * @param {Rule} rule
+ * @param {Sensor} [sensor] the sensor whose limit is to change. The dialog then cannot move the rule to another sensor
+ */
+export async function editRule(rule, title = 'Edit the rule', sensor) {
+  const scope = sensor && scopeList(rule, sensor);
+  const unit = degrees(), fields = ruleFields(await everySensor(), choicesOf(rule), rule, scope);
   const about = board.alarms.some(alarm => alarm.rule === rule.rule) ? 'The open alarm goes on if it is past the new limit too.' : '';
-  form({title, about, action: 'Save',
-    fields: [...fields, button('Remove the rule …', () => removeRule(rule), {class: 'link'})],
-    send: (/** @type {{rule: string}} */ values) =>
-      values.rule === rule.editable || commit('alarms/edit', {rule: rule.rule, to: given(values), unit})});
+  /** @param {{rule: string}} values */
+  async function send(values) {
+    if (values.rule === rule.editable) return;
+    const edit = {rule: rule.rule, to: given(values), unit};
+    if (scope && scope.value !== rule.name) await commit('alarms/edit/sensor', {...edit, sensor: sensor.id});
+    else await commit('alarms/edit', edit);
+  }
+  const removal = scope?.length > 1 ? 'Remove the rule for all of them …' : 'Remove the rule …';
+  form({title, about, action: 'Save', send, fields: [...fields, button(removal, () => removeRule(rule), {class: 'link'})]});
 }
 
 /** @param {Sensor} sensor a second, wider rule would leave the old one ringing, so this opens the rule that it has */
 export function changeLimit(sensor) {
   const rules = rulesBehind(board.rules, limitsOf(sensor)), title = 'Change the limit of ' + sensor.name;
-  if (rules.length === 1) return editRule(rules[0], title);
+  if (rules.length === 1) return editRule(rules[0], title, sensor);
   const label = (/** @type {Rule} */ {name, limit_text: limit, for_seconds: delay, during}) =>
     [capital(limit), delay && 'after ' + delayText(delay), during, name.includes('*') && 'for all ' + name].filter(text => text).join(', ');
-  return menu(title, 'It has several, and each rings by itself.', rules.map(rule => [label(rule), () => editRule(rule, title)]));
+  return menu(title, 'It has several, and each rings by itself.', rules.map(rule => [label(rule), () => editRule(rule, title, sensor)]));
 }

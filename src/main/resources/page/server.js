@@ -2,7 +2,7 @@
 
 import {recall, remember} from './access.js';
 
-const PATIENCE_MS = 8000, CHANGE_PATIENCE_MS = 45_000, CLOCKS_MAY_DIFFER_MS = 3000, MOST_REASON = 400;
+const PATIENCE_MS = 8000, CHANGE_PATIENCE_MS = 45_000, CLOCKS_MAY_DIFFER_MS = 3000, MOST_REASON = 4000;
 let ahead = 0; // of the peer's clock, compared with that of this device
 let sent = 0;
 
