@@ -156,6 +156,14 @@ class ManualTest {
         rules.forEach(rule -> assertDoesNotThrow(() -> RuleParser.parse(rule), rule));
     }
 
+    @Test
+    void theModulesInTheMapOfThePageExist() throws IOException {
+        List<String> named = Pattern.compile("`(\\w+\\.js)`").matcher(Files.readString(Path.of("docs/architecture.md"))).results()
+                .map(name -> name.group(1)).toList();
+        assertTrue(named.contains("app.js"), named::toString);
+        assertEquals(List.of(), named.stream().filter(name -> !Files.exists(Path.of("src/main/resources/page", name))).toList());
+    }
+
     private static Set<String> inPages(String pattern) throws IOException {
         Set<String> found = find(pattern, Files.readString(Path.of("README.md")));
         try (Stream<Path> files = Files.list(Path.of("docs"))) {
