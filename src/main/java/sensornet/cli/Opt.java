@@ -30,14 +30,18 @@ public enum Opt {
     SENSOR("--sensor", "[ID=]SOURCE", "mock", """
             Where readings come from. Repeatable. SOURCE is one of:
               mock                       mock weather readings
-              iio[:NAME|PATH]            a Linux IIO device; 'sensors' lists them
-              hwmon[:CHIP[/LABEL]|PATH]  a Linux hwmon device; 'sensors' lists them
-              bluetooth[:ADDRESS,...]    the Bluetooth thermometers in range, or only
+              iio[:NAME|PATH]            a Linux IIO device; see 'sensors'
+              hwmon[:CHIP[/LABEL]|PATH]  a Linux hwmon device; see 'sensors'
+              bluetooth[:ADDRESS,...]    all thermometers in range, or only
                                          the given ones; shared by default
-              serial:DEVICE[@BAUD]       lines from a serial port; 9600 baud by default
-              listen:PORT                devices send over HTTP to the --bind address
-              exec:COMMAND               runs at every interval and prints readings
-              follow:COMMAND             keeps running and prints one reading per line
+              serial:DEVICE[@BAUD]       lines from a serial port, at 9600
+                                         baud by default
+              listen:PORT                devices send readings over HTTP to
+                                         the address of --bind
+              exec:COMMAND               a program that runs at every
+                                         interval and prints readings
+              follow:COMMAND             a program that keeps running and
+                                         prints one reading per line
               stdin                      one reading per line
               none                       no sensor
             With --keep-data, or a --bind that other machines can reach, a peer has no sensor unless you name one."""),
