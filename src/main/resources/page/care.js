@@ -98,17 +98,14 @@ const called = pattern => catalog.names.find(({id}) => id === pattern)?.name ?? 
 const isRepeated = (one, i, all) => one.retired && all.slice(0, i).some(other => other.retired && called(other.pattern) === called(one.pattern));
 
 /** A new freezer often gets the name of the one that it replaces. */
-function retiredName(name) {
-  const isInUse = catalog.names.some(one => one.name === name && !catalog.hidden.some(({pattern}) => [one.id, name].includes(pattern)));
-  return isInUse ? 'An earlier probe of ' + name : name;
-}
+const isReused = name => catalog.names.some(one => one.name === name && !catalog.hidden.some(({pattern}) => [one.id, name].includes(pattern)));
 
 function show() {
   const hidden = catalog.hidden.filter((one, i, all) => !isRepeated(one, i, all)), open = catalog.suggestions.filter(({id, before}) => !declined().includes(before + '>' + id));
   refill($('suggestions'), JSON.stringify(open), () => open.map(suggestion));
   $('hidden').parentNode.hidden = !hidden.length;
   say($('hidden').previousElementSibling, `${hidden.some(one => one.retired) ? 'Retired or hidden' : 'Hidden'} (${hidden.length})`);
-  refill($('hidden'), JSON.stringify([hidden, catalog.names]), () => hidden.map(({pattern, stop_recording: stops, by, retired}) => retired ? retiredEntry(pattern, retiredName(called(pattern)), by) : make('li', {},
+  refill($('hidden'), JSON.stringify([hidden, catalog.names]), () => hidden.map(({pattern, stop_recording: stops, by, retired}) => retired ? retiredEntry(pattern, called(pattern), by, isReused(called(pattern))) : make('li', {},
     make('p', {}, called(pattern), make('small', {}, `${stops ? 'Hidden and not recorded' : 'Hidden'}, by ${by}`)),
     button('Show again', () => act('Show again', 'hide', {pattern, undo: true}, ['hide', {pattern, stop_recording: stops}])))));
 }

@@ -13,6 +13,15 @@ export function retire(id, name) {
     send: () => commit(ROUTE, {sensor: id}, [ROUTE, {sensor: id, undo: true}])});
 }
 
-/** @type {(id: string, name: string, by: string) => HTMLElement} its line in the list of hidden sensors */
-export const retiredEntry = (id, name, by) => entry(name, 'Retired, by ' + by,
-  button('Watch again', () => act('Watch again', ROUTE, {sensor: id, undo: true}, [ROUTE, {sensor: id}])));
+/** @type {(id: string, name: string) => void} it offers no Undo, because retiring the probe again would retire its successor too */
+function rejoin(id, name) {
+  form({title: `Watch ${id} again?`, action: 'Watch again', send: () => commit(ROUTE, {sensor: id, undo: true}),
+    about: `Another probe is called ${name} now. The two will be one sensor, and either can raise its alarms. `
+      + `To use the earlier probe elsewhere, first choose “Separate ${id}” in the menu of ${name}.`});
+}
+
+/** @type {(id: string, name: string, by: string, isReused: boolean) => HTMLElement} its line in the list of hidden sensors */
+export function retiredEntry(id, name, by, isReused) {
+  const restore = () => isReused ? rejoin(id, name) : act('Watch again', ROUTE, {sensor: id, undo: true}, [ROUTE, {sensor: id}]);
+  return entry(isReused ? 'An earlier probe of ' + name : name, 'Retired, by ' + by, button('Watch again', restore));
+}

@@ -271,7 +271,7 @@ public final class AlarmWatcher {
         if (source.kind().hasRule() && logbook.get(AlarmBook.RULE, source.rule()).isEmpty()) {
             result.unwatched(open, RuleEdit.successor(book, open).isPresent() ? "its rule was changed" : "its rule was removed");
         } else if (result.hasLeftItsRule(source)) {
-            result.unwatched(open, result.names.isHidden(source.sensor()) ? "it was hidden" : "its rule does not name it any more");
+            result.unselected(open, "its rule does not name it any more");
         }
     }
 

@@ -273,6 +273,16 @@ final class Assessment {
         renewals.remove(key(alarm.value()));
     }
 
+    /** Ends an alarm whose rules no longer select its probe. */
+    void unselected(LogbookEntry<Alarm> alarm, String whyIfVisible) {
+        String probe = alarm.value().source().sensor();
+        if (names.ids(probe).stream().allMatch(names::isHidden)) {
+            unwatched(alarm, "it was hidden");
+        } else {
+            unwatched(alarm, names.isRetired(probe) ? "its probe " + probe + " is retired" : whyIfVisible);
+        }
+    }
+
     /** Ends the open alarms of its key, with their acknowledgement, and raises this one at once. */
     void renew(Alarm next, String why, long steps) {
         AlarmKey key = key(next);

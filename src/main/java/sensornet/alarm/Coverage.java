@@ -68,10 +68,12 @@ public final class Coverage {
     final Map<String, Host> hosts = new TreeMap<>();
     final Set<String> rules;
     final SensorNames names;
+    final long takenAt;
 
     /** The caller holds the watcher's lock. The finished snapshot can be used without it. */
     public Coverage(AlarmWatcher watcher, Now now) {
         watcher.refresh(now);
+        takenAt = now.wall();
         names = watcher.lookback.names();
         rules = Set.copyOf(watcher.book.rules.keys());
         Assessment state = new Assessment(watcher.book, names, watcher.zone, watcher.scale(), now);

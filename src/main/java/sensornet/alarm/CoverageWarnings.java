@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -103,7 +102,7 @@ final class CoverageWarnings {
 
     private void warnUnlessCovered(Check check, Sensor is) {
         List<Rule> covering = is.checks().stream().filter(other -> other.covers(check)).map(Check::rule).toList();
-        if (covering.stream().anyMatch(rule -> rule.during() == null || Objects.equals(rule.during(), check.rule().during()))) {
+        if (covering.stream().anyMatch(rule -> rule.during() == null) || coverAllHours(covering, check.rule())) {
             return;
         }
         String quantity = check.column().equals(Rule.ANY) ? "" : " (" + ColumnMeaning.of(check.column()).label() + ")";
@@ -115,6 +114,20 @@ final class CoverageWarnings {
         }
     }
 
+    /** Returns whether, throughout the next week, one of these rules with {@code during} applies whenever the old rule did. */
+    private boolean coverAllHours(List<Rule> rules, Rule old) {
+        long time = after.takenAt;
+        while (time < after.takenAt + 7 * Spans.DAY) {
+            long needed = old.appliesAt(time) ? time : old.during().nextOpening(time);
+            Optional<Rule> covering = rules.stream().filter(rule -> rule.appliesAt(needed)).findAny();
+            if (covering.isEmpty()) {
+                return false;
+            }
+            time = covering.get().during().closing(needed);
+        }
+        return true;
+    }
+
     private void compare(String host, Host was, Host is) {
         if (is.isMonitored()) {
             compareSnoozes(host, true, was.isMonitored() ? was.snoozes() : List.of(), is.snoozes());
@@ -124,7 +137,8 @@ final class CoverageWarnings {
     }
 
     private void compareSnoozes(String name, boolean isHost, List<Muting> was, List<Muting> is) {
-        boolean hasEndedOne = was.stream().anyMatch(old -> !old.isAmong(is));
+        List<String> keys = is.stream().map(snooze -> snooze.event().key()).toList();
+        boolean hasEndedOne = was.stream().anyMatch(old -> !keys.contains(old.event().key()));
         for (Muting snooze : is) {
             if (snooze.isAmong(was) && hasEndedOne) {
                 add(new Line(Effect.STILL_SNOOZED, snooze.words(), isHost), name);

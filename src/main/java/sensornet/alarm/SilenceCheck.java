@@ -229,7 +229,7 @@ final class SilenceCheck {
         if (own.isPresent()) {
             review(open, own.get());
         } else if (source.kind() == Alarm.Kind.QUIET && (id != null || !isNamedByARule(source.sensor()))) {
-            result.unwatched(open, result.names.isHidden(source.sensor()) ? "it was hidden" : "no rule names it any more");
+            result.unselected(open, "no rule names it any more");
         }
     }
 

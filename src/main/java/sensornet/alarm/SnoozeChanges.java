@@ -63,14 +63,8 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
 
     /** The logbook holds one snooze for each key, and a host shares its key with the sensor that has its id. */
     private String warnOfReplaced(Collection<String> keys) {
-        List<String> replaced = new ArrayList<>();
-        for (LogbookEntry<Long> old : book.runningSnoozes(now)) {
-            String key = old.event().key();
-            if (keys.contains(key)) {
-                boolean coveredHost = watcher.presence.known().contains(key) && !AlarmBook.isSensorOnly(old.event());
-                replaced.add(coveredHost ? "host " + key : snoozed(key));
-            }
-        }
+        List<String> replaced = book.runningSnoozes(now).stream().map(old -> old.event().key()).filter(keys::contains)
+                .map(this::snoozedWithHost).toList();
         return replaced.isEmpty() ? "" : "\nWarning: it replaces the earlier snooze for " + Sentences.some(replaced) + ".";
     }
 
@@ -145,7 +139,12 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
             throw RuleSubjects.unknown("snooze", selector, book.snoozes.keys());
         }
         return new Accepted(keys.stream().map(key -> book.snoozes.remove(key, "Ended the snooze for " + snoozed(key))).toList(),
-                "Ended the snooze for " + Sentences.some(keys.stream().map(this::snoozed).distinct().toList()));
+                "Ended the snooze for " + Sentences.some(keys.stream().map(this::snoozedWithHost).distinct().toList()));
+    }
+
+    private String snoozedWithHost(String key) {
+        boolean coversHost = watcher.presence.known().contains(key) && !AlarmBook.isSensorOnly(book.snoozes.get(key).event());
+        return coversHost && !snoozed(key).equals(key) ? snoozed(key) + " and host " + key : snoozed(key);
     }
 
     private String snoozed(String key) {

@@ -56,7 +56,16 @@ public final class Catalog {
         this.names.forEach((id, name) -> idsByName.computeIfAbsent(name, n -> new ArrayList<>(1)).add(id));
         this.hidings = List.copyOf(hidings);
         this.notes = notes.stream().sorted(Comparator.comparingLong(Note::from)).toList();
-        retired = logbook == null ? Set.of() : new RetiredProbes(logbook, this::name, this::ids).all();
+        retired = readRetired();
+    }
+
+    private Set<String> readRetired() {
+        return logbook == null ? Set.of() : new RetiredProbes(logbook, this::name, this::ids).all();
+    }
+
+    /** Returns whether a later rule or view has changed which probes are retired. */
+    boolean hasOutdatedRetirements() {
+        return !retired.equals(readRetired());
     }
 
     static Catalog of(Logbook logbook) {

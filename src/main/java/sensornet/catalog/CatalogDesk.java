@@ -125,13 +125,24 @@ public final class CatalogDesk {
                     + " To hide one without readings, write '" + pattern.text() + "*'");
         }
         String what = hiddenHow(keys, stopRecording);
-        return decision(catalog.name(pattern.text()) + " is " + what + which(pattern),
-                keys.stream().map(key -> hiding(key, stopRecording, catalog.name(key) + " is " + what)).toList());
+        return decision(label(pattern.text()) + " is " + what + which(pattern),
+                keys.stream().map(key -> hiding(key, stopRecording, label(key) + " is " + what)).toList());
     }
 
     /** Hiding or showing a freezer must not touch the retired probe whose name it has taken over. */
     private List<String> currentIds(String sensor) {
+        if (isEarlierProbe(sensor)) {
+            return List.of(sensor);
+        }
         return catalog.resolve(sensor, recorded).stream().filter(id -> !catalog.isSuperseded(id)).toList();
+    }
+
+    private boolean isEarlierProbe(String word) {
+        return catalog.isSuperseded(word) && !catalog.name(word).equals(word);
+    }
+
+    private String label(String word) {
+        return isEarlierProbe(word) ? "The retired probe " + word : catalog.name(word);
     }
 
     private Edit hiding(String key, boolean stopRecording, String summary) {
@@ -221,6 +232,10 @@ public final class CatalogDesk {
 
     public Decision show(String typed) {
         String pattern = text("the pattern", typed, MAX_NAME);
+        if (isEarlierProbe(pattern)) {
+            throw new IllegalArgumentException(pattern + " is a retired probe of " + catalog.name(pattern) + ": run peer hide " + pattern
+                    + " to only record it, or give it a name to use it again");
+        }
         List<String> ids = currentIds(pattern);
         List<String> all = catalog.hidings().stream().map(hiding -> hiding.pattern().text()).toList();
         List<String> keys = all.stream().filter(key -> key.equals(pattern) || ids.contains(key)).toList();

@@ -47,35 +47,32 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
     public static LiveCatalog following(Logbook logbook, Consumer<Predicate<String>> stopRecording, Function<String, List<Stint>> stints) {
         LiveCatalog live = new LiveCatalog(logbook, stopRecording, stints);
         logbook.addListener(new Logbook.Listener() {
-            private List<String> older = List.of();
-
             @Override
             public void onEvent(LogbookEvent event) {
-                if (live.dependsOn(event.kind())) {
+                if (live.isOutdatedBy(event.kind())) {
                     live.changed();
                 }
             }
 
             @Override
             public void onRoster(Roster roster) {
-                if (!roster.withoutCoverage().equals(older) && live.hasRetirements()) {
+                if (live.hasOutdatedRetirements()) {
                     live.changed();
                 }
-                older = roster.withoutCoverage();
             }
         });
         live.changed();
         return live;
     }
 
-    /** Returns whether events of that kind can change the catalog. A rule can, since it may bring a retired probe back. */
+    /** Returns whether a new event of that kind requires {@link #changed}. A rule may, since it can bring a retired probe back. */
     @Internal
-    public boolean dependsOn(String kind) {
-        return KINDS.contains(kind) || (kind.equals(RetiredProbes.RULE) && hasRetirements());
+    public boolean isOutdatedBy(String kind) {
+        return KINDS.contains(kind) || (kind.equals(RetiredProbes.RULE) && hasOutdatedRetirements());
     }
 
-    private boolean hasRetirements() {
-        return logbook.all(Hiding.KIND).stream().anyMatch(RetiredProbes::isRetirement);
+    private boolean hasOutdatedRetirements() {
+        return logbook.all(Hiding.KIND).stream().anyMatch(RetiredProbes::isRetirement) && get().hasOutdatedRetirements();
     }
 
     /** The logbook tells its listeners a moment later, and whoever has just appended should see the effect at once. */

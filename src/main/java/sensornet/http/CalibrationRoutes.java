@@ -108,7 +108,8 @@ final class CalibrationRoutes {
             return sensor;
         }
         String typed = sensor.substring(0, Math.min(sensor.length(), LONGEST_NAME));
-        return catalog.get().resolve(sensor, heard.keySet()).stream().filter(heard::containsKey).max(Comparator.comparing(heard::get))
+        return catalog.get().resolve(sensor, heard.keySet()).stream().filter(heard::containsKey)
+                .max(Comparator.comparing((String id) -> !catalog.isRetired(id)).thenComparing(heard::get))
                 .orElseThrow(() -> new ChangeRefused(400, "there is no sensor '" + typed + "'"
                         + NearestWord.of(typed, heard.keySet().stream().map(catalog::name).toList())
                                 .map(near -> ": did you mean '" + near + "'?").orElse(": the record has no readings yet")));

@@ -7,6 +7,7 @@ import sensornet.alarm.AlarmDesk;
 import sensornet.alarm.Coverage;
 import sensornet.base.Internal;
 import sensornet.catalog.LiveCatalog;
+import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 
 /**
@@ -27,7 +28,7 @@ public record CheckedChange(String text, String warnings, CompletableFuture<Logb
             AlarmDesk.Accepted change) throws ChangeRefused {
         Optional<Coverage> before = snapshots.get();
         CompletableFuture<Logbook.Outcome> outcome = LogbookChanges.append(logbook, author, change.edits());
-        if (change.edits().stream().anyMatch(edit -> catalog.dependsOn(edit.kind()))) {
+        if (change.edits().stream().map(Edit::kind).distinct().anyMatch(catalog::isOutdatedBy)) {
             catalog.changed();
         }
         Optional<Coverage> after = before.isPresent() ? snapshots.get() : Optional.empty();

@@ -1,6 +1,7 @@
 package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,6 +49,45 @@ class CoverageTest {
         lab.group.record("lab1", "lab1-2", lab.group.wall("lab1"), "humidity_pct", 40);
         lab.add("Vaccines humidity above 80");
         assertWarns(lab.remove("3"), "now without an upper limit (humidity): Vaccines.");
+    }
+
+    @Test
+    void widerHoursAndALongerSnoozeLoseNothing() {
+        lab.add("lab1-3 above -15 during 08:00-09:00 UTC");
+        assertFalse(lab.edit("3", "lab1-3 above -15 during 07:00-19:00 UTC").contains("now without"));
+        assertTrue(lab.edit("3", "lab1-3 above -15 during Mon-Sat 07:00-19:00 UTC").contains("now without"));
+        lab.snooze("Freezer 1", "1h");
+        lab.snooze("Freezer*", "1h");
+        assertFalse(lab.snooze("Freezer*", "2h").contains("still applies"));
+    }
+
+    @Test
+    void rulesWithoutALimitCountToo() {
+        lab.add("lab1-3 silent");
+        lab.add("lab1-3 unchanged");
+        assertWarns(lab.remove("4"), "now without an alarm for an unchanged value (temperature): lab1-3.");
+        assertWarns(lab.remove("3"), "no longer monitored: lab1-3.");
+    }
+
+    @Test
+    void aSensorThatLeavesAPatternIsNamedAlthoughAnotherRuleRemains() {
+        lab.add("* outside -90..40");
+        assertWarns(lab.name("Freezer 2", "Seeds"), "the rule 'Freezer* outside -30..-15' no longer watches Seeds.");
+    }
+
+    @Test
+    void aHostIsNamedAlthoughItsUnnamedSensorWasAskedFor() {
+        lab.care(desk -> desk.removeName("lab1"));
+        assertTrue(lab.snooze("lab1", "2h").contains("host lab1. A host failure can stop Vaccines"));
+    }
+
+    @Test
+    void theSnoozeOfOneAlarmOutlastsThatOfItsSensor() {
+        lab.reads("lab1-2", 0);
+        lab.raised();
+        assertWarns(lab.snooze(lab.group.board("lab2").alarms().get(0).alarm().id(), "2h"));
+        lab.snooze("Vaccines", "1h");
+        assertWarns(lab.snooze("Vaccines", "0"), "another snooze (for one alarm, until 05:03) still applies to Vaccines.");
     }
 
     @Test
@@ -131,7 +171,7 @@ class CoverageTest {
         lab.reads("lab1", 20);
         lab.group.kill("lab1");
         assertEquals(List.of(), lab.raised());
-        assertWarns(lab.defrost("Freezer 1"), "it replaces the earlier snooze for host lab1.");
+        assertWarns(lab.defrost("Freezer 1"), "it replaces the earlier snooze for Freezer 1 and host lab1.");
         assertEquals(List.of("host lab1"), lab.raised());
     }
 

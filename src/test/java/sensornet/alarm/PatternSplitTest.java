@@ -48,6 +48,11 @@ class PatternSplitTest {
     }
 
     @Test
+    void aStricterLimitForOtherRecipientsSplitsThePattern() {
+        assertTrue(change("outside -30..-18 to ops").contains("later get no limit"));
+    }
+
+    @Test
     void anOpenAlarmPreventsOnlyTheSplit() {
         lab.reads("lab2", 0);
         lab.raised();

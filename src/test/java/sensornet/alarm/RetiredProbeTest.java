@@ -1,6 +1,7 @@
 package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -68,6 +69,33 @@ class RetiredProbeTest {
             default -> lab.undoRetire("lab1-2");
         }
         assertTrue(lab.raised().contains("lab1-2"));
+    }
+
+    @Test
+    void hidingItByItsIdLeavesTheNewFreezerAlone() {
+        replace();
+        assertEquals("The retired probe lab1-2 is hidden and no longer recorded", lab.care(desk -> desk.hide("lab1-2", true)));
+        assertTrue(lab.catalog().isStopped("lab1-2") && !lab.catalog().isStopped("lab1-3"));
+        assertThrows(IllegalArgumentException.class, () -> lab.care(desk -> desk.show("lab1-2")));
+        assertOnlyTheNewProbeIsMonitored();
+    }
+
+    @Test
+    void aRuleForAnotherSensorDoesNotRebuildTheCatalog() {
+        replace();
+        long version = lab.catalog().version();
+        lab.add("Freezer 1 above -10");
+        assertEquals(version, lab.catalog().version());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lab1-2", "lab1-3"})
+    void anUndoBringsBackBothProbesOfAPair(String warm) {
+        lab.name("lab1-3", "Vaccines");
+        lab.retire("Vaccines");
+        lab.undoRetire("Vaccines");
+        lab.reads(warm, 0);
+        assertEquals(List.of(warm), lab.raised());
     }
 
     @Test

@@ -59,12 +59,13 @@ class CoverageIT {
         assertFalse(HttpIT.get(lab1, "/sensors").contains("\"temperature_c\":21"));
         assertTrue(HttpIT.get(lab1, "/alarms").contains("\"alarms\":[]"));
         assertTrue(HttpIT.get(lab1, "/alarms/limits?sensor=lab1").contains("above -15"), "the chart has its limit");
+        assertTrue(run(lab1, "calibrate", "Freezer 1", "--offset", "0.1").contains("(lab1-3)"));
 
         PeerProcess old = start("lab0", OldRelease.V0_9_0.launch());
         Peers.awaitOneGroup(List.of(lab1, old));
-        Await.until("both agree", () -> HttpIT.get(lab1, "/alarms").contains("Freezer 1 is at 21"));
+        Await.until("both agree", () -> HttpIT.get(lab1, "/logbook").contains("Freezer 1 is at 21"));
         old.terminate();
-        Await.until("the alarm ends", () -> HttpIT.get(lab1, "/alarms").contains("\"alarms\":[]"));
+        Await.until("the alarm ends", () -> HttpIT.get(lab1, "/logbook").contains("its probe lab1 is retired"));
     }
 
     @Test
@@ -102,6 +103,7 @@ class CoverageIT {
             browser.press("#done .kept", "×");
             browser.await("the warning is dismissed", "!document.querySelector('#done .kept')");
             undoARemovalAfterARename();
+            rejoinAnEarlierProbe();
             assertEquals(List.of(), browser.errors());
         }
     }
@@ -115,6 +117,19 @@ class CoverageIT {
         browser.awaitText("#done", "no longer monitored: Seeds");
         browser.press("#done", "Undo");
         browser.awaitText("#done", "^Alarm when Seeds is above -10");
+    }
+
+    private void rejoinAnEarlierProbe() throws IOException {
+        run(lab1, "retire", "Seeds");
+        run(lab1, "name", "lab1-3", "Seeds");
+        browser.awaitText("#hidden", "^An earlier probe of Seeds");
+        browser.evaluate("document.getElementById('hidden').closest('details').open = true");
+        browser.press("#hidden", "Watch again");
+        browser.awaitText("dialog[open]", "Another probe is called Seeds now");
+        picture("earlier-probe");
+        browser.press("dialog", "Watch again");
+        browser.awaitText("#done", "^No longer retired: Seeds");
+        assertEquals(false, browser.evaluate("Boolean(document.querySelector('#done .undo'))"));
     }
 
     private void choose(String entry) {
