@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +47,9 @@ class FuzzTest {
         Jazzer.Outcome outcome = Jazzer.run(target, directory, directory.resolve("found"), Jazzer.Limit.ofInputs(INPUTS));
         assumeFalse(outcome.isUnavailable(), "Jazzer does not run on this system: " + outcome.output());
         assertEquals(0, outcome.exit(), outcome.output());
-        assertTrue(outcome.output().contains("Done " + INPUTS + " runs"), outcome.output());
+        Matcher done = Pattern.compile("Done (\\d+) runs").matcher(outcome.output());
+        assertTrue(done.find(), outcome.output());
+        // libFuzzer sometimes runs one more input than it was asked to.
+        assertTrue(Integer.parseInt(done.group(1)) >= INPUTS, outcome.output());
     }
 }
