@@ -44,7 +44,7 @@ public enum Opt {
                                          prints one reading per line
               stdin                      one reading per line
               none                       no sensor
-            With --keep-data, or a --bind that other machines can reach, a peer has no sensor unless you name one."""),
+            The default does not apply with --keep-data, or with a --bind that other machines can reach."""),
     SENSOR_OPTION("--sensor-option", "[ID:]KEY=VALUE", null, "For one sensor, or for all: temperature-offset, humidity-offset,"
             + " pressure-offset (added to each value); temperature-range, humidity-range, pressure-range (MIN..MAX; other"
             + " values are rejected); temperature-unit (auto, celsius, milli-celsius);"
@@ -80,20 +80,21 @@ public enum Opt {
             + " continued)."),
     SHOW_ELECTION("--show-election", null, "false", "Log each message of an election (ELECTION, OK, COORDINATOR ...) and what it means."),
     SHOW_READINGS("--show-readings", null, null, "Print each new row on the console, with its number. Default: on at a terminal while"
-            + " the sensor is the made-up one."),
-    HTTP_PORT("--http-port", "N|off", "0", "TCP port of the page, /status and /metrics; 0 = any free port. It"
+            + " the sensor is mock."),
+    HTTP_PORT("--http-port", "N|off", "0", "TCP port of the dashboard, /status and /metrics; 0 = any free port. It"
             + " listens on the address of --bind with TLS, or if that is loopback; otherwise on 127.0.0.1."),
-    HTTP_BIND("--http-bind", "ADDRESS|INTERFACE", null, "Where the page listens instead. Without TLS or a token, everyone who reaches that"
+    HTTP_BIND("--http-bind", "ADDRESS|INTERFACE", null, "Where the dashboard listens instead."
+            + " Without TLS or a token, everyone who reaches that"
             + " address can read it; changes need a token. Several, such as eth0,wg0, add a VPN."),
     MDNS("--mdns", null, "false", "Answer for the name GROUP.local with the address of --bind, unless another member does: a"
             + " bookmark or a device then finds a living host."),
     KEY_FILE("--key-file", "FILE", null, "The group's key, which 'peer key' makes; the same file on every host. Peers then use mutual"
-            + " TLS 1.3, and the page needs a token ('peer link' shows it)."),
+            + " TLS 1.3, and the dashboard needs a token ('peer link' shows it)."),
     TLS_KEYSTORE("--tls-keystore", "FILE", null, "PKCS12 file with this peer's key and certificate and the group's CA"
             + " (scripts/make-certs.sh makes it). All TCP then uses mutual TLS 1.3, and no other CA is trusted. The certificate"
             + " names the peer id."),
     TLS_PASSWORD_FILE("--tls-password-file", "FILE", null, "File with the password of --tls-keystore, in one line."),
-    HTTP_TOKEN_FILE("--http-token-file", "FILE", null, "With TLS or --http-bind: allows viewing the page, /status and /metrics"
+    HTTP_TOKEN_FILE("--http-token-file", "FILE", null, "With TLS or --http-bind: allows viewing the dashboard, /status and /metrics"
             + " without a client certificate. Clients send the token in this file, as Bearer or as the password in a browser.");
 
     /** As on the command line. */

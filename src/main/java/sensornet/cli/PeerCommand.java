@@ -195,7 +195,7 @@ public final class PeerCommand {
         spec.usageMessage().width(110).sortOptions(false).abbreviateSynopsis(true)
                 .header("Runs one peer of a distributed sensor log until Ctrl-C or SIGTERM.", "",
                         "  java -jar target/peer.jar --peer-id attic",
-                        "      with made-up readings; start more in other terminals, and they form one group",
+                        "      with mock readings; start more in other terminals, and they form one group",
                         "  java -jar target/peer.jar --peer-id cellar --sensor stdin < readings.csv",
                         "      replicates a file of readings to all of them", "");
         return spec;

@@ -10,10 +10,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Edit;
 
 /** Changes the limit of only Freezer 1 under the rule {@code Freezer* outside -30..-15}. */
+@FullTier
 class PatternSplitTest {
     private static final String PATTERN = "Freezer* outside -30..-15";
 

@@ -9,9 +9,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 import sensornet.logbook.Edit;
 
 /** The probe lab1-2 of the retired "Vaccines" lies on a bench, and lab1-3 is in the freezer that takes over its name. */
+@FullTier
 class RetiredProbeTest {
     private final CommandLab lab = new CommandLab();
 

@@ -11,13 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import sensornet.FullTier;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.query.Pace;
 import sensornet.query.SensorTable.Last;
 
-@FullTier
 class CatalogTest {
     private static final Set<String> RECORDED = Set.of("Nexus-TH-1-181", "Nexus-TH-1-42", "Toyota-f1", "probe");
 

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.FullTier;
 
-@FullTier
 class PasswordsTest {
     @ParameterizedTest
     @ValueSource(strings = {"mosquitto_sub -u lab -P horse -t x", "mosquitto_sub -Phorse", "mosquitto_sub -P 'horse staple' -v",
