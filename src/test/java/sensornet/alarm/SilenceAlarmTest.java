@@ -10,8 +10,10 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import sensornet.FullTier;
 
 /** Sensors and hosts that stop, and the alarms that need no rule. */
+@FullTier
 class SilenceAlarmTest {
     private static final String TEN_UNWATCHED = ". That leaves 10 sensors unwatched: s0, s1, s2, s3, s4, s5, s6, s7, s8 and s9";
     private static final String OUTAGE =

@@ -12,10 +12,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.FullTier;
 import sensornet.cli.UsageException;
 import sensornet.logbook.Edit;
 
 /** What the verdict says of a snooze. The freezer is warm on 2 June from 10:00 to 16:00, and has no data on 3 June from 10:00 to 12:00. */
+@FullTier
 class SnoozedReportTest {
     private static final String WARM = "the peak was 15 °C. ";
 

@@ -16,11 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.FullTier;
 import sensornet.cli.Opt;
 import sensornet.cli.UsageException;
 
 /** What setup keeps of a host, and whom it would ring. {@code SetupIT} has the cases with a peer. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "as SetupCommandTest")
+@FullTier
 class SetupChangeTest {
     private static final String NTFY = "ntfy://127.0.0.1:1/";
 

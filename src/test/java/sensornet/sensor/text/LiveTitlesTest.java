@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TitleMeaning;
 import sensornet.sensor.Measuring;
@@ -25,6 +26,7 @@ import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorOptions;
 
+@FullTier
 class LiveTitlesTest {
     private static final String AT = "2026-03-01T05:00:00Z";
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
 import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.choice.FirstChoices;
@@ -32,6 +33,7 @@ import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOptions;
 
 /** A sensor records after an upgrade what it did before, and a trouble tells of the other reading. A {@code `} is a double quote. */
+@FullTier
 class ReadingInDoubtTest {
     private static final String LISTED = "{`sensors`:[{`type`:`temperature`,`v`:2.9,`current`:-18.5}]}";
 
