@@ -83,7 +83,7 @@ class FindingsIT {
                 new Row("limit_far", "fz1 can hardly ring", false, 0, lab -> lab.start(-20, "fz1 above 15")),
                 new Row("past_limit", "fz1 is at 6 °C, above -15 °C for 25 h", false, 0, "past_limit",
                         lab -> lab.start(6, RULE + " for 2d")),
-                new Row("sensor_quiet", "silent, and so not watched", false, 0, "silent", lab -> {
+                new Row("sensor_quiet", "not watched", false, 0, "silent", lab -> {
                     lab.silentSeconds = 35 * 60;
                     lab.start(-20, RULE + " for 90m");
                 }),
