@@ -42,6 +42,7 @@ import sensornet.http.AlarmService;
 import sensornet.http.ChangeRefused;
 import sensornet.http.CheckedChange;
 import sensornet.http.LogbookChanges;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.Part;
 import sensornet.internal.health.SelfCheck;
@@ -355,8 +356,9 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
                         + String.join(", ", channelNames()));
             }
         }
+        String title = GroupSetting.TITLE.valueIn(logbook);
         Notice notice = new Notice(UUID.randomUUID().toString(), Notice.State.TEST, 0, "", "", "", null, System.currentTimeMillis(),
-                "This is a test by " + author + ". Alarms will reach you this way."
+                "This is a test by " + author + (title.isEmpty() ? "" : " for " + title) + ". Alarms will reach you this way."
                         + " Try it once with the phone as it is at night: locked, and in Do Not Disturb.", to);
         LogbookChanges.append(logbook, author, List.of(notice.edit())); // the receipts say more than a confirmation
         long deadline = thread.now().steady() + TEST_MS;

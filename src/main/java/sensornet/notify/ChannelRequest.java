@@ -42,7 +42,8 @@ final class ChannelRequest implements Errand.Context {
 
     /** What all requests of a notifier share. */
     record Surroundings(String group, Supplier<String> link, TapHandler taps, Supplier<SummaryHooks> summaries,
-            Function<String, SensorLabel> labels, Supplier<List<Notice>> ringing, Supplier<List<String>> lastValues) {
+            Function<String, SensorLabel> labels, Supplier<List<Notice>> ringing, Supplier<List<String>> lastValues,
+            Supplier<String> title) {
     }
 
     ChannelRequest(Send send, Sender sender, Surroundings around) {
@@ -85,6 +86,11 @@ final class ChannelRequest implements Errand.Context {
     @Override
     public String group() {
         return around.group;
+    }
+
+    @Override
+    public String title() {
+        return around.title.get();
     }
 
     @Override

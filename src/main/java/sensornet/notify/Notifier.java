@@ -24,6 +24,7 @@ import sensornet.alarm.Notice;
 import sensornet.base.Internal;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
@@ -95,7 +96,7 @@ public final class Notifier implements AutoCloseable {
         this.hushed = hushed;
         around = new ChannelRequest.Surroundings(site == null ? "" : site.group(), link, new TapHandler(logbook, site, () -> summaries),
                 () -> summaries, site == null ? id -> SensorLabel.NONE : site::label, this::ringing,
-                site == null ? List::of : site::lastValues);
+                site == null ? List::of : site::lastValues, () -> GroupSetting.TITLE.valueIn(logbook));
         this.settings = settings;
         senders = sendersWith(Map.of());
         Map<String, ChannelTraits> traits = new HashMap<>();

@@ -75,12 +75,14 @@ class DrillIT {
         String anna = addAndConfirmOnThePage("Anna");
         String ben = topicIn(ask("person", "add", "Ben"));
         assertTrue(ask("person", "list").matches("(?s).*Anna .* answered on \\d.*Ben .* not confirmed yet.*"), ask("person", "list"));
+        ask("set", "title", "Virology");
         setTheDrillOnThePage();
         Instant due = noon.toInstant();
         assertEquals(due, OffsetDateTime.parse((String) shown().get("next")).toInstant());
         theSenderDiesInTheDrill(due);
         Map<?, ?> drill = awaitDrill(anna);
-        assertEquals(List.of("This is a drill. Please tap I hear it.", 5.0), List.of(drill.get("message"), drill.get("priority")));
+        assertEquals(List.of("This is a drill for Virology. Please tap I hear it.", 5.0),
+                List.of(drill.get("message"), drill.get("priority")));
         Stream.of("lab", ben).forEach(this::awaitDrill);
         Await.until("all are asked", () -> Stream.of("Anna", "Ben", "maria").allMatch(name -> phone(name).get("asked") != null));
         sheTapsWhileNoHostListens(drill);

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import sensornet.base.Internal;
 
 /**
  * A request to a notification service that is not about an alarm, such as sending a summary or checking the connection. Such requests run
@@ -54,6 +55,12 @@ public sealed interface Errand {
     interface Context {
         /** The name of the group. */
         String group();
+
+        /** The title of the group, or empty. */
+        @Internal
+        default String title() {
+            return "";
+        }
 
         /** The address of the page, or empty. */
         String link();

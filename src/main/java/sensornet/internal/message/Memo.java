@@ -2,6 +2,7 @@ package sensornet.internal.message;
 
 import java.util.Map;
 import java.util.Optional;
+import sensornet.base.Internal;
 import sensornet.base.text.MessageText;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
@@ -36,7 +37,14 @@ public record Memo(String key, String subject, String title, String text, String
 
     /** It rings as an alarm does, and has the button {@code I hear it}. It is made when it is sent, and is never appended. */
     public static Memo drill(String key) {
-        return brief(key, DRILL, "Drill", "This is a drill. Please tap I hear it.", "");
+        return drill(key, "");
+    }
+
+    /** Returns a drill that names the group by its title, unless that is empty. */
+    @Internal
+    public static Memo drill(String key, String groupTitle) {
+        String forGroup = groupTitle.isEmpty() ? "" : " for " + groupTitle;
+        return brief(key, DRILL, "Drill", "This is a drill" + forGroup + ". Please tap I hear it.", "");
     }
 
     public boolean isDrill() {

@@ -52,7 +52,7 @@ final class NtfySchedule {
         return ms;
     }
 
-    SendResult renew(Errand.Renew renew, String group, List<String> lastValues) {
+    SendResult renew(Errand.Renew renew, String group, String title, List<String> lastValues) {
         SendResult probe = probe();
         if (!probe.isSent()) {
             return probe;
@@ -61,7 +61,7 @@ final class NtfySchedule {
         long usual = renew.darkMs() / 3;
         long extra = Math.max(0, Math.min(quota.affordableMs() - usual, STRETCHED_MS - renew.darkMs()));
         long delayMs = Math.min(MOST_MS, renew.darkMs() + extra) / 1_000 * 1_000;
-        String text = "The group " + group + " has not been heard for " + DurationText.words(delayMs)
+        String text = (title.isEmpty() ? "The group " + group : title) + " has not been heard for " + DurationText.words(delayMs)
                 + ". Its power or its internet may be down, or it cannot record, judge or send. No alarm can reach you."
                 + (lastValues.isEmpty() ? "" : "\n" + String.join("\n", MessageText.fit(lastValues, VALUES_BYTES)));
         SendResult result = schedule(topic.uri, id, delayMs, text);

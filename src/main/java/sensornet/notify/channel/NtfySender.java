@@ -250,7 +250,7 @@ final class NtfySender extends ReadableSender {
         if (errand instanceof Errand.Listen) {
             return NtfyReplies.listen(topic, context);
         } else if (errand instanceof Errand.Renew renew) {
-            return schedule.renew(renew, context.group(), context.lastValues());
+            return schedule.renew(renew, context.group(), context.title(), context.lastValues());
         } else if (errand instanceof Errand.Unschedule cancel) {
             return schedule.cancel(cancel.message());
         } else if (errand instanceof Errand.AskQuota) {

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.base.BoundedMap;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.health.Overdue;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
@@ -80,7 +81,7 @@ final class DrillTask implements BackgroundTask {
             return Optional.empty();
         }
         underWay.put(local.spec.id(), drill.value());
-        return Optional.of(new Errand.Tell(Memo.drill(drill.value().key())));
+        return Optional.of(new Errand.Tell(Memo.drill(drill.value().key(), GroupSetting.TITLE.valueIn(logbook))));
     }
 
     @Override

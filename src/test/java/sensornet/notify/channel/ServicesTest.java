@@ -141,12 +141,13 @@ class ServicesTest {
         NtfySchedule schedule = new NtfySchedule(topic, quota, "5");
         Errand.Renew renew = new Errand.Renew(new ServiceAnswer.Scheduled("probe", Long.MAX_VALUE, 0), 45 * 60_000);
         server.answer(200, "{\"id\":\"x\",\"sequence_id\":\"probe\"}");
-        schedule.renew(renew, "lab", List.of());
+        schedule.renew(renew, "lab", "", List.of());
         for (int left = 250; left > 58; left--) {
             quota.published(new WebCall.Reply(200, 0, "{}", 12 * 3_600_000));
         }
-        assertEquals(150 * 60_000, ((ServiceAnswer.Scheduled) schedule.renew(renew, "lab", List.of()).answer()).renewMs());
+        assertEquals(150 * 60_000, ((ServiceAnswer.Scheduled) schedule.renew(renew, "lab", "Virology", List.of()).answer()).renewMs());
         assertEquals("10800s", server.last().headers().getFirst("X-Delay"));
+        assertTrue(server.last().body().startsWith("Virology has not been heard for 3 h."), server.last().body());
     }
 
     @Test
