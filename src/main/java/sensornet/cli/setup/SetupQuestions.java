@@ -64,22 +64,6 @@ final class SetupQuestions {
     private record NewSensor(String label, Double celsius) {
     }
 
-    /** Scripts type the numbers, so new items go to the end. */
-    private enum MenuItem {
-        ADD_SENSOR("Add a sensor"), LIMITS("Names and limits"), PHONE("Add a phone: show the QR codes, and ring"),
-        ADD_CHANNEL("Add a channel"), SUMMARY("Add a daily summary"), NETWORK("Choose the network"), REMOVE_SENSOR("Remove a sensor"),
-        REMOVE_CHANNEL("Remove a channel"), NOTHING("Nothing: show the line for a further host"),
-        REPLACE_PROBE("Replace a probe"), LOCK_OUT("Somebody leaves: a new key, and new topics"),
-        PING("Be told within five minutes when the power or the Internet fails"),
-        ADD_PERSON("Add a person"), REMOVE_PERSON("Remove a person");
-
-        private final String label;
-
-        MenuItem(String label) {
-            this.label = label;
-        }
-    }
-
     SetupQuestions(HostOptions options, Prompter prompter, Path sysfs) {
         this.options = options;
         this.prompter = prompter;
@@ -145,11 +129,8 @@ final class SetupQuestions {
 
     /** Returns whether a phone is to be added. */
     boolean changeOneThing() throws IOException {
-        List<MenuItem> items = List.of(MenuItem.values());
-        prompter.list(options.peerId() + " is set up, in the group " + options.get(Opt.GROUP, Opt.GROUP.byDefault) + ".", items,
-                item -> item.label);
-        MenuItem item = prompter.ask("What do you want to do", Integer.toString(MenuItem.NOTHING.ordinal() + 1),
-                answer -> Prompter.pick(answer, items));
+        String heading = options.peerId() + " is set up, in the group " + options.get(Opt.GROUP, Opt.GROUP.byDefault) + ".";
+        MenuItem item = MenuItem.ask(heading, prompter);
         switch (item) {
             case ADD_SENSOR -> addSensors(true);
             case ADD_CHANNEL -> addChannel();
