@@ -64,12 +64,12 @@ final class ReportPage {
      * @param expiredBefore the time up to which readings have left the record
      */
     void write(List<List<QuantitySummary>> sensors, long expiredBefore, Fingerprint fingerprint) throws IOException {
-        head();
         List<QuantityText> all = sensors.stream().flatMap(List::stream).map(summary -> new QuantityText(summary, scale)).toList();
         List<QuantityText> sheets = all.stream().filter(this::hasSheet).toList();
         List<QuantityText> devices = all.stream().filter(text -> !hasSheet(text)).toList();
         Map<String, String> anchors = new HashMap<>();
         sensors.forEach(each -> anchors.put(each.get(0).sensor().name(), "s" + (anchors.size() + 1)));
+        head(anchors);
         List<Snooze> snoozes = Snooze.all(source.logbook(), period, source.now());
         out.write(all.isEmpty() ? NO_READINGS
                 : new ReportVerdict(new VerdictLines(period, source.record().catalog(), alarms, snoozes)).html(sheets, devices));
@@ -114,14 +114,17 @@ final class ReportPage {
                 : "\\" + Integer.toHexString(c) + " ").collect(Collectors.joining());
     }
 
-    private void head() throws IOException {
+    /** The style sheet gets each sensor's name for the header of its tables, which a browser repeats on every sheet. */
+    private void head(Map<String, String> anchors) throws IOException {
+        String names = anchors.keySet().stream().sorted().map(name -> "#" + anchors.get(name) + " { --sensor: \"" + css(name) + "\"; }\n")
+                .collect(Collectors.joining());
         String span = full(period.from()) + " to " + full(period.to());
         String what = "Sensor report, " + period.wholeMonths().orElse(span);
         String title = groupTitle.isEmpty() ? what : groupTitle + ": " + what;
         try (InputStream style = ReportPage.class.getResourceAsStream("/report/report.css")) {
             out.write("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n"
                     + "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>" + html(title)
-                    + "</title>\n<style>\n" + new String(style.readAllBytes(), StandardCharsets.UTF_8)
+                    + "</title>\n<style>\n" + new String(style.readAllBytes(), StandardCharsets.UTF_8) + names
                     + "@page { @bottom-left { content: \"" + css(title) + "\"; } }\n</style></head><body>\n");
         }
         out.write("<header><h1>" + (groupTitle.isEmpty() ? what : isolated(groupTitle) + " <small>" + what + "</small>")
