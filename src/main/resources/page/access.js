@@ -24,9 +24,9 @@ export function remember(name, text) {
 
 export const mayChange = () => recall('change') !== '';
 
-/** Takes the change token from a pasted link, or the token alone. False if the text is neither. */
+/** Takes the change token from a pasted link, which may have punctuation around it, or the token alone. False if the text is neither. */
 export function unlock(text) {
-  const token = /[#&]change=([^&\s]+)/.exec(text)?.[1] ?? text.trim();
+  const token = /[#&]change=([\w-]+)/.exec(text)?.[1] ?? text.trim();
   if (!TOKEN.test(token) || token.includes('://')) return false;
   remember('change', token);
   return true;

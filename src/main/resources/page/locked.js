@@ -7,7 +7,7 @@ const query = new URLSearchParams(location.search);
 /** Takes only the tokens of the pasted link, so the browser stays on this host, and at the sensor that a message has led it to. */
 function openPage() {
   const text = input.value.trim();
-  const token = /(?:^|[?&]token=)([\w-]+)(?:[&#\s]|$)/.exec(text)?.[1];
+  const token = (/[?&]token=([\w-]+)/.exec(text) ?? /^([\w-]+)(?:[&#\s]|$)/.exec(text))?.[1];
   if (!token) {
     problem.textContent = 'That link has no token. Paste all of it, with the part after “?token=”.';
     return;

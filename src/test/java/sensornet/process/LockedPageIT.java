@@ -28,7 +28,7 @@ class LockedPageIT {
 
             paste(browser, page);
             browser.awaitText("#problem", "has no token");
-            paste(browser, page + "?token=" + GroupKey.random().viewToken());
+            paste(browser, "<" + page + "?token=" + GroupKey.random().viewToken() + ">.");
             browser.awaitText("#problem", "does not work here");
             browser.screenshot(Path.of("target", "screenshots", "locked-phone.png"));
 
