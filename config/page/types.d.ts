@@ -44,11 +44,11 @@ interface Alarm {
 interface Snooze {
   /** An id, a pattern, a host, or the id of an alarm. */
   sensor: string;
+  name: string;
   until: string;
   by: string;
   comment: string;
   until_recovered: boolean;
-  was_beyond_limit: boolean;
 }
 
 /** A rule of /alarms. Its limits are in the unit of the record. */
@@ -100,6 +100,7 @@ interface Watch {
   limits: Limit[];
   isUnwatched: boolean;
   isSnoozed: boolean;
+  isInMaintenance: boolean;
   /** Its rules have no value to judge. */
   isQuiet: boolean;
   /** A reading has just come, whatever time it bears. */
@@ -107,7 +108,7 @@ interface Watch {
 }
 
 /** `handled` is an acknowledged or snoozed alarm, and `beyond` a value past a limit whose delay still runs. */
-type Level = 'ringing' | 'handled' | 'beyond' | 'quiet' | 'within' | 'unjudged';
+type Level = 'ringing' | 'handled' | 'beyond' | 'quiet' | 'maintenance' | 'within' | 'unjudged';
 
 /** A sensor in words. A text that does not apply is empty. */
 interface Glance {

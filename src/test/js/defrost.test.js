@@ -1,7 +1,8 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {snoozeOf, untilText} from '../../main/resources/page/defrost.js';
+import {board} from '../../main/resources/page/alarms.js';
+import {maintenanceLines, snoozeFindings, snoozeOf, untilText} from '../../main/resources/page/defrost.js';
 
 const NOW = Date.parse('2026-03-01T03:40Z');
 const FREEZER = {name: 'Freezer 1', ids: ['p1', 'p2']};
@@ -17,6 +18,20 @@ test('a sensor shows the snooze that lasts longest, by any of its ids or a patte
 
 test('it says what ends the snooze', () => {
   assert.equal(text(snooze('p1', '06:00')), 'until 06:00');
-  assert.equal(text(snooze('p1', '06:00', {until_recovered: true})), 'until it has been warm and is cold again, or until 06:00');
-  assert.equal(text(snooze('p1', '06:00', {until_recovered: true, was_beyond_limit: true})), 'until it is cold again, or until 06:00');
+  assert.equal(text(snooze('p1', '06:00', {until_recovered: true})), 'until 06:00 at the latest');
+});
+
+const maintenance = name => snooze(name, '06:00', {name, until_recovered: true, by: 'Anna', comment: ''});
+
+test('the banner has a line for each sensor in maintenance, or one line for many', () => {
+  board.snoozes = [maintenance('a'), snooze('plain', '06:00')];
+  assert.match(maintenanceLines().join('\n'), /^a: Maintenance \(by Anna\), until .* at the latest$/);
+  board.snoozes = [...'edcba'].map(maintenance);
+  assert.deepEqual(maintenanceLines(), ['In maintenance: a, b, c and 2 more']);
+});
+
+test('the banner lists a snooze only if neither an alarm nor a maintenance line shows it', () => {
+  board.snoozes = [maintenance('a'), ...['warm', 'cold', 'w*', '0123'].map(name => snooze(name, '06:00', {name}))];
+  board.alarms = [{alarm: '0123', sensor: 'warm', snoozed: true}];
+  assert.deepEqual(snoozeFindings().map(one => one.subject), ['cold', 'w*']);
 });

@@ -24,7 +24,7 @@ test('a failing channel is red below an acknowledged alarm, which is told once',
 test('only the worst cause stays open, and what says that a sensor is unwatched or that alarms reach nobody', () => {
   const findings = ['battery_weak', 'disk_slow', 'no_limit', 'past_limit', 'channel_failing'].map(kind => finding('trouble', kind));
   const open = isWall => banner(findings, [], isWall).causes.map(cause => cause.kinds[0]);
-  assert.deepEqual(open(false), ['battery_weak', 'no_limit', 'channel_failing']);
+  assert.deepEqual(open(false), ['channel_failing', 'battery_weak', 'no_limit'], 'red comes first');
   assert.equal(open(true).length, findings.length);
 });
 

@@ -72,3 +72,8 @@ test('each sensor is in one group, and rooms are in the order of their numbers',
   assert.deepEqual(byPlace(all, ['s4']).map(({title, members}) => `${title}: ${members.map(one => one.sensor.id)}`),
     ['Favourites: s4', 'Room 9: s2', 'Room 10: s1,s3', 'No place yet: s0']);
 });
+
+test('maintenance is neither green nor an alarm, and hides no alarm that it does not explain', () => {
+  for (const state of ['alarm', 'past_limit', 'silent', 'ok']) assert.equal(seen({state}, {isInMaintenance: true}).level, 'maintenance');
+  assert.equal(seen({state: 'alarm'}, {isInMaintenance: true, alarms: [{...ALARM, snoozed: true}]}).level, 'handled');
+});

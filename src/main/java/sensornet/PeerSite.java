@@ -2,6 +2,7 @@ package sensornet;
 
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import sensornet.alarm.PresentState;
 import sensornet.alarm.ProbeRole;
+import sensornet.alarm.Sentences;
 import sensornet.base.Counters;
 import sensornet.base.text.DurationText;
 import sensornet.catalog.Catalog;
@@ -20,6 +22,7 @@ import sensornet.catalog.SensorProbes;
 import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
+import sensornet.internal.health.Maintenance;
 import sensornet.internal.message.SensorLabel;
 import sensornet.internal.message.WatchedSite;
 import sensornet.internal.quantity.ColumnMeaning;
@@ -76,25 +79,36 @@ final class PeerSite implements WatchedSite {
 
     @Override
     public String status() {
-        FindingList found = findings.get();
+        FindingList all = findings.get();
+        FindingList found = all.unplanned();
+        List<Maintenance> windows = all.maintenance();
         List<String> lines = new ArrayList<>();
-        lines.add(found.verdict() + (found.of(Finding.Severity.ALARM).isEmpty() ? " No alarm is open." : ""));
+        lines.add(verdict(found, windows.size()) + (found.of(Finding.Severity.ALARM).isEmpty() ? " No alarm is open." : ""));
         found.of(Finding.Severity.ALARM).stream().map(alarm -> "ALARM: " + alarm.text()).distinct().forEach(lines::add);
         found.of(Finding.Severity.TROUBLE).forEach(trouble -> lines.add(trouble.line()));
-        lines.addAll(present(Set.of(), "ago"));
+        windows.forEach(window -> lines.add(window.line(end -> Sentences.clock(end, System.currentTimeMillis(), ZoneId.systemDefault()))));
+        lines.addAll(present(Set.of(), "ago", windows.stream().map(Maintenance::sensor).toList()));
         found.of(Finding.Severity.ADVICE).forEach(advice -> lines.add("Advice: " + advice.text())); // last, where a phone cuts
         return String.join("\n", lines);
     }
 
+    private static String verdict(FindingList unplanned, int inMaintenance) {
+        if (inMaintenance == 0) {
+            return unplanned.verdict();
+        }
+        String planned = inMaintenance + (inMaintenance == 1 ? " sensor is" : " sensors are") + " in maintenance.";
+        return unplanned.isWell() ? planned : unplanned.verdict() + " " + planned;
+    }
+
     @Override
     public List<String> lastValues() {
-        List<String> lines = new ArrayList<>(present(alarms.get().limits(List.of()).keySet(), "earlier"));
+        List<String> lines = new ArrayList<>(present(alarms.get().limits(List.of()).keySet(), "earlier", List.of()));
         lines.add(0, "Last values, on " + LocalDateTime.now().format(DateTimeFormatter.ofPattern("d MMM HH:mm:", Locale.ENGLISH)));
         return lines.size() > 1 ? lines : List.of();
     }
 
     /** A line for each probe of each sensor, those ids first. The word follows the age of a value that is not good. */
-    private List<String> present(Set<String> first, String ago) {
+    private List<String> present(Set<String> first, String ago, List<String> inMaintenance) {
         Catalog names = catalog.get();
         TemperatureScale scale = GroupSetting.scale(logbook);
         Map<String, PresentState> states = alarms.get().states();
@@ -109,8 +123,11 @@ final class PeerSite implements WatchedSite {
             List<SensorTable.Last> own = probes.expected(sensor);
             for (SensorTable.Last probe : own) {
                 boolean hasStopped = own.size() > 1 && probes.role(probe) != ProbeRole.LIVING;
+                String age = DurationText.words(now.toEpochMilli() - probe.pace().heard()) + " " + ago;
+                PresentState ofProbe = hasStopped ? PresentState.SILENT : state;
+                String remark = inMaintenance.contains(name) ? "in maintenance" : remark(ofProbe, own.size());
                 lines.add(SensorProbes.label(name, probe.id(), own.size()) + ": " + present(probe, scale)
-                        + remark(hasStopped ? PresentState.SILENT : state, own.size(), now.toEpochMilli() - probe.pace().heard(), ago));
+                        + (remark.isEmpty() ? "" : " (" + remark + ", " + age + ")"));
             }
         }
         return lines;
@@ -133,13 +150,12 @@ final class PeerSite implements WatchedSite {
         return (meaning.topic() + " " + state.orElseGet(() -> meaning.reading(value, scale))).strip();
     }
 
-    /** Only a value that is good needs no age. The state is that of the whole sensor, so one of its probes may be good. */
-    private static String remark(PresentState state, int probes, long ageMs, String ago) {
-        String age = DurationText.words(ageMs) + " " + ago + ")";
+    /** A good value needs no remark. The state is that of the whole sensor, so one of its probes may be good. */
+    private static String remark(PresentState state, int probes) {
         return switch (state) {
-            case ALARM -> " (alarm, " + age;
-            case PAST_LIMIT -> (probes > 1 ? " (the sensor is past its limit, " : " (past its limit, ") + age;
-            case SILENT -> " (silent, " + age;
+            case ALARM -> "alarm";
+            case PAST_LIMIT -> probes > 1 ? "the sensor is past its limit" : "past its limit";
+            case SILENT -> "silent";
             case OK, NO_RULE -> "";
         };
     }

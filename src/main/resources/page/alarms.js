@@ -1,7 +1,7 @@
 // The open alarms: their sentences on top of the page, and what a person can do about them.
 
 import {mayChange} from './access.js';
-import {whyText} from './defrost.js';
+import {isInMaintenance, whyText} from './defrost.js';
 import {act, commit, done, field, form, menu, select} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
 import {isRinging, sideOf, stateText} from './glance.js';
@@ -16,7 +16,7 @@ import {amount, converted, degrees, described, moment, rawValuesOf} from './unit
 
 const SNOOZES = [['30m', '30 minutes'], ['1h', '1 hour'], ['2h', '2 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['7d', '1 week']];
 
-/** The last answer of /alarms, which has the worst alarm first. `problem` says why there is no newer one. */
+/** The last answer of /alarms, without the alarms that maintenance explains. The worst alarm is first. `problem` says why there is no newer answer. */
 export let board = {rules: [], alarms: [], snoozes: [], quiet: [], quiet_count: 0, retired: [], channels: [], unwatched: [], coverage: '', problem: '',
   within_limits: 0, silence_limits: {}, names: {}};
 const MOST_SILENT = 10_000;
@@ -42,6 +42,7 @@ export const silenceLimitOf = ({newestId, ids}) => [newestId, ...ids].map(id => 
 
 export async function refresh() {
   const problem = await attempt(async () => { board = await ask('alarms', {unit: degrees(), quiet: MOST_SILENT}); });
+  board.alarms = board.alarms.filter(alarm => !alarm.maintenance);
   board.problem = problem;
 }
 
@@ -110,8 +111,8 @@ export function headline() {
     ...alarms.length > 1 ? {head: all, text: ''} : {head: `Alarm: ${brief}${list && '.'}`, key: 'Alarm: ' + alarms[0].text, text: list && 'Unwatched: ' + list}};
 }
 
-/** The silent sensors that have no alarm of their own. */
-export const quietOnes = () => board.quiet.filter(one => !alarmsOf(one.sensor).length);
+/** The silent sensors that have no alarm of their own, and are not in maintenance. */
+export const quietOnes = () => board.quiet.filter(one => !alarmsOf(one.sensor).length && !isInMaintenance(nameOf(one.sensor)));
 
 /** Some of those, in a sentence. */
 export const quietSentence = quiet => quiet.length === 1 ? `${subject(quiet[0])} has been silent since ${at(quiet[0].since)}, so it is not watched.`
@@ -136,7 +137,7 @@ export function showAlarms() {
   const listed = board.alarms.filter(isListed), isOneOfMany = board.alarms.length > 1, isFolded = isOneOfMany && !view.sensor;
   const opened = [...$('alarms').querySelectorAll('[open]')].map(details => details.parentNode.dataset.alarm);
   refill($('alarms'), JSON.stringify([listed.map(alarm => [alarm.alarm, alarm.state, alarm.snoozed, view.sensor]), isFolded]),
-    () => listed.map(alarm => row(alarm, isFolded, opened.includes(alarm.alarm))));
+    () => listed.map((alarm, i) => row(alarm, isFolded, opened.includes(alarm.alarm), i === 0 && isRinging(alarm))));
   const raised = listed.filter(alarm => alarm.state === 'raised');
   $('acknowledge-all').hidden = !isFolded || !raised.length;
   say($('acknowledge-all'), raised.length > 1 ? 'Acknowledge all' : 'Acknowledge');
@@ -149,16 +150,20 @@ export function showAlarms() {
   });
 }
 
-function row(alarm, isFolded, isOpen) {
+/** @param isMostUrgent its instruction is never folded away */
+function row(alarm, isFolded, isOpen, isMostUrgent) {
   const target = alarm.sensor || alarm.host || 'group';
   const snoozed = board.snoozes.find(one => [alarm.alarm, target, alarm.name].includes(one.sensor) && (alarm.sensor || !one.sensor_only));
-  const what = make('span', {class: 'what'}), state = [make('span', {class: 'instruction'}), make('span', {class: 'handling'}), make('span', {class: 'who'})], buttons = make('span', {class: 'buttons'},
+  const instruction = make('span', {class: 'instruction'}), isPinned = isFolded && isMostUrgent;
+  const what = make('span', {class: 'what'}), state = [isPinned ? null : instruction, make('span', {class: 'handling'}), make('span', {class: 'who'})];
+  const buttons = make('span', {class: 'buttons'},
     alarm.state === 'raised' ? button('Acknowledge', () => acknowledge(alarm), {class: isFolded ? null : 'main'}) : null,
     alarm.snoozed && snoozed ? button('End snooze', () => endSnooze(snoozed.sensor)) : button('Snooze', () => snooze({sensor: alarm.alarm}, 'this alarm', sentence(alarm) + ' Other alarms still ring.')),
     alarm.sensor && !view.sensor ? button('Chart', () => focusOn(canonical(alarm.sensor), alarm.quantity, Date.parse(alarm.since))) : null);
   const tag = isRinging(alarm) ? null : make('span', {class: 'tag warn'}, alarm.snoozed ? 'snoozed' : 'seen');
   return make('li', {'data-alarm': alarm.alarm, class: isRinging(alarm) ? 'ringing' : null}, isFolded
-    ? make('details', {open: isOpen}, make('summary', {}, what, tag), make('div', {}, make('p', {}, ...state), buttons)) : make('div', {}, make('p', {}, what, ...state), buttons));
+    ? make('details', {open: isOpen}, make('summary', {}, what, tag), make('div', {}, make('p', {}, ...state), buttons)) : make('div', {}, make('p', {}, what, ...state), buttons),
+  isPinned ? instruction : null);
 }
 
 const commentField = () => field('Comment (optional)', make('input', {name: 'comment', maxlength: 500, autocomplete: 'off', placeholder: 'What did you find, or do?'}));

@@ -68,7 +68,8 @@ async function details(status) {
   document.body.classList.remove('loading'); // the rest moves nothing
   await overview.refreshHistory();
   await imports.refresh();
-  await story.showStory(status.timeline, JSON.stringify([alarms.board.rules, alarms.board.alarms.map(alarm => [alarm.alarm, alarm.state, alarm.snoozed])]));
+  await story.showStory(status.timeline, JSON.stringify([alarms.board.rules, alarms.board.snoozes.map(snooze => snooze.sensor),
+    alarms.board.alarms.map(alarm => [alarm.alarm, alarm.state, alarm.snoozed])]));
 }
 
 function soon() {

@@ -38,22 +38,24 @@ export function showMenu(id) {
     ['Snooze its alarms', () => snooze({sensor: ids.length > 1 ? name : id, sensor_only: true}, name), 'snooze'],
     ['Add a note', () => addNote(id), 'note'],
   ];
-  const watching = [
+  const others = [
     ...sensorOf(id) ? [['What to do', () => instruct(sensorOf(id)), 'help']] : [],
+    ['Its logbook', () => openLogbookOf({id: canonical(id), name}), 'list'],
+    ['Rename', () => rename(id, ids, name), 'edit'],
+  ];
+  const monitoring = [
     ['Add a rule', () => addRule(id), 'plus'],
     ...hasLimit(id) ? [['Suggest a limit', () => suggestRule(id), 'limit']] : [],
-    ['Its logbook', () => openLogbookOf({id: canonical(id), name}), 'list'],
     ['Compare in the charts', () => addToCharts(id), 'chart'],
   ];
   const itself = [
-    ['Rename', () => rename(id, ids, name), 'edit'],
     ['Place', () => place(name, sensorOf(id)?.place), 'place'],
     ...sensorOf(id)?.quantities.some(isTemperature) ? calibrations(sensorOf(id)) : [],
     ...ids.length < 2 ? [] : ids.map(one => separation(one, name)),
     ['Hide', () => hide(id, name), 'hide'],
     ['Retire', () => retire(id, name), 'retire'],
   ];
-  menu(name, sensorOf(id)?.place ?? '', common, [['Watching it', watching], ['This sensor', itself]]);
+  menu(name, sensorOf(id)?.place ?? '', common, others, [['Monitoring', monitoring], ['This sensor', itself]]);
 }
 
 function rename(id, ids, before) {

@@ -1,13 +1,22 @@
-// "Defrost or service": a snooze that ends when the freezer is cold again. And what a sensor says while any snooze holds.
+// "Defrost or service": a maintenance window, which is a snooze that can end early. This also words all snoozes for tiles and banner.
 
 import {board, endSnooze} from './alarms.js';
 import {commit, field, form, select} from './dialog.js';
-import {button, make, refill} from './dom.js';
+import {button, make, names, refill} from './dom.js';
+import {canonical} from './sensors.js';
 import {now} from './server.js';
 import {matches} from './topics.js';
 import {moment} from './units.js';
 
 const LENGTHS = [['2h', '2 hours'], ['4h', '4 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['2d', '2 days'], ['7d', '1 week']];
+/** The banner lists at most this many sensors in maintenance one by one. */
+const MOST_LINES = 3;
+
+/** @type {() => Snooze[]} */
+export const maintenanceWindows = () => board.snoozes.filter(snooze => snooze.until_recovered);
+
+/** @type {(name: string) => boolean} */
+export const isInMaintenance = name => maintenanceWindows().some(snooze => snooze.name === name);
 
 /** @type {(sensor: Sensor, snoozes: Snooze[]) => Snooze | undefined} of those that hold back all its alarms, the one that lasts longest */
 export function snoozeOf({name, ids}, snoozes) {
@@ -17,12 +26,34 @@ export function snoozeOf({name, ids}, snoozes) {
 
 /** @type {(snooze: Snooze, time: number) => string} how long it holds */
 export function untilText(snooze, time) {
-  const end = moment(Date.parse(snooze.until), time);
-  if (!snooze.until_recovered) return 'until ' + end;
-  return `until it ${snooze.was_beyond_limit ? '' : 'has been warm and '}is cold again, or until ${end}`;
+  return `until ${moment(Date.parse(snooze.until), time)}${snooze.until_recovered ? ' at the latest' : ''}`;
 }
 
-/** @type {(sensor: Sensor | undefined) => string} so that a colleague does not take a planned defrost for a fault */
+/** @type {(snooze: Snooze) => string} */
+function snoozeText(snooze) {
+  const until = untilText(snooze, now());
+  return snooze.until_recovered ? `${snooze.comment || 'Maintenance'} (by ${snooze.by}), ${until}` : 'Not watched ' + until;
+}
+
+/** Returns the banner's lines about maintenance. If there are many sensors, their tiles have the details. */
+export function maintenanceLines() {
+  const all = maintenanceWindows().sort((a, b) => a.name.localeCompare(b.name, 'en', {numeric: true}));
+  if (all.length > MOST_LINES) return ['In maintenance: ' + names(all.map(snooze => snooze.name), MOST_LINES + 1)];
+  return all.map(snooze => `${snooze.name}: ${snoozeText(snooze)}`);
+}
+
+/** @type {(snooze: Snooze) => boolean} */
+const isShownWithAlarm = ({sensor}) =>
+  board.alarms.some(alarm => alarm.snoozed && [alarm.alarm, alarm.host, canonical(alarm.sensor)].includes(canonical(sensor)));
+
+/** Returns the plain snoozes that no alarm's row shows, as findings with the viewer's date format and time zone. */
+export function snoozeFindings() {
+  return board.snoozes.filter(snooze => !snooze.until_recovered && !isShownWithAlarm(snooze)).map(snooze =>
+    ({kind: 'snoozed', severity: 'trouble', subject: snooze.name,
+      text: `${snooze.name} is snoozed ${untilText(snooze, now())}`, remedy: ''}));
+}
+
+/** @type {(sensor: Sensor | undefined) => string} who has snoozed the sensor, and why */
 export function whyText(sensor) {
   const snooze = sensor && snoozeOf(sensor, board.snoozes);
   return snooze?.comment ? ` by ${snooze.by}: “${snooze.comment}”` : '';
@@ -30,7 +61,7 @@ export function whyText(sensor) {
 
 /** @type {(line: HTMLElement, sensor: Sensor | undefined) => void} the line is empty unless the sensor is snoozed */
 export function showSnooze(line, sensor) {
-  const snooze = sensor && snoozeOf(sensor, board.snoozes), text = snooze ? `Not watched ${untilText(snooze, now())}. ` : '';
+  const snooze = sensor && snoozeOf(sensor, board.snoozes), text = snooze ? snoozeText(snooze) + '. ' : '';
   const label = snooze?.sensor.includes('*') ? 'End now for ' + snooze.sensor : 'End now';
   refill(line, text + snooze?.sensor, () => snooze ? [text, button(label, () => endSnooze(snooze.sensor), {class: 'link'})] : []);
 }
@@ -38,13 +69,17 @@ export function showSnooze(line, sensor) {
 /** @param {Sensor} sensor */
 export function defrost({name, id}) {
   const why = make('input', {name: 'comment', required: true, maxlength: 500, autocomplete: 'off', placeholder: 'Yearly defrost'});
+  const longest = select('length', [['', 'Choose …'], ...LENGTHS], '');
+  longest.required = true;
   /** @param {{comment: string, length: string}} values */
   const send = ({comment, length}) => commit('alarms/defrost', {sensor: id, for: length, comment},
     ['alarms/snooze', {sensor: name, for: '0'}]);
   form({title: 'Defrost or service: ' + name, action: 'Begin', needsName: true, send,
-    about: 'It is not watched until it has been warm and is cold again, or until the time is over. If it is still warm then, it rings. '
-      + 'Leave its host running: switching off the host raises an alarm.',
+    about: 'This sensor sends no alarms during the work. Monitoring resumes when it has left its range and recovered, '
+      + 'or when it swings past the opposite limit. Whatever is still wrong at the end raises an alarm.',
     fields: [field('Why', why, 'The report says this, with your name.'),
-      field('For how long at most', select('length', LENGTHS, '1d'),
-        'A short service may never get it warm. Then tap “End now” on its tile.')]});
+      field('For how long at most', longest,
+        'A sensor that never leaves its range stays unmonitored for this long, unless you tap “End now” on its tile.'),
+      make('p', {class: 'caution'}, 'Begin just before the work. After a brief excursion or a silence, two hours in range end the '
+        + 'maintenance, so even an open door starts the two hours. Leave the host running: switching it off raises an alarm.')]});
 }

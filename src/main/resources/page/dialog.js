@@ -30,11 +30,14 @@ const choice = ([label, act, icon]) => button(label, () => { close(); act(); }, 
 
 /**
  * @param choices the common jobs, which stand first and large. Each is a label, a function, and perhaps the name of an icon in icons.css
- * @param groups the rarer jobs: pairs of a heading and such choices
+ * @param others further choices, which are shown as small rows
+ * @param groups the rare jobs, which are folded under "More": pairs of a heading and such choices
  */
-export function menu(title, about, choices, groups = []) {
-  const rarer = groups.map(([heading, some]) => make('div', {class: 'jobs'}, make('h3', {}, heading), ...some.map(choice)));
-  open(title, make('p', {class: 'about'}, about), make('div', {class: 'menu'}, make('div', {class: 'common'}, ...choices.map(choice)), ...rarer),
+export function menu(title, about, choices, others = [], groups = []) {
+  const rows = others.length ? make('div', {class: 'jobs'}, ...others.map(choice)) : null;
+  const rare = groups.map(([heading, some]) => make('div', {class: 'jobs'}, make('h3', {}, heading), ...some.map(choice)));
+  const more = rare.length ? make('details', {}, make('summary', {}, 'More'), make('div', {class: 'row'}, ...rare)) : null;
+  open(title, make('p', {class: 'about'}, about), make('div', {class: 'menu'}, make('div', {class: 'common'}, ...choices.map(choice)), rows, more),
     make('p', {class: 'buttons'}, button('Close', close)));
 }
 
@@ -48,7 +51,8 @@ export async function inform(title, load, ...further) {
 function tokenBox() {
   const input = make('input', {name: 'token', autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'});
   return make('div', {class: 'locked'},
-    make('p', {}, 'This browser may look, but not change anything. Paste the link that allows changes. To get it, run ',
+    make('p', {}, 'This browser may look, but not change anything. Ask the owner to make this change, or to send you the link that allows changes.'),
+    make('details', {}, make('summary', {}, 'I am the owner'), 'On a device that may change things, choose Menu, then “Allow changes on another device”. Or run ',
       make('code', {}, 'sudo peer link --change'), ' on the host ', make('b', {}, $('peer').textContent),
       ' (with ', make('code', {}, '--key-file'), ' if you started it with one).'),
     navigator.standalone === false ? make('small', {}, 'Safari forgets it after a week without a visit. Add this page to your Home Screen, and paste it there.') : null,
@@ -113,7 +117,7 @@ export async function act(title, path, body, undo) {
 
 /** Shows a response. A warning stays until it is dismissed, below any later response. Only the newest change can be undone. */
 export function done(text, undo) {
-  const isWarning = /warning/i.test(text), hide = () => message.remove();
+  const isWarning = text.includes('Warning: '), hide = () => message.remove();
   const message = make('span', {class: isWarning ? 'kept' : null}, make('span', {}, text),
     undo ? button('Undo', () => { hide(); act('Undo', ...undo); }, {class: 'undo'}) : null, button('×', hide, {'aria-label': 'Close'}));
   $('done').querySelector('.undo')?.remove();

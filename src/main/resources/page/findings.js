@@ -15,13 +15,13 @@ const WITH_BUTTONS = new Map([
   ['host_missing', 'start it, or retire it under Hosts'],
   ['rule_without_sensor', 'connect the sensor, or edit the rule under Alarms'],
   ['no_limit', 'press ⋯ on its tile, and then “Set a limit”'],
-  ['no_rule', 'press “Set a limit” on a tile, or hide under ⋯ what does not matter'],
+  ['no_rule', 'press “Set a limit” on a tile, or hide under ⋯ and “More” what does not matter'],
   ['limit_far', 'press ⋯ on its tile and “Change the limit”, and check the minus sign and the unit'],
   ['silence_limit_long', 'let it report more often, or add a rule “is silent” under Alarms'],
   ['snoozed', 'wait, or end the snooze under Alarms'],
-  ['calibration_due', 'have it calibrated, and record that under ⋯ on its tile'],
-  ['calibration_overdue', 'have it calibrated, and record that under ⋯ on its tile'],
-  ['probe_missing', 'mend it, give a new probe the same name, or separate it under ⋯ on the tile'],
+  ['calibration_due', 'have it calibrated, and record that under ⋯ and “More” on its tile'],
+  ['calibration_overdue', 'have it calibrated, and record that under ⋯ and “More” on its tile'],
+  ['probe_missing', 'mend it, give a new probe the same name, or separate it under ⋯ and “More” on the tile'],
   ['probe_unwatched', 'if it does, give it the same name under ⋯ on its tile; otherwise give it a rule, or hide it'],
 ]);
 
@@ -41,6 +41,9 @@ export function causeOf(finding) {
     text: remedy && stopped(/^(peer|sudo) /.test(remedy) ? remedy : capital(remedy))};
 }
 
+/** @type {(cause: Cause) => boolean} an acknowledged alarm also stays on top, because its buttons are below the headline */
+const isUrgent = ({level, kinds}) => level === 'bad' || kinds.some(kind => kind.startsWith('alarm_'));
+
 /**
  * A phone has room for the worst cause, and for those that say that a sensor is unwatched or that alarms cannot reach anybody. The others
  * are folded.
@@ -54,6 +57,7 @@ export function banner(findings, told, isWall = false) {
   const kinds = told.flatMap(cause => cause.kinds);
   const all = [...told, ...findings.filter(one => one.severity !== 'advice' && !kinds.includes(one.kind)).map(causeOf)];
   const causes = all.filter((cause, i) => i === 0 || cause.isUnwatched || cause.level === 'bad' || isWall && i <= MOST_ON_WALL);
+  causes.sort((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)));
   return {causes, more: all.filter(cause => !causes.includes(cause)),
     advice: findings.filter(one => one.severity === 'advice').map(causeOf),
     level: ['bad', 'warn'].find(level => all.some(cause => cause.level === level)) ?? 'plain'};

@@ -8,7 +8,7 @@ const UNSET_CLOCK_S = 20 * 365 * 86_400;
 /** The value by which a flag says that the battery is low. */
 const LOW = new Map([['battery_ok', 0], ['battery_low', 1]]);
 /** @type {Level[]} */
-const WORST_FIRST = ['ringing', 'handled', 'beyond', 'quiet', 'within', 'unjudged'];
+const WORST_FIRST = ['ringing', 'handled', 'beyond', 'quiet', 'maintenance', 'within', 'unjudged'];
 
 /** @param {Alarm} alarm */
 export const isRinging = alarm => alarm.state === 'raised' && !alarm.snoozed;
@@ -68,11 +68,12 @@ function ageOf({age_seconds: age, quiet_since: quiet}, {isSending}, isOld) {
 }
 
 /** @type {(sensor: Sensor, values: Map<string, number>, quantity: string, watch: Watch, now: number) => [Level, string]} */
-function shownState({state}, values, quantity, {alarms, limits, isSnoozed}, now) {
+function shownState({state}, values, quantity, {alarms, limits, isSnoozed, isInMaintenance}, now) {
   const alarm = alarms.find(isRinging) ?? alarms[0];
   if (alarm && !isRinging(alarm)) return ['handled', alarm.snoozed ? 'Alarm, snoozed' : 'Acknowledged'];
   if (alarm?.quantity && alarm.quantity !== quantity) return ['ringing', topicOf(alarm.quantity) + ' alarm'];
   if (alarm) return ['ringing', 'Alarm for ' + length((now - Date.parse(alarm.since)) / 1000)];
+  if (isInMaintenance) return ['maintenance', 'In maintenance'];
   if (state === 'alarm') return ['ringing', 'Alarm']; // it has come since the alarms were asked for
   if (state === 'silent') return ['quiet', ''];
   if (state === 'past_limit') {

@@ -3,7 +3,7 @@
 import {isWall} from './access.js';
 import {board} from './alarms.js';
 import {$, make, names, refill, say} from './dom.js';
-import {health} from './health.js';
+import {coverageText, health} from './health.js';
 import {link, showHosts} from './hosts.js';
 import {keepTargets, others} from './move.js';
 import {now} from './server.js';
@@ -44,7 +44,7 @@ export function showGroup(s, hosts) {
   const isBlind = !s.peer.ready || board.problem !== ''; // no new reading comes, or none is judged
   document.body.classList.toggle('blind', isBlind);
   const sentence = health(s, hosts);
-  say($('coverage'), isBlind || sentence.tellsCoverage ? '' : board.coverage);
+  say($('coverage'), isBlind || sentence.tellsCoverage ? '' : coverageText());
   $('coverage').classList.toggle('partial', board.unwatched.length > 0);
   shownAt = now();
   keepTargets(s, hosts);
@@ -60,12 +60,13 @@ function showCauses(list, causes) {
   causes.forEach(({head, text}, i) => list.children[i].querySelectorAll('summary, p').forEach((part, n) => say(part, [head, text][n])));
 }
 
-function showHealth({level, key, head, remedy = '', text, notes, more = [], advice = []}) {
+function showHealth({level, key, head, remedy = '', text, notes, maintenance = [], more = [], advice = []}) {
   $('health').className = level;
   say($('head'), head);
   say($('remedy'), remedy);
   say($('text'), text);
   showCauses($('notes'), notes);
+  refill($('maintenance'), JSON.stringify(maintenance), () => maintenance.map(line => make('li', {'data-icon': 'defrost'}, line)));
   const problems = more.length && `${more.length} more ${more.length === 1 ? 'problem' : 'problems'}`;
   const folded = [!isWall && remedy && 'what to do', problems, !isWall && advice.length && 'how to be safer'].filter(part => part);
   $('further').hidden = !folded.length;

@@ -2,42 +2,63 @@
 
 import {isWall} from './access.js';
 import {board, calmSentence, headline, isLostProbe, lostProbeSentence, placed, quietOnes, quietSentence} from './alarms.js';
+import {maintenanceLines, maintenanceWindows, snoozeFindings} from './defrost.js';
 import {names} from './dom.js';
 import {banner, causeOf} from './findings.js';
-import {probeOf} from './probes.js';
+import {limitsOf, probeOf} from './probes.js';
 import {allSensors, sensorOf} from './sensors.js';
 import {ask, attempt, clockAhead, now} from './server.js';
 import {count, length, moment} from './units.js';
 
 const WRONG_CLOCK_S = 60;
 const CHECK_IT = 'Check its cable, its battery, or whether it is in range.';
-let list;
+let findings = [];
+
+/** Maintenance has lines of its own, and snoozes are worded in the viewer's time zone. */
+const forBanner = all => [...all.filter(one => !one.maintenance && one.kind !== 'snoozed'), ...snoozeFindings()];
 
 /** Call it after the alarms were asked for. No answer is no reason to show green. */
 export async function refreshFindings() {
-  const problem = await attempt(async () => { list = await ask('findings'); }) || board.problem;
-  if (problem) list = {well: false, findings: [{kind: 'cannot_judge', severity: 'trouble', text: 'This page cannot say whether your sensors are within their limits: ' + problem, remedy: ''}]};
+  const problem = await attempt(async () => { findings = forBanner((await ask('findings')).findings); }) || board.problem;
+  if (problem) findings = [{kind: 'cannot_judge', severity: 'trouble', text: 'This page cannot say whether your sensors are within their limits: ' + problem, remedy: ''}];
 }
 
 /**
  * @param s the /status of this peer
  * @param hosts what is known of it and of the others
- * @return {level, key, head, remedy, text, notes, more, advice}: level is good, plain, warn or bad; key is the sentence without numbers that change all the time
+ * @return {level, key, head, remedy, text, notes, maintenance, more, advice}: level is good, plain, maintenance, warn or bad; key is the sentence without numbers that change all the time
  */
 export function health(s, hosts) {
-  const group = sentence(s), shown = banner(list.findings, causes(s, group), isWall), [first, ...notes] = shown.causes;
+  const group = sentence(s), shown = banner(findings, causes(s, group), isWall), [first, ...notes] = shown.causes;
   const facts = group.kinds ? '' : `${group.head} ${group.text}`.trim();
   const top = first ? {head: first.head, key: first.key ?? first.head, remedy: first.text, text: facts}
     // People come for their freezers, so the hosts take the second line.
-    : group.isCalm ? {head: calmSentence(), key: `No alarm. ${group.key}`, text: facts, tellsCoverage: true,
-      level: group.level === 'good' && board.within_limits ? 'good' : 'plain'} : {key: group.head, ...group};
+    : group.isCalm ? {...withoutProblems(group), text: facts} : {key: group.head, ...group};
   const clocks = hosts.flatMap(clockNotes); // nobody can unfold them on a wall
-  return {...shown, ...top, notes: isWall ? [...notes, ...clocks] : notes, more: isWall ? shown.more : [...shown.more, ...clocks]};
+  return {...shown, ...top, maintenance: maintenanceLines(),
+    notes: isWall ? [...notes, ...clocks] : notes, more: isWall ? shown.more : [...shown.more, ...clocks]};
+}
+
+function withoutProblems(group) {
+  const planned = maintenanceWindows().length;
+  if (planned) {
+    const head = `${planned} ${planned === 1 ? 'sensor is' : 'sensors are'} in maintenance, and not monitored.`;
+    return {level: 'maintenance', head, key: head};
+  }
+  return {level: group.level === 'good' && board.within_limits ? 'good' : 'plain', head: calmSentence(), key: `No alarm. ${group.key}`, tellsCoverage: true};
+}
+
+/** Counts the sensors that have no problem. The peer's own count includes those that are within their limits during maintenance. */
+export function coverageText() {
+  const planned = maintenanceWindows().map(snooze => sensorOf(snooze.sensor)), without = board.unwatched.length;
+  const within = board.within_limits - planned.filter(sensor => sensor?.state === 'ok' && limitsOf(sensor).length).length;
+  return [`${Math.max(0, within)} within limits`, planned.length && `${planned.length} in maintenance`, without && `${without} without a rule`]
+    .filter(part => part).join(', ');
 }
 
 /** What the page tells in its own words, the worst first. A dead host is one cause, with its alarm and its silent sensors. */
 function causes(s, group) {
-  const pastLimits = list.findings.filter(one => one.kind === 'past_limit'), missed = list.findings.filter(one => one.kind === 'host_missing');
+  const pastLimits = findings.filter(one => one.kind === 'past_limit'), missed = findings.filter(one => one.kind === 'host_missing');
   const ringing = board.alarms.filter(alarm => alarm.host && alarm.kind !== 'disk').map(alarm => alarm.host);
   const unrung = group.isMissing ? Object.keys(s.missing_since).filter(host => !ringing.includes(host)) : [], gone = [...ringing, ...unrung];
   const quiet = quietOnes().filter(one => !pastLimits.some(({subject}) => subject === one.name));

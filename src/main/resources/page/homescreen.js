@@ -1,9 +1,12 @@
+// Copies the change link to another device, or to an icon on the Home Screen.
+//
 // Safari deletes what a page has stored after a week without a visit, and with it the right to change things. An icon on the Home Screen
 // keeps its own store, but begins with an empty one. So the link has to be carried over once.
 
 import {mayChange, recall, remember} from './access.js';
 import {allowChanges, inform} from './dialog.js';
 import {$, button, make, refill, say} from './dom.js';
+import {LOOPBACK} from './move.js';
 
 /** @typedef {{standalone?: boolean, maxTouchPoints: number}} Device only Safari has `standalone` */
 
@@ -19,7 +22,7 @@ function changeLink() {
   return `${location.origin}${location.pathname}${query}#change=${recall('change')}`;
 }
 
-async function steps() {
+function linkWithCopyButton() {
   const link = make('input', {'readonly': true, 'value': changeLink(), 'aria-label': 'The link that allows changes'});
   const copy = button('Copy', () => {
     link.focus();
@@ -27,9 +30,19 @@ async function steps() {
     // Over plain HTTP there is no navigator.clipboard. If this fails too, the link is selected for the browser's own menu.
     if (document.execCommand('copy')) say(copy, 'Copied');
   }, {class: 'main'});
+  return make('p', {class: 'copy'}, link, copy);
+}
+
+async function otherDevice() {
+  const local = 'This address works on this machine only. For another device, run peer setup on this host, and choose its network.';
+  return [make('p', {}, 'Open this link on your other device. Whoever has it can change limits and turn off alarms.'), linkWithCopyButton(),
+    make('p', {class: 'caution'}, LOOPBACK.test(location.hostname) ? local : '')];
+}
+
+async function steps() {
   return [make('p', {}, 'After a week without a visit, Safari forgets that you may change things. An icon remembers it.'),
     make('ol', {class: 'steps'},
-      make('li', {}, 'Copy this link. Whoever has it can change limits.', make('p', {class: 'copy'}, link, copy)),
+      make('li', {}, 'Copy this link. Whoever has it can change limits.', linkWithCopyButton()),
       make('li', {}, 'Tap Safari’s Share button, and then “Add to Home Screen”.'),
       make('li', {}, 'Open the new icon, and paste the link when it asks.'))];
 }
@@ -54,7 +67,11 @@ function offer(step) {
 export function show() {
   const step = stepFor(navigator, mayChange()), open = recall('home screen') === step ? '' : step;
   $('home-screen').hidden = step !== 'copy';
+  $('other-device').hidden = !mayChange();
   refill($('home-offer'), open, () => open ? offer(open) : []);
 }
 
-export const listen = () => $('home-screen').addEventListener('click', explain);
+export function listen() {
+  $('home-screen').addEventListener('click', explain);
+  $('other-device').addEventListener('click', () => inform('Allow changes on another device', otherDevice));
+}

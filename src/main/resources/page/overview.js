@@ -3,7 +3,7 @@
 import {isWall} from './access.js';
 import {alarmed, alarmsOf, board} from './alarms.js';
 import {refreshCalibrations} from './calibration.js';
-import {snoozeOf} from './defrost.js';
+import {isInMaintenance, maintenanceWindows, snoozeOf} from './defrost.js';
 import {$, say} from './dom.js';
 import {byPlace, glance, isInAlarm, WRONG_CLOCK_S} from './glance.js';
 import {beginning} from './history.js';
@@ -41,7 +41,8 @@ export async function refresh(hosts, shared = []) {
   if (!sensors.length && state.page && matching) return change({page: 0});
   const asked = charted();
   // The sentence on top names the places of a few silent sensors.
-  await learn(sensors, (isWall ? [...alarmed(), ...quiet] : [...asked, ...alarmed(), ...quiet.slice(0, FEW)]).slice(0, PAGE));
+  const named = isWall ? [...alarmed(), ...quiet] : [...asked, ...alarmed(), ...quiet.slice(0, FEW)];
+  await learn(sensors, [...named, ...maintenanceWindows().map(snooze => snooze.sensor)].slice(0, PAGE));
   if (!isWall) {
     follow();
     if (!begin && sensors.length) await attempt(() => choose(sensors));
@@ -80,7 +81,7 @@ function glancing(limits, quiet) {
   const unwatched = new Set(board.unwatched), near = limits.filter(limit => sensorOf(limit.sensor));
   return sensor => glance(sensor, {
     alarms: alarmsOf(sensor.id), limits: near.filter(limit => sensor.ids.includes(limit.sensor)), isSending: isSending(sensor),
-    isSnoozed: snoozeOf(sensor, board.snoozes) !== undefined,
+    isSnoozed: snoozeOf(sensor, board.snoozes) !== undefined, isInMaintenance: isInMaintenance(sensor.name),
     isUnwatched: sensor.ids.some(id => unwatched.has(id)), isQuiet: sensor.ids.some(id => quiet.has(id)) && !livingProbes(sensor).length,
   }, now());
 }

@@ -23,7 +23,7 @@ const askGroup = () => ask('people').catch(() => /** @type {Group} */ ({bases: [
 /** @type {(value: string, group: Group) => Element[]} */
 function delayFields(value, group) {
   const input = make('input', {name: 'after', value, required: true, autocomplete: 'off', autocapitalize: 'off'});
-  const hint = 'An alarm comes only if nobody has acknowledged it by then. Type “none” to have it come at once.';
+  const hint = 'An alarm comes only if nobody has acknowledged it by then. Type “now” to have it come at once.';
   return [field('Delay', input, hint), ...group.public_server ? [make('small', {}, QUOTA)] : []];
 }
 
@@ -136,7 +136,7 @@ function showCode(name) {
 
 /** @type {(name: string, seconds: number) => Promise<void>} */
 async function changeDelay(name, seconds) {
-  const fields = delayFields(seconds ? delayText(seconds) : 'none', await askGroup());
+  const fields = delayFields(seconds ? delayText(seconds) : 'now', await askGroup());
   form({title: `When ${name} is told`, about: '', action: 'Save', fields,
     send: (/** @type {Values} */ {after}) => commit('people/set', {name, after})});
 }

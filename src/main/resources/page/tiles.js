@@ -113,7 +113,7 @@ function update(t, glance, isMock) {
   t.suggest.hidden = !glance.isUnwatched;
   t.box.classList.toggle('quiet', glance.isOld);
   t.box.classList.toggle('alarm', isInAlarm(glance));
-  for (const level of ['beyond', 'within']) t.box.classList.toggle(level, glance.level === level);
+  for (const level of ['beyond', 'maintenance', 'within']) t.box.classList.toggle(level, glance.level === level);
   t.star.setAttribute('aria-pressed', String(state.favourites.includes(sensor.id)));
 }
 

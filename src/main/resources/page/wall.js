@@ -39,7 +39,7 @@ function cellOf({sensor, quantity, level, status, age, isOld, isUnwatched}, isMo
  */
 export function showWall(all, never, mock, total) {
   const cells = troubleFirst(all).map(one => cellOf(one, one.sensor.ids.some(id => mock.has(id))));
-  cells.splice(all.filter(one => one.status).length, 0,
+  cells.splice(all.filter(one => one.status && one.level !== 'maintenance').length, 0,
     ...never.map(({id}) => ({id, look: 'quiet', name: id, text: '–', unit: '', note: 'no reading yet'})));
   if (total + never.length > MOST_CELLS) {
     const text = count(total + never.length - MOST_CELLS + 1);

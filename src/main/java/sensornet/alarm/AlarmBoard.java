@@ -1,9 +1,12 @@
 package sensornet.alarm;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sensornet.base.Internal;
+import sensornet.internal.health.Maintenance;
+import sensornet.internal.quantity.ColumnMeaning;
 
 /**
  * Rules and alarms at one moment, for people. Times are milliseconds since 1970. Those of timers, such as the end of a snooze, are on this
@@ -24,10 +27,24 @@ public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> sno
         this(rules, alarms, snoozes, quiet, retired, troubles, unwatched, withinLimits, Map.of(), Map.of());
     }
 
-
     public AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> snoozes, List<QuietSensor> quiet, Set<String> retired,
             List<String> troubles) {
         this(rules, alarms, snoozes, quiet, retired, troubles, List.of(), 0);
+    }
+
+    /** A sensor is in maintenance while it has a snooze that ends with a recovery. Returns that window, or an empty list. */
+    List<Maintenance> maintenanceOf(String name) {
+        return snoozes.stream().filter(snooze -> snooze.untilRecovered() && snooze.name().equals(name))
+                .max(Comparator.comparingLong(Snooze::until))
+                .map(snooze -> new Maintenance(name, snooze.comment(), snooze.author(), snooze.until())).stream().toList();
+    }
+
+    /** Returns whether maintenance explains the alarm. No defrost explains a weak battery or signal. */
+    @Internal
+    public boolean isMaintenance(Open open) {
+        Alarm.Source source = open.alarm().source();
+        boolean isOfDevice = source.kind() == Alarm.Kind.LIMIT && ColumnMeaning.of(source.quantity()).isHousekeeping();
+        return open.isSnoozed() && !isOfDevice && !maintenanceOf(open.name()).isEmpty();
     }
 
     /**

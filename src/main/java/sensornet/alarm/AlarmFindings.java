@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import sensornet.base.text.DurationText;
 import sensornet.internal.choice.BluetoothIds;
 import sensornet.internal.health.Finding;
+import sensornet.internal.health.Maintenance;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.SilenceLimit;
 
@@ -33,7 +34,7 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
         board.alarms().forEach(open -> found.add(alarm(open)));
         SensorStates states = new SensorStates(watched, result, board.alarms());
         List<Finding> pastLimits = states.pastLimits();
-        found.addAll(pastLimits);
+        pastLimits.forEach(past -> found.add(past.explainedBy(board.maintenanceOf(past.subject()))));
         found.addAll(states.lostProbes());
         Set<String> told = Stream.concat(board.alarms().stream().map(AlarmBoard.Open::name), pastLimits.stream().map(Finding::subject))
                 .collect(Collectors.toSet());
@@ -48,9 +49,7 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
             longSilenceLimit(sensor).ifPresent(found::add);
         });
         // After the faults that nobody has chosen, since a view may show only the first few.
-        board.snoozes().forEach(snooze -> found.add(Finding.trouble(Finding.SNOOZED, snooze.name(), snooze.name() + " is snoozed until "
-                + MOMENT.format(Instant.ofEpochMilli(snooze.until()).atZone(result.zone)) + (snooze.untilRecovered() ? " at most" : ""),
-                "wait, or end that with peer alarm snooze \"" + result.names.name(snooze.subject()) + "\" 0")));
+        board.snoozes().forEach(snooze -> found.add(snoozed(snooze)));
         List<String> unwatched = board.unwatched().stream().map(result.names::name)
                 .filter(name -> !BluetoothIds.isThermometer(name)).sorted().toList();
         if (!unwatched.isEmpty()) {
@@ -72,20 +71,28 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
                 .meaning("a rule for " + rule.subject().presentName(result.names) + " cannot ring, since it watches no sensor");
     }
 
-    private static List<Finding> silences(List<AlarmBoard.QuietSensor> quiet) {
-        Map<Boolean, List<String>> hasOtherProbe = quiet.stream().sorted(Comparator.comparing(AlarmBoard.QuietSensor::name))
-                .collect(Collectors.partitioningBy(AlarmBoard.QuietSensor::hasOtherProbe,
-                        Collectors.mapping(AlarmBoard.QuietSensor::name, Collectors.toList())));
+    private Finding snoozed(AlarmBoard.Snooze snooze) {
+        String end = MOMENT.format(Instant.ofEpochMilli(snooze.until()).atZone(result.zone)) + (snooze.untilRecovered() ? " at most" : "");
+        return Finding.trouble(Finding.SNOOZED, snooze.name(), snooze.name() + " is snoozed until " + end,
+                "wait, or end that with peer alarm snooze \"" + result.names.name(snooze.subject()) + "\" 0")
+                .explainedBy(snooze.untilRecovered() ? board.maintenanceOf(snooze.name()) : List.of());
+    }
+
+    private List<Finding> silences(List<AlarmBoard.QuietSensor> quiet) {
+        Map<Boolean, List<AlarmBoard.QuietSensor>> hasOtherProbe = quiet.stream()
+                .collect(Collectors.partitioningBy(AlarmBoard.QuietSensor::hasOtherProbe));
         return Stream.of(silence("silent, and so not watched: ", hasOtherProbe.get(false)),
                 silence("one probe is silent, and the other still watches: ", hasOtherProbe.get(true))).flatMap(Optional::stream).toList();
     }
 
-    private static Optional<Finding> silence(String what, List<String> names) {
-        if (names.isEmpty()) {
+    private Optional<Finding> silence(String what, List<AlarmBoard.QuietSensor> quiet) {
+        if (quiet.isEmpty()) {
             return Optional.empty();
         }
-        String some = Sentences.some(names);
-        return Optional.of(Finding.trouble(Finding.QUIET, some, what + some, "check power, cable or radio"));
+        String some = Sentences.some(quiet.stream().map(AlarmBoard.QuietSensor::name).sorted().toList());
+        List<Maintenance> windows = quiet.stream().flatMap(one -> board.maintenanceOf(result.names.name(one.id())).stream()).toList();
+        return Optional.of(Finding.trouble(Finding.QUIET, some, what + some, "check power, cable or radio")
+                .explainedBy(windows.size() == quiet.size() ? windows : List.of()));
     }
 
     /** Learning keeps the phone quiet, at a price that the owner has to know. */
@@ -114,7 +121,8 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
         }
         return new Finding("alarm_" + open.alarm().source().kind().word(), Finding.Severity.ALARM, subject, open.alarm().text() + handling,
                 handling.isEmpty() ? "see to it, and say so with peer alarm ack \"" + subject + "\""
-                        : "the alarm stays until its cause is mended, or its rule is removed");
+                        : "the alarm stays until its cause is mended, or its rule is removed")
+                .explainedBy(board.isMaintenance(open) ? board.maintenanceOf(open.name()) : List.of());
     }
 
     /**

@@ -207,7 +207,8 @@ public final class Sentences {
     }
 
     /** "03:12", with the day if that is not today. */
-    static String clock(long time, long now, ZoneId zone) {
+    @Internal
+    public static String clock(long time, long now, ZoneId zone) {
         ZonedDateTime then = Instant.ofEpochMilli(time).atZone(zone);
         ZonedDateTime today = Instant.ofEpochMilli(now).atZone(zone);
         String form = "d MMM yyyy HH:mm";

@@ -35,7 +35,8 @@ final class AlarmJson {
             rule(json, i + 1, board.rules().get(i), scale);
         }
         json.endArray().name("alarms").beginArray();
-        board.alarms().forEach(open -> open(json, open, told.getOrDefault(open.alarm().id(), List.of()), catalog));
+        board.alarms().forEach(open -> open(json, open, board.isMaintenance(open),
+                told.getOrDefault(open.alarm().id(), List.of()), catalog));
         json.endArray().name("snoozes").beginArray();
         board.snoozes().forEach(snooze -> json.beginObject().member("sensor", snooze.subject()).member("until", time(snooze.until()))
                 .member("by", snooze.author()).member("name", snooze.name()).member("comment", snooze.comment())
@@ -109,9 +110,9 @@ final class AlarmJson {
         }
     }
 
-    private static void open(JsonWriter json, AlarmBoard.Open open, List<Told> told, Catalog catalog) {
+    private static void open(JsonWriter json, AlarmBoard.Open open, boolean isMaintenance, List<Told> told, Catalog catalog) {
         String sensor = open.alarm().source().sensor();
-        begin(json, open.alarm()).member("name", orNull(open.name()))
+        begin(json, open.alarm()).member("name", orNull(open.name())).member("maintenance", isMaintenance)
                 .member("instruction", sensor.isEmpty() ? null : catalog.instruction(sensor).orElse(null))
                 .member("state", open.acknowledgement() == null ? "raised" : "acknowledged").member("snoozed", open.isSnoozed())
                 .member("held_until", open.heldUntil() == 0 ? null : time(open.heldUntil())).name("acknowledgement");

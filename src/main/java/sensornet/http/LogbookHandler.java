@@ -53,10 +53,10 @@ public final class LogbookHandler implements HttpHandler {
         });
     }
 
-    /** What a person did, and the beginning and end of an alarm. The rest is the hosts' bookkeeping. */
+    /** What a person did, the beginning and end of an alarm, and the end of a snooze. The rest is the hosts' bookkeeping. */
     private static boolean isNews(LogbookEvent event) {
-        return !event.field(Edit.SUMMARY).isEmpty()
-                && (!event.author().isEmpty() || (ALARMS.contains(event.kind()) && event.action() != Edit.Action.REMOVE));
+        boolean isAlarm = ALARMS.contains(event.kind()) && event.action() != Edit.Action.REMOVE;
+        return !event.field(Edit.SUMMARY).isEmpty() && (!event.author().isEmpty() || isAlarm || event.kind().equals("alarm.snooze"));
     }
 
     /** An event is held back until the next one shows whether a comma follows. After a failure the array stays open. */

@@ -17,9 +17,11 @@ import java.util.stream.Collectors;
 import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.Notice;
+import sensornet.alarm.Sentences;
 import sensornet.base.Internal;
 import sensornet.base.text.DurationText;
 import sensornet.internal.health.Finding;
+import sensornet.internal.health.Maintenance;
 import sensornet.internal.message.Memo;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
@@ -44,10 +46,13 @@ public record SummaryText(String title, String text) {
         Lines lines = new Lines();
         alarms(facts, zone, lines);
         // A door may be open just now. That is no problem yet, and not "all is well" either.
-        Map<Boolean, List<String>> isPastLimit = facts.findings().of(Finding.Severity.TROUBLE).stream().collect(Collectors
+        Map<Boolean, List<String>> isPastLimit = facts.findings().unplanned().of(Finding.Severity.TROUBLE).stream().collect(Collectors
                 .partitioningBy(each -> each.kind().equals(Finding.PAST_LIMIT), Collectors.mapping(Finding::line, Collectors.toList())));
         lines.some(isPastLimit.get(true));
         lines.trouble("problem", isPastLimit.get(false));
+        List<Maintenance> windows = facts.findings().maintenance();
+        lines.count("sensor", " in maintenance", windows.size());
+        lines.some(windows.stream().map(window -> window.line(end -> Sentences.clock(end, facts.to(), zone))).toList());
         lines.count("sensor", " with gaps", sensors(facts, Watched::hasGaps));
         lines.count("sensor", " out of range", sensors(facts, Watched::wasOutOfRange));
         lines.some(facts.findings().of(Finding.Severity.ADVICE).stream().filter(advice -> !advice.kind().equals(Finding.UNWATCHED))
@@ -82,7 +87,8 @@ public record SummaryText(String title, String text) {
     }
 
     private static void alarms(SummaryFacts facts, ZoneId zone, Lines lines) {
-        lines.trouble("open alarm", facts.findings().of(Finding.Severity.ALARM).stream().map(open -> "Open: " + open.text()).toList());
+        lines.trouble("open alarm", facts.findings().unplanned().of(Finding.Severity.ALARM).stream()
+                .map(open -> "Open: " + open.text()).toList());
         lines.trouble("past alarm", facts.ended().stream().filter(past -> past.outage().isEmpty())
                 .sorted(Comparator.comparing(past -> !past.acknowledgements().isEmpty()))
                 .map(past -> moment(past.alarm().since(), zone) + ", " + (past.acknowledgements().isEmpty() ? "nobody has looked at it"

@@ -99,6 +99,42 @@ class SensorStatesTest extends FreezerScenario {
         assertEquals(2, troubles().size(), "it is snoozed, and not quiet once more");
     }
 
+    private List<String> unplanned() {
+        return g.member("a").watcher.groupFindings(id -> true, g.member("a").now()).stream()
+                .filter(each -> each.severity() != Finding.Severity.ADVICE && each.maintenance().isEmpty()).map(Finding::kind).toList();
+    }
+
+    @Test
+    void maintenanceExplainsASilenceAndAThawButNoWeakBattery() throws RuleException {
+        g.reports("other", 1);
+        everyMinute(3, -20, "freezer");
+        g.add("freezer above -15 for 20m");
+        g.ask((desk, now) -> desk.defrost("freezer", "8h", "", now));
+        g.run(4 * MINUTE);
+        assertEquals(List.of(PresentState.SILENT, List.of()), List.of(state("freezer"), unplanned()));
+        everyMinute(2, -4, "freezer");
+        assertEquals(List.of(PresentState.PAST_LIMIT, List.of()), List.of(state("freezer"), unplanned()));
+        everyMinute(25, -4, "freezer");
+        assertEquals(List.of(PresentState.ALARM, List.of()), List.of(state("freezer"), unplanned()));
+
+        g.record("c", "freezer", g.wall("c"), "battery_pct", 5);
+        g.add("freezer battery_pct below 10");
+        g.run(SECOND);
+        assertEquals(List.of("alarm_limit"), unplanned());
+    }
+
+    @Test
+    void aSentAlarmBecomesMaintenanceWithADefrostButNotWithAPlainSnooze() throws RuleException {
+        everyMinute(3, -20, "freezer");
+        g.add("freezer above -15");
+        everyMinute(2, -4, "freezer");
+        heard("raised");
+        g.ask((desk, now) -> desk.snooze("freezer", "2h", now));
+        assertEquals(List.of("alarm_limit", "snoozed"), unplanned());
+        g.ask((desk, now) -> desk.defrost("freezer", "8h", "", now));
+        assertEquals(List.of(), unplanned());
+    }
+
     @Test
     void theWorstComesFirstAndAnAlarmAboutSomethingElseHidesNone() throws RuleException {
         everyMinute(3, -20, "f1", "f2");

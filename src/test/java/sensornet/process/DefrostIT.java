@@ -20,6 +20,7 @@ import sensornet.notify.StandIn;
 class DefrostIT {
     private static final String[] DEFROST = {"alarm", "snooze", "freezer", "24h", "--comment", "yearly defrost", "--until-recovered"};
     private static final String TILE = ".tile[data-sensor=freezer]";
+    private static final String MAINTENANCE_LINE = "Freezer 2: Yearly defrost .by .*, until .* at the latest";
 
     @RegisterExtension
     final Peers peers = new Peers();
@@ -41,8 +42,12 @@ class DefrostIT {
         assertEquals(0, ended.code(), ended.err());
     }
 
+    private static String reading(String id, int value) {
+        return "{\"sensor\":\"" + id + "\",\"temperature\":" + value + "}";
+    }
+
     private static void reads(PeerProcess peer, int value) throws IOException {
-        peer.feed(List.of("{\"sensor\":\"freezer\",\"temperature\":" + value + "}"));
+        peer.feed(List.of(reading("freezer", value)));
         Await.until("it has the value", () -> HttpIT.get(peer, "/sensors").contains("\"temperature_c\":" + value));
     }
 
@@ -71,6 +76,7 @@ class DefrostIT {
             assertEquals(2.0, message.get("priority"));
             String report = HttpIT.get(again.get(1), "/report?from=" + begin + "&to=" + Instant.now().plusSeconds(60));
             assertTrue(report.contains("yearly defrost</bdi>”) for all of that time.") && !report.contains("There was no alarm"), report);
+            assertTrue(report.contains("#s1 { --sensor: \"freezer\"; }"), "continued sheets name the sensor");
 
             reads(again.get(0), -5);
             Await.until("the next thaw rings", () -> !ntfy.titled("Alarm: freezer").isEmpty());
@@ -89,7 +95,10 @@ class DefrostIT {
             String token = ask(peer, "link", "--change").out().replaceFirst("(?s).*#change=(\\S+).*", "$1");
             browser.open("http://" + peer.httpAddress() + "/#change=" + token);
             browser.press(TILE, "⋯");
+            browser.await("seven entries are shown", "document.querySelectorAll('.menu > div > button').length === 7");
             look(browser, "menu");
+            browser.tap(".menu summary");
+            look(browser, "more");
             browser.press("dialog", "What to do");
             browser.awaitText("dialog", "no place for a door code");
             browser.fill("text", "Move the <b>boxes to Freezer 3 in room 2.16. Then call the service.");
@@ -104,16 +113,86 @@ class DefrostIT {
 
             beginDefrost(browser);
             reads(peer, 15);
-            browser.awaitText(TILE + " .snoozed", "^Not watched until it is cold again, or until");
-            browser.awaitText("#alarms .handling", "^Snoozed until .* by Anna: “yearly defrost”.$");
+            Await.until("it has been warm", () -> HttpIT.get(peer, "/alarms").contains("\"was_beyond_limit\":true"));
+            browser.awaitText(TILE + ".maintenance .big", "^15");
             look(browser, "warm");
             reads(peer, -19);
             browser.awaitText(TILE + ".within .snoozed", "^$");
+            browser.awaitText("#story", "The snooze for freezer has ended");
 
             reads(peer, -5);
             browser.awaitText("#alarms .ringing .instruction", "^What to do: Move the <b>boxes");
             look(browser, "alarm");
+            browser.press("#menu", "Allow changes on another device");
+            browser.await("the link is offered", "document.querySelector('dialog .copy input')?.value.endsWith('#change=" + token + "')");
+            look(browser, "link");
             assertEquals(List.of(), browser.errors());
+        }
+    }
+
+    @Test
+    void twoDefrostsAreNoAlarmsAndHideNoRealOne() throws IOException {
+        try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000");
+                Browser browser = new Browser(1440, 844)) {
+            PeerProcess peer = start("a", PeerProcess.Launch.PLAIN, "--notify", "anna=ntfy://" + ntfy.address() + "/lab?reply=yes");
+            beginTwoDefrosts(peer);
+            String page = "http://" + peer.httpAddress() + "/";
+            browser.open(page);
+            browser.awaitText("#health.maintenance #head", "^2 sensors are in maintenance");
+            browser.awaitText("#coverage", "^2 within limits, 2 in maintenance$");
+            look(browser, "planned");
+
+            peer.feed(List.of(reading("f2", 12), reading("f3", 4)));
+            reads(peer, -5);
+            Await.until("programs see three alarms", () -> HttpIT.get(peer, "/sensors").split("\"state\":\"alarm\"").length == 4);
+            browser.awaitText("#health.bad #head", "^Alarm: Freezer 1 is at -5");
+            browser.awaitText("#alarms li > div .instruction", "Move the boxes");
+            browser.awaitText("#maintenance li", "^" + MAINTENANCE_LINE + "$");
+            browser.awaitText("#notes", "^$");
+            browser.awaitText(".tile.maintenance:not(.alarm) .big", "^12");
+            look(browser, "mixed");
+            assertMessagesShowMaintenance(peer, ntfy);
+            browser.open(page + "?wall");
+            browser.await("two cells are calm", "document.querySelectorAll('#wall .ringing ~ .maintenance').length === 2");
+            look(browser, "wall");
+
+            change(peer, "alarm", "snooze", "f4", "2h");
+            peer.feed(List.of(reading("f4", -9)));
+            browser.open(page + "#view=list");
+            browser.awaitText("#head", "^2 alarms: Freezer 1 and Freezer 4");
+            browser.awaitText("#alarms .ringing > .instruction", "Move the boxes");
+            browser.awaitText("#notes", "^$");
+            look(browser, "list");
+            browser.press("#list", "⋯");
+            browser.press("dialog", "Add a note");
+            browser.awaitText(".locked > p", "Ask the owner");
+            look(browser, "viewer");
+            assertEquals(List.of(), browser.errors());
+        }
+    }
+
+    private static void beginTwoDefrosts(PeerProcess peer) throws IOException {
+        Peers.awaitOneGroup(List.of(peer));
+        List<String> ids = List.of("freezer", "f2", "f3", "f4");
+        peer.feed(ids.stream().skip(1).map(id -> reading(id, -21)).toList());
+        reads(peer, -20);
+        ids.forEach(id -> change(peer, "name", id, "Freezer " + (ids.indexOf(id) + 1)));
+        change(peer, "alarm", "add", "Freezer* above -15");
+        change(peer, "alarm", "add", "Freezer* silent for 10m");
+        change(peer, "instruct", "freezer", "Move the boxes to Freezer 4.");
+        Stream.of("f2", "f3").forEach(id -> change(peer, "alarm", "snooze", id, "8h", "--comment", "Yearly defrost", "--until-recovered"));
+    }
+
+    private static void assertMessagesShowMaintenance(PeerProcess peer, NtfyServer ntfy) throws IOException {
+        ntfy.reply("status");
+        Await.until("the Status reply", () -> !ntfy.titled("Status").isEmpty());
+        String status = (String) ntfy.titled("Status").get(0).get("message");
+        assertTrue(status.startsWith("1 open alarm. 2 sensors are in maintenance.\nALARM: Freezer 1"), status);
+        assertTrue(status.contains("Freezer 2: 12 °C (in maintenance, "), status);
+        String summary = ask(peer, "summary", "show").out();
+        assertTrue(summary.startsWith("Last 24 hours: 1 open alarm, 2 sensors in maintenance"), summary);
+        for (String text : List.of(status, summary)) {
+            assertTrue(text.lines().anyMatch(line -> line.matches(MAINTENANCE_LINE)) && !text.contains("snoozed"), text);
         }
     }
 
@@ -122,16 +201,21 @@ class DefrostIT {
         browser.press("dialog", "Defrost or service");
         browser.fill("comment", "yearly defrost");
         browser.fill("author", "Anna");
+        browser.await("no length is preselected", "document.querySelector('dialog [name=length]').validity.valueMissing");
         look(browser, "dialog");
+        browser.fill("length", "8h");
         browser.press("dialog", "Begin");
-        browser.awaitText(TILE + ":not(.within) .snoozed", "^Not watched until it has been warm and is cold again, or until .*End now$");
+        browser.awaitText(TILE + ":not(.within) .snoozed", "^yearly defrost .by Anna., until .* at the latest. End now$");
     }
 
     private static void look(Browser browser, String name) throws IOException {
-        browser.size(390, 800, true);
-        browser.screenshot(Path.of("target", "screenshots", "defrost-" + name + "-phone.png"));
-        browser.size(1366, 768, false);
-        browser.screenshot(Path.of("target", "screenshots", "defrost-" + name + "-laptop.png"));
+        for (String theme : List.of("dark", "light")) {
+            browser.dark(theme.equals("dark"));
+            browser.size(390, 844, true);
+            browser.screenshot(Path.of("target", "screenshots", "defrost-" + name + "-phone-" + theme + ".png"));
+            browser.size(1440, 844, false);
+            browser.screenshot(Path.of("target", "screenshots", "defrost-" + name + "-laptop-" + theme + ".png"));
+        }
     }
 
     @Test

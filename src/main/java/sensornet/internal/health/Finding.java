@@ -1,5 +1,6 @@
 package sensornet.internal.health;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import sensornet.base.Internal;
@@ -11,8 +12,9 @@ import sensornet.base.Internal;
  * @param subject the sensor, host, channel or rule; empty for the whole group
  * @param text what it means for the owner's sensors, without a full stop. Its first sentence names no id, option or column
  * @param remedy what to do, perhaps after the technical cause; without a full stop
+ * @param maintenance the maintenance windows that fully explain the finding. Views for people show those instead
  */
-public record Finding(String kind, Severity severity, String subject, String text, String remedy) {
+public record Finding(String kind, Severity severity, String subject, String text, String remedy, @Internal List<Maintenance> maintenance) {
     // The kinds that more than one class names.
     public static final String CHANNELS_DIFFER = "channels_differ";
     public static final String CHANNEL_ON_ONE_HOST = "channel_on_one_host";
@@ -44,6 +46,14 @@ public record Finding(String kind, Severity severity, String subject, String tex
         }
     }
 
+    @Internal
+    public Finding {
+    }
+
+    public Finding(String kind, Severity severity, String subject, String text, String remedy) {
+        this(kind, severity, subject, text, remedy, List.of());
+    }
+
     public static Finding trouble(String kind, String subject, String text, String remedy) {
         return new Finding(kind, Severity.TROUBLE, subject, text, remedy);
     }
@@ -60,7 +70,12 @@ public record Finding(String kind, Severity severity, String subject, String tex
     /** Puts the owner's words first. The present text, which only an admin understands, then begins the remedy. */
     @Internal
     public Finding meaning(String plain) {
-        return new Finding(kind, severity, subject, plain, remedy.isEmpty() ? text : text + "; " + remedy);
+        return new Finding(kind, severity, subject, plain, remedy.isEmpty() ? text : text + "; " + remedy, maintenance);
+    }
+
+    @Internal
+    public Finding explainedBy(List<Maintenance> windows) {
+        return new Finding(kind, severity, subject, text, remedy, windows);
     }
 
     /** Text and remedy in one line. */

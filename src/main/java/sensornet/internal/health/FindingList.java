@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 import sensornet.json.JsonWriter;
 
 /** The group's list, worst first, and the only place that decides whether all is well. It is the answer of {@link #PATH}. */
@@ -30,6 +31,19 @@ public record FindingList(List<Finding> all) {
 
     public List<Finding> of(Finding.Severity severity) {
         return all.stream().filter(finding -> finding.severity() == severity).toList();
+    }
+
+    /** Returns the running maintenance windows, sorted by sensor. */
+    @Internal
+    public List<Maintenance> maintenance() {
+        return all.stream().flatMap(finding -> finding.maintenance().stream()).distinct()
+                .sorted(Comparator.comparing(Maintenance::sensor)).toList();
+    }
+
+    /** Returns the findings that no maintenance explains. A view that uses them must also show {@link #maintenance}. */
+    @Internal
+    public FindingList unplanned() {
+        return new FindingList(all.stream().filter(finding -> finding.maintenance().isEmpty()).toList());
     }
 
     /** Adds those that are about something else. The same matter in other words, as with a newer number, is left out. */
@@ -59,7 +73,8 @@ public record FindingList(List<Finding> all) {
     public String json() {
         JsonWriter json = new JsonWriter().beginObject().member("well", isWell()).name("findings").beginArray();
         all.forEach(finding -> json.beginObject().member("kind", finding.kind()).member("severity", finding.severity().word())
-                .member("subject", finding.subject()).member("text", finding.text()).member("remedy", finding.remedy()).endObject());
+                .member("subject", finding.subject()).member("text", finding.text()).member("remedy", finding.remedy())
+                .member("maintenance", !finding.maintenance().isEmpty()).endObject());
         return json.endArray().endObject().toString();
     }
 }
