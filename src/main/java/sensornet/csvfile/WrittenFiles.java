@@ -21,6 +21,8 @@ import sensornet.base.file.LiveFiles;
  */
 @Internal
 public final class WrittenFiles {
+    /** The file in which the store saves the checksums. Without it, the next startup reads all rows. */
+    public static final String SAVED = "checked-pages";
     /** One for each peer that runs in this process. */
     private static final Map<Path, WrittenFiles> BY_DIRECTORY = new ConcurrentHashMap<>();
     private static final int LONGEST_PAGE = 4 << 20;
@@ -134,6 +136,7 @@ public final class WrittenFiles {
 
     /** A disk that spoils each new copy must not be worn further by them, so a file waits twice as long each time. */
     private void onDamage(String name, PageSums sums) {
+        directory.resolve(SAVED).toFile().delete(); // the peer may stop before the repair; if this fails, a later read finds the damage
         long now = nanos.getAsLong();
         damages.compute(name, (same, last) -> {
             if (files.get(name) != sums || (last != null && last.file == sums)) {

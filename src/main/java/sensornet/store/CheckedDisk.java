@@ -222,6 +222,12 @@ public final class CheckedDisk implements Disk, AutoCloseable {
             }
         }
 
+        /** A repair of the journal needs the sound rows of a damaged page too. The journal's running hash checks the rows that it takes. */
+        @Override
+        public DiskFile salvaged() {
+            return new SalvagedFile(this, started ? file : this);
+        }
+
         @Override
         public void append(byte[] buf, int off, int len) throws IOException {
             boolean follows = sums.length() == file.size(); // not if the start appends to a file that it has not read

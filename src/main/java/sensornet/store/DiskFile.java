@@ -27,7 +27,7 @@ public interface DiskFile extends AutoCloseable, CsvHeader.Source {
 
     /** No API. The same file for reading, in which a sector that the disk refuses reads as empty lines. Closing it closes this. */
     default DiskFile salvaged() {
-        return new SalvagedFile(this);
+        return new SalvagedFile(this, this);
     }
 
     @Override

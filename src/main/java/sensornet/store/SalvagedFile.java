@@ -11,10 +11,13 @@ final class SalvagedFile extends ReadOnlyFile {
     /** Each can take seconds. With more of them it is the disk that has failed, and the caller gets the error. */
     private static final int MOST_ERRORS = 1_024;
     private final DiskFile file;
+    private final DiskFile unchecked;
     private int errors;
 
-    SalvagedFile(DiskFile file) {
+    /** @param unchecked the same file without page checks, which is read wherever {@code file} fails */
+    SalvagedFile(DiskFile file, DiskFile unchecked) {
         this.file = file;
+        this.unchecked = unchecked;
     }
 
     @Override
@@ -33,7 +36,7 @@ final class SalvagedFile extends ReadOnlyFile {
 
     private int readSector(long pos, byte[] buf, int off, int len) throws IOException {
         try {
-            return file.read(pos, buf, off, len);
+            return unchecked.read(pos, buf, off, len);
         } catch (IOException e) {
             if (!ReadErrors.isDamage(e) || ++errors > MOST_ERRORS) {
                 throw e;

@@ -248,10 +248,13 @@ public final class CsvCheck {
         long toWrite = existing.stream().filter(s -> s.rebuild).mapToLong(s -> s.wanted).sum();
         boolean keeps = toWrite == 0 || CsvFiles.hasRoomBeside(disk, toWrite);
         for (Sensor s : existing) {
+            boolean lacksRoom = csv.columns().of(s.file).size() > s.columns.size() && disk.free() <= 2 * s.actual; // for a wider copy
+            if (s.known > 0 && (s.rebuild || lacksRoom)) {
+                journal.finishCheck(); // the first pass has skipped the noted rows
+            }
             if (s.rebuild) { // an editor would hardly leave the length of whole rows
                 csv.moveAway(s.file, s.whole == s.actual, keeps || s.lastWanted == 0);
             }
-            boolean lacksRoom = csv.columns().of(s.file).size() > s.columns.size() && disk.free() <= 2 * s.actual; // for a wider copy
             if (s.rebuild || lacksRoom || s.lastWanted == 0 || s.whole == 0) {
                 disk.delete(s.file);
                 s.actual = 0;

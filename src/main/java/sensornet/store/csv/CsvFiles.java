@@ -476,7 +476,7 @@ public final class CsvFiles implements Journal.ReadingSink {
      * Deletes the unfinished files whose names end in {@code suffix}: they will be made anew from the first row. So their columns are
      * found again, since rows that needed them may have left.
      */
-    void discard(String suffix) throws IOException {
+    void discard(String suffix, Journal journal) throws IOException {
         Arrays.fill(cached, null);
         changed.removeIf(name -> !CsvName.matches(name));
         for (String name : changed) {
@@ -487,6 +487,10 @@ public final class CsvFiles implements Journal.ReadingSink {
             disk.delete(name + suffix);
         }
         if (!changed.isEmpty() && !hasRoomBeside(disk, changed.stream().mapToLong(name -> lengths.getOrDefault(name, 0L)).sum())) {
+            if (!disk.damaged().isEmpty()) {
+                journal.checkAgain();
+                journal.finishCheck();
+            }
             for (String name : changed) { // only now, since a repair of the journal may need their sound rows
                 moveAway(name, isDamaged(name), false);
             }

@@ -157,7 +157,7 @@ public final class FileWatch {
 
     /** Begins to make files anew, or begins again after a cut, which closes all files. */
     public void begin() throws IOException {
-        csv.discard(CsvCheck.REBUILT);
+        csv.discard(CsvCheck.REBUILT, journal);
         making = csv.changed();
         next = 1;
         began = nanos.getAsLong();

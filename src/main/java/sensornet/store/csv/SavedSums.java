@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import sensornet.csvfile.PageSums;
+import sensornet.csvfile.WrittenFiles;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.Bytes;
@@ -23,7 +24,7 @@ import sensornet.store.retention.TrimGate;
  * not beside one that an older release has written since.
  */
 final class SavedSums {
-    static final String NAME = "checked-pages";
+    static final String NAME = WrittenFiles.SAVED;
 
     private SavedSums() {
     }

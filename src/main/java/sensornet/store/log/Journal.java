@@ -472,6 +472,14 @@ public final class Journal {
         past.checkAgain();
     }
 
+    /** Finishes the current check of the sealed files. Call it before a CSV file is removed, because a repair may need its rows. */
+    @Internal
+    public void finishCheck() throws IOException {
+        while (past.isChecking()) {
+            past.check();
+        }
+    }
+
     /** Whether {@link #seal} has work. */
     public boolean isSealing(long delivered) {
         return isChecking() || past.hasWork(delivered);
