@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import sensornet.base.Internal;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
@@ -16,8 +17,9 @@ import sensornet.logbook.LogbookEvent;
  * @param since when the trouble began, in milliseconds since 1970
  * @param lastedMs how long it had lasted at that moment; no difference between the clocks of hosts spoils it
  * @param text the sentence for people
+ * @param wording the same sentence with its past tense; null if only the text is known
  */
-public record Alarm(String id, Source source, long since, long lastedMs, Evidence evidence, String text) {
+public record Alarm(String id, Source source, long since, long lastedMs, Evidence evidence, String text, @Internal Wording wording) {
 
     /** One rule gives one sensor at most one alarm and one all-clear in this time. */
     static final long FLAPPING_MS = 10 * Spans.MINUTE;
@@ -69,8 +71,28 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
         static final Evidence NONE = new Evidence(Double.NaN, Double.NaN, 0, new Mark(0, 0));
     }
 
-    Alarm withText(String other) {
+    @Internal
+    public Alarm {
+    }
+
+    public Alarm(String id, Source source, long since, long lastedMs, Evidence evidence, String text) {
+        this(id, source, since, lastedMs, evidence, text, null);
+    }
+
+    Alarm(String id, Source source, long since, long lastedMs, Evidence evidence, Wording wording) {
+        this(id, source, since, lastedMs, evidence, wording.text(), wording);
+    }
+
+    Wording sentence() {
+        return wording == null ? Wording.parse(text, evidence.newest.time) : wording;
+    }
+
+    Alarm withText(Wording other) {
         return new Alarm(id, source, since, lastedMs, evidence, other);
+    }
+
+    Alarm withPrefix(String prefix) {
+        return withText(Wording.of(prefix).then(sentence()));
     }
 
     Map<String, String> fields() {
@@ -94,7 +116,7 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
         Optional<Source> source = known.map(kind -> new Source(kind, event.field("rule"), event.field("sensor"), event.field("quantity"),
                 event.field("host"), event.field("to")));
         return source.map(from -> new Alarm(event.field("alarm"), from, whole(event, "since"), whole(event, "lasted"), evidence,
-                event.field(Edit.SUMMARY)));
+                event.field(Edit.SUMMARY), Wording.storedIn(event)));
     }
 
     /** 0 if the field is no whole number. Fifteen digits leave room for sums. */

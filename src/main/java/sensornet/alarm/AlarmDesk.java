@@ -108,7 +108,7 @@ public final class AlarmDesk {
             if (!comment.isEmpty() || !book.acks.has(alarm.id()) // the first comment stays
                     || book.snoozes(alarm, names).findAny().isPresent()) {
                 Map<String, String> fields = alarm.fields();
-                fields.put("comment", comment);
+                fields.putAll(Map.of("comment", comment, "text", alarm.text()));
                 fields.put(Edit.SUMMARY, answer + (comment.isEmpty() ? "" : " (" + comment + ")"));
                 answer += cover(alarm, shown, fields);
                 edits.add(book.acks.put(alarm.id(), fields));

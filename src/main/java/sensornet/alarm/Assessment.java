@@ -213,7 +213,7 @@ final class Assessment {
      * @param cause what began it, in words that are the same on every member
      * @param since in steady time
      */
-    Alarm alarm(Alarm.Source source, String cause, long since, Alarm.Evidence evidence, String text) {
+    Alarm alarm(Alarm.Source source, String cause, long since, Alarm.Evidence evidence, Wording text) {
         AlarmKey key = AlarmKey.of(source, names);
         String id = Notice.digest(String.join("\n", source.kind().word(), key.rule(), source.sensor(), source.host(), cause));
         return new Alarm(unused(id), source, wall(since, evidence), now.steady() - since, evidence, text);
@@ -250,7 +250,7 @@ final class Assessment {
         Alarm alarm = open.value();
         Alarm newest = findings.getOrDefault(key(alarm), unsettled.get(alarm.id()));
         return new Alarm(alarm.id(), alarm.source(), alarm.since(), now.steady() - since(open),
-                (newest == null ? alarm : newest).evidence(), newest == null ? Sentences.inThePast(alarm.text()) : newest.text());
+                (newest == null ? alarm : newest).evidence(), newest == null ? alarm.sentence().outdated() : newest.sentence());
     }
 
     /** When an open alarm began, in steady time. */
@@ -264,12 +264,12 @@ final class Assessment {
     }
 
     /** @param at the steady time from which all was well */
-    void recovered(LogbookEntry<Alarm> alarm, long at, Alarm.Evidence evidence, String text) {
+    void recovered(LogbookEntry<Alarm> alarm, long at, Alarm.Evidence evidence, Wording text) {
         end(alarm, at, evidence, text, true);
     }
 
     void unwatched(LogbookEntry<Alarm> alarm, String why) {
-        endWithoutAllClear(alarm, alarm.value().evidence(), why);
+        endWithoutAllClear(alarm, alarm.value().evidence(), Wording.of(why));
         renewals.remove(key(alarm.value()));
     }
 
@@ -290,13 +290,13 @@ final class Assessment {
                 .mapToLong(old -> now.steady() - old.at(now) + Alarm.whole(old.event(), Notice.UNANSWERED)).max().orElse(0);
         if (renewals.putIfAbsent(key, new Renewal(next, steps, unansweredMs)) == null) {
             open(key).forEach(old -> endWithoutAllClear(old, new Alarm.Evidence(next.evidence().value(), old.value().evidence().worst(),
-                    old.value().evidence().from(), next.evidence().newest()), why + ", so a new alarm follows"));
+                    old.value().evidence().from(), next.evidence().newest()), Wording.of(why + ", so a new alarm follows")));
         }
     }
 
-    void endWithoutAllClear(LogbookEntry<Alarm> alarm, Alarm.Evidence evidence, String why) {
-        end(alarm, now.steady(), evidence, "The alarm for " + subject(alarm.value().source()) + " has ended after "
-                + lasted(alarm, now.steady()) + " without an all-clear: " + why, false);
+    void endWithoutAllClear(LogbookEntry<Alarm> alarm, Alarm.Evidence evidence, Wording why) {
+        end(alarm, now.steady(), evidence, Wording.of("The alarm for " + subject(alarm.value().source()) + " has ended after "
+                + lasted(alarm, now.steady()) + " without an all-clear: ").then(why), false);
     }
 
     private String subject(Alarm.Source source) {
@@ -306,7 +306,7 @@ final class Assessment {
         return source.host().isEmpty() ? "the group" : "host " + source.host();
     }
 
-    private void end(LogbookEntry<Alarm> open, long at, Alarm.Evidence evidence, String text, boolean isRecovery) {
+    private void end(LogbookEntry<Alarm> open, long at, Alarm.Evidence evidence, Wording text, boolean isRecovery) {
         Alarm alarm = open.value();
         endings.put(alarm.id(), new Ending(new Alarm(alarm.id(), alarm.source(), alarm.since(), Math.max(0, at - since(open)), evidence,
                 text), isRecovery));

@@ -18,10 +18,11 @@ record Breach(WatchedSeries series, Judge judge, Excursion excursion, boolean is
     /** For a trouble that began at that steady time. */
     Alarm alarm(long since, Assessment result) {
         Sample first = excursion.first();
-        String text = series.subject()
-                + Sentences.breach(rule(), value(), excursion.isIntermittent(), series.newest().value(), result.scale)
-                + " since " + result.clock(since) + Sentences.trend(rule(), series.changePerHour(), result.scale);
-        text = (series.isCovered(result.now) ? Sentences.inThePast(text) : text) + PairWords.otherValues(series, result);
+        Wording own = Wording.of(series.subject())
+                .then(Sentences.breach(rule(), value(), excursion.isIntermittent(), series.newest().value(), series.measuredAt(),
+                        result.scale))
+                .then(" since " + result.clock(since) + Sentences.trend(rule(), series.changePerHour(), result.scale));
+        Wording text = (series.isCovered(result.now) ? own.inThePast() : own).then(PairWords.otherValues(series, result));
         return result.alarm(rule().source(series.owner.id, ""), result.book.identity(rule()) + " " + first.time() + " " + first.sequence(),
                 since, evidence(since), text);
     }

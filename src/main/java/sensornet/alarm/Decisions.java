@@ -85,9 +85,10 @@ final class Decisions {
 
     private void raise(Alarm alarm, long steps, long unansweredMs, boolean isLate) {
         String missing = reunion.causeOf(alarm.source());
-        tell(steps > 0 ? alarm.withText("It got worse: " + alarm.text()) : alarm, Notice.State.RAISED, 0, isLate, false, unansweredMs,
-                details(alarm, missing, ""));
+        Alarm announced = steps > 0 ? alarm.withPrefix("It got worse: ") : alarm;
+        tell(announced, Notice.State.RAISED, 0, isLate, false, unansweredMs, details(announced, missing, ""));
         Map<String, String> fields = alarm.fields();
+        fields.putAll(alarm.sentence().fields());
         if (!missing.isEmpty()) {
             fields.putAll(Map.of(NoticeDetails.MISSING, missing, "alone", Boolean.toString(allClear.presence().isAlone())));
         }
@@ -97,7 +98,7 @@ final class Decisions {
 
     private void clear(Alarm ending, boolean isRecovery, Map<String, String> more) {
         String objection = isRecovery ? allClear.objection(ending.source()) : "";
-        Alarm alarm = ending.withText(ending.text() + objection);
+        Alarm alarm = ending.withText(ending.sentence().then(objection));
         boolean isLate = more.containsKey("late");
         tell(alarm, Notice.State.CLEARED, 0, isLate, !isRecovery || !objection.isEmpty(), 0,
                 details(alarm, more.getOrDefault(NoticeDetails.MISSING, ""), more.getOrDefault(NoticeDetails.OUTAGE, "")));
@@ -179,17 +180,16 @@ final class Decisions {
         Alarm alarm = open.value();
         LogbookEntry<Long> last = book.reminders.get(alarm.id());
         long number = last == null ? 1 : last.value() + 1;
-        Alarm present = result.present(open);
-        String text = (result.isFound(alarm) ? "Reminder: " : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ")
-                + present.text();
-        tell(present.withText(text), Notice.State.REMINDER, number, false, false, 0, details(present, Reunion.missingHost(open), ""));
+        Alarm present = result.present(open)
+                .withPrefix(result.isFound(alarm) ? "Reminder: " : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ");
+        tell(present, Notice.State.REMINDER, number, false, false, 0, details(present, Reunion.missingHost(open), ""));
         // The entry holds the value that people know. They do not get each late reminder, so a worse value in one is still news.
         // A moment within the limits takes nothing back.
         Alarm before = book.lastTold(open).value();
         boolean isBetter = book.ruleOf(alarm.source())
                 .filter(rule -> rule.excess(present.evidence().value()) < rule.excess(before.evidence().value())).isPresent();
         boolean isKnownNow = result.isFound(alarm) && (Reminders.oneIn(number) == 1 || isBetter);
-        Map<String, String> fields = (isKnownNow ? present : before).withText(text).fields();
+        Map<String, String> fields = (isKnownNow ? present : before).withText(present.sentence()).fields();
         fields.put("number", Long.toString(number));
         edits.add(book.reminders.put(alarm.id(), fields));
     }
@@ -229,14 +229,10 @@ final class Decisions {
 
     private NoticeDetails details(Alarm alarm, String missing, String outage) {
         String probe = alarm.source().sensor();
-        if (probe.isEmpty()) {
-            return new NoticeDetails("", missing, outage, now.wall(), result.zone);
-        }
-        String wholeSensor = alarm.source().isSilence() ? "" : result.names.ids(probe).get(0);
-        // The evidence is the last bad reading, but that sentence has the present one.
-        long measured = alarm.text().contains(Sentences.MOSTLY) ? now.wall()
-                : allClear.watched().arrivals(probe).toWall(alarm.evidence().newest().time());
-        return new NoticeDetails(wholeSensor, missing, outage, measured, result.zone);
+        String wholeSensor = probe.isEmpty() || alarm.source().isSilence() ? "" : result.names.ids(probe).get(0);
+        Wording sentence = alarm.sentence().cutTo(Notice.MAX_TEXT);
+        long measured = sentence.hasCurrentValue() ? sentence.measured() : now.wall();
+        return new NoticeDetails(wholeSensor, missing, outage, measured, result.zone, sentence);
     }
 
     private void forgetStarts(Presence presence) {

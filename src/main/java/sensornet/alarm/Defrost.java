@@ -58,7 +58,7 @@ record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
 
     /** Notes that it holds that alarm back. Every member finds the same key. */
     Edit hold(Alarm alarm, AlarmBook book) {
-        Map<String, String> fields = new HashMap<>(alarm.withText("Snoozed: " + alarm.text()).fields());
+        Map<String, String> fields = new HashMap<>(alarm.withPrefix("Snoozed: ").fields());
         fields.put(IDENTITY, identity());
         return book.held.put(Notice.digest(identity() + "\n" + alarm.source().rule()), fields);
     }

@@ -18,8 +18,8 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
             String host = disk.event().key();
             if (hasChannel && !book.retired.has(host)) {
                 result.found(result.alarm(Alarm.Source.builtIn(Alarm.Kind.DISK, "host " + host + " disk", host),
-                        disk.event().id().toString(),
-                        disk.at(result.now), Alarm.Evidence.NONE, "On host " + host + ", " + disk.value()));
+                        disk.event().id().toString(), disk.at(result.now), Alarm.Evidence.NONE,
+                        Wording.of("On host " + host + ", ").then(Wording.parse(disk.value(), 0))));
             }
         }
         book.raised.all().stream().filter(alarm -> !alarm.value().source().host().isEmpty()).forEach(this::review);
@@ -44,10 +44,11 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
             return;
         }
         LogbookEntry<String> last = due.get(due.size() - 1);
-        Alarm alarm = result.alarm(LOSS, last.event().key(), last.at(result.now), Alarm.Evidence.NONE, "Rules or other settings may be"
-                + " lost: the logbook of host " + Sentences.some(due.stream().map(LogbookEntry::value).distinct().toList())
+        String text = "Rules or other settings may be lost: the logbook of host "
+                + Sentences.some(due.stream().map(LogbookEntry::value).distinct().toList())
                 + " was damaged. Check the rules with peer alarm list and the people with peer person list, add what is missing,"
-                + " and then run peer alarm ack group");
+                + " and then run peer alarm ack group";
+        Alarm alarm = result.alarm(LOSS, last.event().key(), last.at(result.now), Alarm.Evidence.NONE, Wording.of(text));
         result.found(alarm);
         if (!open.isEmpty() && !isTold(last, open)) {
             result.renew(alarm, "more was lost", 0);
@@ -101,11 +102,11 @@ record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean h
         } else if (open.value().source().kind() == Alarm.Kind.DISK) {
             if (!book.disks.has(host)) {
                 result.recovered(open, now, Alarm.Evidence.NONE,
-                        "The disk of host " + host + " has room again after " + result.lasted(open, now));
+                        Wording.of("The disk of host " + host + " has room again after " + result.lasted(open, now)));
             }
         } else if (presence.isMember(host)) {
             long came = presence.came(host) > result.since(open) ? presence.came(host) : now; // or the other side of a cut missed it
-            result.recovered(open, came, Alarm.Evidence.NONE, "Host " + host + " is back after " + result.lasted(open, came));
+            result.recovered(open, came, Alarm.Evidence.NONE, Wording.of("Host " + host + " is back after " + result.lasted(open, came)));
         }
     }
 }

@@ -224,10 +224,10 @@ final class LateCheck {
                 + result.clock(last.end()), result.scale);
         Alarm.Source source = rule.source(series.owner.id, "");
         Alarm alarm = result.alarm(source, term.identity() + " late " + first.first().time(), first.since(),
-                new Alarm.Evidence(worst, worst, first.first().time(), last.last().mark()), text);
+                new Alarm.Evidence(worst, worst, first.first().time(), last.last().mark()), Wording.of(text));
         Alarm ending = new Alarm(alarm.id(), source, alarm.since(), last.end() - first.since(),
                 new Alarm.Evidence(series.newest().value(), worst, first.first().time(), last.last().mark()),
-                text + "; now it is " + Sentences.at(series.newest().value(), rule.quantity(), result.scale));
+                alarm.sentence().then(Wording.NOW_IT_IS).thenValue(PairWords.at(series, result), series.measuredAt()));
         return new Assessment.Late(alarm, ending, told.follows(source, first));
     }
 

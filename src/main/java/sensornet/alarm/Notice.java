@@ -137,15 +137,42 @@ public record Notice(String alarm, State state, long number, String rule, String
 
     @Internal
     public Notice withText(String other) {
-        return new Notice(alarm, state, number, rule, sensor, host, value, since, other, to, late, unresolved, waitMs, unansweredMs,
-                details);
+        return with(Wording.of(other));
+    }
+
+    private Notice with(Wording other) {
+        return new Notice(alarm, state, number, rule, sensor, host, value, since, other.text(), to, late, unresolved, waitMs, unansweredMs,
+                details.with(other));
+    }
+
+    @Internal
+    public Wording sentence() {
+        return details.wording() == null ? Wording.parse(text, details.measured()) : details.wording();
+    }
+
+    /** Appends the note, and shortens the sentence if both do not fit. */
+    @Internal
+    public Notice withNote(String note) {
+        return with(sentence().cutTo(MAX_TEXT - note.length()).then(note));
+    }
+
+    /** Returns a reminder that repeats this message of an open alarm. It is only sent, and never written to the logbook. */
+    @Internal
+    public Notice asReminder(long otherNumber) {
+        return new Notice(alarm, State.REMINDER, otherNumber, rule, sensor, host, value, since, text, to, false, false, 0, 0, details)
+                .with(Wording.of(state == State.RAISED ? "Still open: " : "").then(sentence()));
     }
 
     /** As people are to read it at that time of day. A message may have waited for a delay, a round of reminders or the uplink. */
     @Internal
     public Notice asReadAt(long wallMs) {
-        boolean isOld = details.measured() != 0 && wallMs - details.measured() > PRESENT_MS;
-        return isOld ? withText(Sentences.measuredAt(text, Sentences.clock(details.measured(), wallMs, details.zone()))) : this;
+        Wording sentence = sentence();
+        if (!sentence.hasValue() || sentence.measured() == 0 || wallMs - sentence.measured() <= PRESENT_MS) {
+            return this;
+        }
+        // After the last value of a failed probe, that of the other probe may still be current.
+        Wording dated = sentence.dated(Sentences.clock(sentence.measured(), wallMs, details.zone()));
+        return with(wallMs - details.measured() > PRESENT_MS ? dated.inThePast() : dated);
     }
 
     /** Whether its value is a step further beyond its limit than that of an earlier message with the same subject. */

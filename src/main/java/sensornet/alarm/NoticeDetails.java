@@ -14,15 +14,20 @@ import sensornet.logbook.LogbookEvent;
  * @param wholeSensor the id that stands for all probes of the sensor, if the trouble is not that of one probe
  * @param missing the host whose absence is the cause of the alarm
  * @param outage for the end of such an alarm, the sentence that says that the hosts were only cut off from each other
- * @param measured when the value in the sentence was measured, or else the sentence was made, in milliseconds since 1970; 0 if unknown
+ * @param measured when the sentence's current value was measured, or else it was made, in milliseconds since 1970; 0 if unknown
  * @param zone of the times in the sentence
+ * @param wording the sentence with its past tense; null if only its text is known
  */
 @Internal
-public record NoticeDetails(String wholeSensor, String missing, String outage, long measured, ZoneId zone) {
-    static final NoticeDetails NONE = new NoticeDetails("", "", "", 0, ZoneId.systemDefault());
+public record NoticeDetails(String wholeSensor, String missing, String outage, long measured, ZoneId zone, Wording wording) {
+    static final NoticeDetails NONE = new NoticeDetails("", "", "", 0, ZoneId.systemDefault(), null);
     /** These two are also fields of an alarm's own entries. */
     static final String MISSING = "missing";
     static final String OUTAGE = "outage";
+
+    NoticeDetails with(Wording other) {
+        return new NoticeDetails(wholeSensor, missing, outage, measured, zone, other);
+    }
 
     Map<String, String> fields() {
         Map<String, String> fields = new HashMap<>(Map.of("whole", wholeSensor, MISSING, missing, OUTAGE, outage));
@@ -30,12 +35,15 @@ public record NoticeDetails(String wholeSensor, String missing, String outage, l
         if (measured != 0) {
             fields.putAll(Map.of("measured", Long.toString(measured), "zone", zone.getId()));
         }
+        if (wording != null) {
+            fields.putAll(wording.fields());
+        }
         return fields;
     }
 
     static NoticeDetails of(LogbookEvent event) {
         return new NoticeDetails(event.field("whole"), event.field(MISSING), event.field(OUTAGE), Alarm.whole(event, "measured"),
-                zone(event.field("zone")));
+                zone(event.field("zone")), Wording.storedIn(event));
     }
 
     /** The Java of another host may know more zones. */

@@ -137,7 +137,7 @@ final class OutageCheck {
         Alarm alarm = new Alarm(Notice.digest("outage " + last.time()), Alarm.Source.builtIn(Alarm.Kind.IDLE, RecordingCheck.RULE, ""),
                 now.toWall(from), to - from, Alarm.Evidence.NONE, "The group recorded nothing from " + result.clock(from) + " to "
                         + result.clock(to) + " (" + length + "): no host was running, as in a power cut");
-        return Optional.of(new Assessment.Late(alarm, alarm.withText("The group records again after " + length), false));
+        return Optional.of(new Assessment.Late(alarm, alarm.withText(Wording.of("The group records again after " + length)), false));
     }
 
     private boolean endedAnAlarmJustBefore(long time, Now now) {

@@ -1,7 +1,6 @@
 package sensornet.alarm;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a message about one probe of a pair adds about the others. For a single probe that is nothing. */
@@ -10,33 +9,34 @@ final class PairWords {
     }
 
     /** Such as "; its probe lab2 is at -20 °C". */
-    static String otherValues(WatchedSeries series, Assessment result) {
+    static Wording otherValues(WatchedSeries series, Assessment result) {
         WatchedSensor sensor = series.owner.sensor();
-        return sensor.isPair() ? values(sensor.otherProbes(series), result) : "";
+        return sensor.isPair() ? values(sensor.otherProbes(series), result) : Wording.of("");
     }
 
-    static String values(Stream<WatchedSeries> probes, Assessment result) {
-        return probes.filter(probe -> probe.newest() != null).map(probe -> value(probe, result)).collect(Collectors.joining());
+    static Wording values(Stream<WatchedSeries> probes, Assessment result) {
+        return probes.filter(probe -> probe.newest() != null).map(probe -> value(probe, result)).reduce(Wording.of(""), Wording::then);
     }
 
-    private static String value(WatchedSeries series, Assessment result) {
-        return "; its probe " + series.owner.id + (series.isReporting(result.now) ? " is " : " is silent, and was last ")
-                + at(series, result);
+    private static Wording value(WatchedSeries series, Assessment result) {
+        Wording start = Wording.of("; its probe " + series.owner.id);
+        return series.isReporting(result.now) ? start.then(Wording.IS).thenValue(at(series, result), series.measuredAt())
+                : start.then(" is silent, and was last " + at(series, result));
     }
 
     static String at(WatchedSeries series, Assessment result) {
         return Sentences.at(series.newest().value(), series.rules().quantity(), result.scale);
     }
 
-    static String whoWatches(WatchedSeries stopped, List<WatchedSeries> others) {
+    static Wording whoWatches(WatchedSeries stopped, List<WatchedSeries> others) {
         WatchedSensor sensor = stopped.owner.sensor();
         long giving = sensor.allSeries().filter(series -> series.rules() == stopped.rules() && series.exists()).count();
         if (!sensor.isPair() || giving < 2) {
-            return ""; // a door contact has no other probe in the thermometer beside it
+            return Wording.of(""); // a door contact has no other probe in the thermometer beside it
         }
         if (others.isEmpty()) {
-            return ". No other probe reports, so " + sensor.name + " is unwatched";
+            return Wording.of(". No other probe reports, so " + sensor.name).then(Wording.IS).then("unwatched");
         }
-        return ". The other probe still watches";
+        return Wording.of(". The other probe still watches");
     }
 }

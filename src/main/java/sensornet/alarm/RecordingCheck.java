@@ -90,10 +90,10 @@ final class RecordingCheck {
     /** The time tells apart outages with no reading between them, and is coarse so that members agree on it. */
     private void found(Assessment result, Alarm.Kind kind, long since, String why) {
         result.found(result.alarm(Alarm.Source.builtIn(kind, RULE, ""), lastSequence + " " + result.now.toWall(since) / LEAST_MS, since,
-                Alarm.Evidence.NONE, "The group has recorded nothing since " + result.clock(since) + ": " + why));
+                Alarm.Evidence.NONE, Wording.of("The group has recorded nothing since " + result.clock(since) + ": " + why)));
     }
 
     private static void recovered(Assessment result, LogbookEntry<Alarm> open, long at) {
-        result.recovered(open, at, Alarm.Evidence.NONE, "The group records again after " + result.lasted(open, at));
+        result.recovered(open, at, Alarm.Evidence.NONE, Wording.of("The group records again after " + result.lasted(open, at)));
     }
 }

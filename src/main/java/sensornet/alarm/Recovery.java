@@ -110,8 +110,8 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         Sample last = givenUp.newest();
         Alarm.Mark covered = living.stream().map(series -> series.newest().mark()).max(Alarm.Mark.ORDER).orElse(last.mark());
         result.endWithoutAllClear(open, new Alarm.Evidence(last.value(), worst, open.value().evidence().from(), covered),
-                "it goes on without " + givenUp.owner.id + ", which was last " + PairWords.at(givenUp, result)
-                        + PairWords.values(living.stream(), result));
+                Wording.of("it goes on without " + givenUp.owner.id + ", which was last " + PairWords.at(givenUp, result))
+                        .then(PairWords.values(living.stream(), result)));
     }
 
     private void recover(WatchedSeries series, long goodSince, double worst) {
@@ -127,8 +127,8 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
             covered = judge.beforeRelapse();
             series.spans.add(covered.time(), newest.time(), result.now.steady(), 0);
         }
+        Wording back = Sentences.recovery(rule, newest.value(), series.measuredAt(), worst, result.lasted(open, goodSince), result.scale);
         result.recovered(open, goodSince, new Alarm.Evidence(newest.value(), worst, raised.from(), covered.mark()),
-                series.subject() + Sentences.recovery(rule, newest.value(), worst, result.lasted(open, goodSince), result.scale)
-                        + PairWords.otherValues(series, result));
+                Wording.of(series.subject()).then(back).then(PairWords.otherValues(series, result)));
     }
 }

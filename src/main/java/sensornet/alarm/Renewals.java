@@ -52,7 +52,7 @@ record Renewals(SeriesReader record, Assessment result, LogbookEntry<Alarm> open
         Excursion excursion = probe.excursion();
         boolean beganEarlier = hasUntoldPeak(seen, probe) && excursion.first().time() < open.value().evidence().from();
         Alarm next = probe.alarm(beganEarlier ? excursion.since() : result.since(open), result);
-        result.renew(next.withText(next.text() + course.remark(result.scale)), "it has got worse", 2 * Worsening.steps(open));
+        result.renew(next.withText(next.sentence().then(course.remark(result.scale))), "it has got worse", 2 * Worsening.steps(open));
     }
 
     /** When a fridge that was too warm rings for being too cold, or the other way round; {@link Now#NEVER} if that is not the case. */

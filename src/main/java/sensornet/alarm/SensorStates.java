@@ -90,13 +90,14 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
     private Finding finding(PastLimit past) {
         WatchedSeries series = past.series();
         double value = series.newest().value();
-        String breach = series.subject() + Sentences.breach(past.rule(), value, false, value, result.scale);
+        Wording breach = Wording.of(series.subject())
+                .then(Sentences.breach(past.rule(), value, false, value, series.measuredAt(), result.scale));
         long now = result.now.steady();
         String text;
         if (series.isQuiet(result.now)) {
-            text = Sentences.inThePast(breach) + ", and has been silent since " + result.clock(series.newest().heard());
+            text = breach.past() + ", and has been silent since " + result.clock(series.newest().heard());
         } else {
-            text = breach + " for " + roughly(now - past.since())
+            text = breach.text() + " for " + roughly(now - past.since())
                     + (past.rings() == Now.NEVER ? "" : "; it rings in " + roughly(past.rings() - now));
         }
         return Finding.trouble(Finding.PAST_LIMIT, series.owner.sensor().name, text, "");

@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import sensornet.base.Internal;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
@@ -20,7 +19,6 @@ import sensornet.internal.quantity.TemperatureScale;
 public final class Sentences {
     static final String MOSTLY = " for most of the time";
 
-    private static final Pattern PRESENT_VALUE = Pattern.compile(" is ((?:back )?at -?\\d.*?)(?=[,;]| after | \\(|$)");
     private static final int MOST_NAMED = 5;
     private static final int MANY_NAMED = 20;
     /** For the sensors of a missing host. The rest of {@link Notice#MAX_TEXT} is for the words around them, and those of a reminder. */
@@ -130,12 +128,12 @@ public final class Sentences {
     }
 
     /** What stands between the sensor and "since 03:12". */
-    static String breach(Rule rule, double lastBad, boolean isIntermittent, double newest, TemperatureScale scale) {
+    static Wording breach(Rule rule, double lastBad, boolean isIntermittent, double newest, long measured, TemperatureScale scale) {
         String passed = passed(rule, lastBad, scale);
         if (badState(rule).isPresent()) {
-            return " has been " + passed;
+            return Wording.of(" has been " + passed);
         }
-        return " is " + at(newest, rule, scale) + ", " + passed + (isIntermittent ? MOSTLY : "");
+        return Wording.IS.thenValue(at(newest, rule, scale), measured).then(", " + passed + (isIntermittent ? MOSTLY : ""));
     }
 
     /** Such as ", rising 4 °C an hour"; empty for NaN, and for anything but a temperature. */
@@ -154,24 +152,14 @@ public final class Sentences {
         return " was " + passed(rule, worst, scale) + when + worst(rule, worst, scale);
     }
 
-    /** The sentence of an alarm whose value is not the newest any more. */
-    static String inThePast(String text) {
-        return text.replace(" is at ", " was at ");
-    }
-
-    /** The same with the time of its value, such as "was at 8 °C at 03:12". */
-    static String measuredAt(String text, String clock) {
-        return inThePast(PRESENT_VALUE.matcher(text.replace("; now it is ", "; it is ")).replaceFirst(" was $1 at " + clock));
-    }
-
     /** What follows the sensor when its alarm clears. */
-    static String recovery(Rule rule, double value, double worst, String lasted, TemperatureScale scale) {
+    static Wording recovery(Rule rule, double value, long measured, double worst, String lasted, TemperatureScale scale) {
         String at = at(value, rule, scale);
         String after = " after " + lasted + (Double.isNaN(worst) ? "" : " " + passed(rule, worst, scale) + worst(rule, worst, scale));
         if (rule.condition() instanceof Condition.Unchanged) {
-            return " changes again and is " + at + "," + after;
+            return Wording.of(" changes again and").then(Wording.IS).thenValue(at, measured).then("," + after);
         }
-        return (badState(rule).isPresent() ? " is " + at + " again" : " is back " + at) + after;
+        return (badState(rule).isPresent() ? Wording.of(" is " + at + " again") : Wording.IS.thenValue("back " + at, measured)).then(after);
     }
 
     private static String worst(Rule rule, double worst, TemperatureScale scale) {
@@ -186,7 +174,7 @@ public final class Sentences {
     }
 
     /** The first sentence stands alone as a headline. The second names all sensors that fit: each may be a freezer that needs a visit. */
-    static String missing(String host, String since, List<String> sensors, List<String> travellers) {
+    static Wording missing(String host, String since, List<String> sensors, List<String> travellers) {
         int most = sensors.size();
         int bytes = String.join(", ", sensors).getBytes(StandardCharsets.UTF_8).length;
         while (bytes > SENSORS_BYTES && most > 2) {
@@ -195,10 +183,10 @@ public final class Sentences {
         String headline = "Host " + host + " has been missing since " + since
                 + (travellers.isEmpty() ? "" : " (as seen from " + some(travellers) + ", which may have been away)");
         if (sensors.isEmpty()) {
-            return headline;
+            return Wording.of(headline);
         }
-        return headline + ". That leaves " + sensors.size() + (sensors.size() == 1 ? " sensor" : " sensors") + " unwatched: "
-                + some(sensors, most);
+        return Wording.of(headline + ". That leaves " + sensors.size() + (sensors.size() == 1 ? " sensor" : " sensors") + " unwatched: "
+                + some(sensors, most));
     }
 
     /** With its unit, such as "-12.5 °C". */

@@ -205,8 +205,9 @@ final class SilenceCheck {
         String what = namesQuantity ? " has sent no " + ColumnMeaning.of(series.column).label() : " has been silent";
         String since = " since " + result.clock(last.heard()) + (series.newest() == null ? " or earlier" : "");
         String lastValue = Double.isNaN(value) ? "" : "; it was last " + Sentences.at(value, series.rules().quantity(), result.scale);
-        String text = series.owner.name() + what + since + lastValue + " (silence limit " + Spans.words(DurationText.rounded(limitMs)) + ")"
-                + PairWords.whoWatches(series, watchingInsteadOf(series));
+        String limit = " (silence limit " + Spans.words(DurationText.rounded(limitMs)) + ")";
+        Wording text = Wording.of(series.owner.name() + what + since + lastValue + limit)
+                .then(PairWords.whoWatches(series, watchingInsteadOf(series)));
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);
         result.found(alarm);
@@ -269,9 +270,12 @@ final class SilenceCheck {
             double value = series.column.isEmpty() ? Double.NaN : newest.value();
             boolean isSameProbe = series.owner.id.equals(open.value().source().sensor());
             String name = isSameProbe ? series.owner.name() : series.owner.sensor().name;
+            Wording text = Wording.of(name + " reports again after " + result.lasted(open, newest.heard()) + " of silence");
+            if (!Double.isNaN(value)) {
+                text = text.then(", and").then(Wording.IS).thenValue(PairWords.at(series, result), series.measuredAt());
+            }
             result.recovered(open, newest.heard(), new Alarm.Evidence(value, Double.NaN, open.value().evidence().from(), newest.mark()),
-                    name + " reports again after " + result.lasted(open, newest.heard()) + " of silence"
-                            + (Double.isNaN(value) ? "" : ", and is " + Sentences.at(value, series.rules().quantity(), result.scale)));
+                    text);
         }
     }
 }

@@ -89,8 +89,9 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         worst.filter(series -> open.compare(series.newest(), alarm.evidence().newest()) > 0).ifPresent(series -> {
             Sample newest = series.newest();
             Alarm.Evidence evidence = new Alarm.Evidence(newest.value(), alarm.evidence().worst(), alarm.evidence().from(), newest.mark());
-            String text = Sentences.inThePast(alarm.text()) + (series.isAlive(now) ? "; now it is " : "; it was last ")
-                    + Sentences.at(newest.value(), alarm.source().quantity(), result.scale);
+            String at = Sentences.at(newest.value(), alarm.source().quantity(), result.scale);
+            Wording text = alarm.sentence().outdated()
+                    .then(series.isAlive(now) ? Wording.NOW_IT_IS.thenValue(at, series.measuredAt()) : Wording.of("; it was last " + at));
             result.unsettled.put(alarm.id(), new Alarm(alarm.id(), alarm.source(), alarm.since(), alarm.lastedMs(), evidence, text));
         });
     }

@@ -68,6 +68,11 @@ final class WatchedSeries {
         return newest;
     }
 
+    /** Returns the time of day at which the newest value was measured. */
+    long measuredAt() {
+        return owner.arrivals.toWall(newest().time());
+    }
+
     boolean isUnder(Rule rule) {
         return newest != null && rules.onValues().contains(rule);
     }

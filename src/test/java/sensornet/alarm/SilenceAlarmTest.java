@@ -139,10 +139,10 @@ class SilenceAlarmTest {
     @Test
     void sensorsOfADeadHostAreCountedOnlyWhenTheMessageIsFull() {
         assertEquals("Host c has been missing since 03:05. That leaves 1 sensor unwatched: Freezer",
-                Sentences.missing("c", "03:05", List.of("Freezer"), List.of()));
+                Sentences.missing("c", "03:05", List.of("Freezer"), List.of()).text());
         List<String> names = IntStream.range(100, 300).mapToObj(i -> "Kühlraum " + i).toList();
-        assertTrue(Sentences.missing("c", "03:05", names.subList(0, 46), List.of()).endsWith("Kühlraum 144 and Kühlraum 145"));
-        String full = Sentences.missing("c", "03:05", names, List.of());
+        assertTrue(Sentences.missing("c", "03:05", names.subList(0, 46), List.of()).text().endsWith("Kühlraum 144 and Kühlraum 145"));
+        String full = Sentences.missing("c", "03:05", names, List.of()).text();
         assertTrue(full.endsWith("Kühlraum 144 and 155 more") && full.length() < Notice.MAX_TEXT - 150, full);
     }
 

@@ -135,7 +135,7 @@ final class ReadableMessage {
             if (first.late()) {
                 lines.add(new Line(News.PAST, first.text(), List.of(), label));
             } else if (last.state() == State.CLEARED && first.state() == State.RAISED && (open.isEmpty() || !last.unresolved())) {
-                String was = first.text().replaceFirst(" is ", " was ").replaceFirst("\\.$", "");
+                String was = first.sentence().past().replaceFirst("\\.$", "");
                 lines.add(new Line(News.PAST, open.isEmpty() ? was + ". Then: " + last.text() : "Before that: " + was, List.of(), label));
             } else if (open.isEmpty()) {
                 lines.add(new Line(last.unresolved() ? News.UNRESOLVED : News.CLEARED, last.text(), List.of(), label));

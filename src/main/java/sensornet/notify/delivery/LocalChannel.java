@@ -214,9 +214,7 @@ final class LocalChannel {
         Set<String> included = batch.stream().map(Notice::alarm).collect(Collectors.toSet());
         long number = Long.parseUnsignedLong(batch.get(0).key(), 16); // gives a key that no other reminder has
         return open.get().filter(n -> !included.contains(n.alarm()) && (isRound || ended.contains(n.subject())))
-                .map(n -> new Notice(n.alarm(), State.REMINDER, number, n.rule(), n.sensor(), n.host(), n.value(), n.since(),
-                        n.state() == State.RAISED ? "Still open: " + n.text() : n.text(), n.to(), false, false, 0, 0, n.details()))
-                .toList();
+                .map(n -> n.asReminder(number)).toList();
     }
 
     /** Begins the next of {@link #following}, unless a request is under way. */

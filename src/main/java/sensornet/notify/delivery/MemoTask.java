@@ -51,7 +51,10 @@ final class MemoTask implements BackgroundTask {
         static Optional<Update> ofAcknowledgement(LogbookEvent event) {
             String comment = event.field("comment").isEmpty() ? "" : " (" + event.field("comment") + ")";
             String by = "acknowledged by " + event.author() + comment;
-            String text = event.field(Edit.SUMMARY).replaceFirst("^Acknowledged: ", "").replaceFirst(Pattern.quote(comment) + "$", "");
+            String text = event.field("text");
+            if (text.isEmpty()) { // Hosts up to release 0.9.0 write only the summary.
+                text = event.field(Edit.SUMMARY).replaceFirst("^Acknowledged: ", "").replaceFirst(Pattern.quote(comment) + "$", "");
+            }
             return Optional.of(new Update(ACKNOWLEDGED, event.key(), event.key(), by, "Alarm " + by + ": " + text, ACKNOWLEDGED_MS));
         }
 

@@ -44,7 +44,7 @@ final class Routing {
         /** The message as a stand-in gets it. */
         Notice explained(Notice n) {
             String note = Notice.line(" (The rule has lost its channel " + String.join(", ", lost) + ": no running host has it.)", 300);
-            return n.withText(Notice.line(n.text(), Notice.MAX_TEXT - note.length()) + note);
+            return n.withNote(note);
         }
     }
 

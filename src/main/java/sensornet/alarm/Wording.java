@@ -1,0 +1,100 @@
+package sensornet.alarm;
+
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import sensornet.base.Internal;
+import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookEvent;
+
+/**
+ * A sentence together with its past tense, which people get if a message has waited. Both are built from the same parts, so no code has to
+ * search a finished sentence for its verbs.
+ *
+ * @param valueEnd the index in {@code past} after the first measured value, where its time can be inserted; 0 if there is no such value
+ * @param measured when that value was measured, in milliseconds since 1970
+ */
+@Internal
+public record Wording(String text, String past, int valueEnd, long measured) {
+    static final Wording IS = of(" is ", " was ");
+    static final Wording NOW_IT_IS = of("; now it is ", "; it was ");
+
+    private static final String VALUE_END = "value_end";
+    private static final Pattern PRESENT_VERB = Pattern.compile("(?: now( it))? is (?=(?:back )?at -?\\d)");
+    private static final Pattern OWN_VALUE = Pattern.compile("(?<!its probe \\S{1,99}) was (back )?at -?\\d.*?(?=[,;]| after | \\(|$)");
+
+    /** Returns words that are the same in both tenses. */
+    static Wording of(String text) {
+        return of(text, text);
+    }
+
+    private static Wording of(String text, String past) {
+        return new Wording(text, past, 0, 0);
+    }
+
+    /** Reads {@link #fields} back. Returns null for an event that has none. */
+    static Wording storedIn(LogbookEvent event) {
+        String text = event.field(Edit.SUMMARY);
+        return event.field(VALUE_END).isEmpty() ? null : new Wording(text, event.fields().getOrDefault("past", text),
+                (int) Alarm.whole(event, VALUE_END), Alarm.whole(event, "value_time"));
+    }
+
+    /** Guesses the past tense where only the text is known, as from a released constructor or a host of release 0.9.0. */
+    static Wording parse(String text, long measured) {
+        String past = PRESENT_VERB.matcher(text).replaceAll("$1 was ");
+        if (past.equals(text)) {
+            return of(text, text.replaceFirst(" is ", " was "));
+        }
+        return new Wording(text, past, OWN_VALUE.matcher(past).results().mapToInt(MatchResult::end).max().orElse(0), measured);
+    }
+
+    /** Returns what an event needs beside its summary, which is the text. */
+    Map<String, String> fields() {
+        return equals(of(text)) ? Map.of(VALUE_END, "0")
+                : Map.of(VALUE_END, Integer.toString(valueEnd), "value_time", Long.toString(measured), "past", past);
+    }
+
+    Wording then(String more) {
+        return then(of(more));
+    }
+
+    Wording then(Wording more) {
+        if (hasValue() || !more.hasValue()) {
+            return new Wording(text + more.text, past + more.past, valueEnd, measured);
+        }
+        return new Wording(text + more.text, past + more.past, past.length() + more.valueEnd, more.measured);
+    }
+
+    /** Appends a value, such as "at 8 °C", that was measured at that time of day. */
+    Wording thenValue(String value, long wallMs) {
+        return then(new Wording(value, value, value.length(), wallMs));
+    }
+
+    boolean hasValue() {
+        return valueEnd > 0 && valueEnd <= past.length();
+    }
+
+    /** Returns whether the text gives its value as the current one. It does not for a probe that has failed. */
+    boolean hasCurrentValue() {
+        return hasValue() && !text.regionMatches(0, past, 0, valueEnd);
+    }
+
+    Wording inThePast() {
+        return new Wording(past, past, valueEnd, measured);
+    }
+
+    /** Returns the sentence of an open alarm whose value is no longer the newest. */
+    Wording outdated() {
+        return hasValue() ? of(past) : this;
+    }
+
+    /** Adds the time to the value, as in "was at 8 °C at 03:12". A current value moves to the past tense. */
+    Wording dated(String clock) {
+        String start = past.substring(0, valueEnd) + " at " + clock;
+        return of(start + (hasCurrentValue() ? past : text).substring(valueEnd), start + past.substring(valueEnd));
+    }
+
+    Wording cutTo(int maxChars) {
+        return new Wording(Notice.line(text, maxChars), Notice.line(past, maxChars), valueEnd, measured);
+    }
+}
