@@ -25,8 +25,8 @@ export function columnsFor(cells, width, height) {
 /** @type {(one: Glance, isMock: boolean) => Cell} */
 function cellOf({sensor, quantity, level, status, age, isOld, isUnwatched}, isMock) {
   const shown = newest(sensor.id, quantity);
-  const notes = [isMock && 'made up', isOld ? age : status || isUnwatched && 'no limit', sensor.place,
-    !isOld && sensor.age_seconds > JUST_NOW_S && age];
+  const notes = [isMock && 'made up', isOld && level === 'maintenance' && status, isOld ? age : status || isUnwatched && 'no limit',
+    sensor.place, !isOld && sensor.age_seconds > JUST_NOW_S && age];
   return {id: sensor.id, look: level + (isOld ? ' old' : ''), name: sensor.name, text: shown?.text ?? '–',
     unit: described(quantity).unit + (shown?.kind === 'today' ? ' today' : ''), note: notes.filter(note => note).join(' · ')};
 }
