@@ -116,13 +116,18 @@ class OtherToolsIT {
             Await.until("the alarm is handled", () -> handled.toFile().length() == 1);
             run(peer, "alarm", "ack", "air");
             Await.until("the acknowledgement is handled", () -> handled.toFile().length() == 2);
-            for (String title : List.of("All clear: Cellar", "2 alarms cleared: Attic, Cellar", "Still open")) {
+            for (String title : List.of("All clear: Cellar", "2 alarms cleared: Attic, Cellar", "Still open", "Network outage",
+                    "Alarm ended, not resolved: Cellar", "2 alarms ended, not resolved: Attic, Cellar",
+                    "1 alarm ended, not resolved, 2 cleared", "Watched again: Freezer 2", "Watched again: 20 sensors")) {
                 shell("echo '" + title + "' | " + call + " +15550100");
             }
             assertEquals(List.of("From=+15550199&To=+15550100&Twiml=<Response><Say loop='3'>Alarm: Room R D</Say></Response>"), calls);
 
-            shell("echo '2 alarms, 2 cleared' | " + call + " +15550100");
-            assertEquals(2, calls.size(), "mixed news calls");
+            for (String title : List.of("2 alarms, 2 cleared", "1 alarm, 1 ended, not resolved", "Alarm: Network outage", "A new title")) {
+                calls.clear();
+                shell("echo '" + title + "' | " + call + " +15550100");
+                assertEquals(1, calls.size(), title);
+            }
             save("call-phone", script.replace("TOKEN", "WRONG"));
             assertThrows(AssertionError.class, () -> shell("echo Test | " + call + " +15550100"), "a refused call is not sent");
             assertTrue(shell("echo Test | " + call + " +15550100 || true").contains(REFUSAL), "the owner can see why");
