@@ -40,6 +40,9 @@ class VerifyIT {
 
         Path file = three.get(1).dataDir().resolve("b").resolve(Streams.sensor(three.get(0)) + ".csv");
         Files.writeString(file, Files.readString(file).replaceFirst("(?m)^(\\d+,[^,]+,[^,]+,)", "$1" + "9"));
+        Jar.Ended single = verify("table", dirs[1]);
+        assertEquals(0, single.code(), single.out());
+        assertTrue(single.out().contains("the logbook and the journal\nnot checked: the values in the CSV files"), single.out());
         Jar.Ended changed = verify("table", dirs);
         assertEquals(1, changed.code(), changed.out());
         assertTrue(changed.out().contains("different from sequence "), changed.out());

@@ -78,7 +78,7 @@ public final class VerifyCommand implements Subcommand {
             return UNREADABLE;
         }
         bar.clear();
-        out.print(format.equals("json") ? json(verdict) + "\n" : text(verdict));
+        out.print(format.equals("json") ? json(verdict) + "\n" : text(verdict, upTo == 0));
         return verdict.identical() ? OK : DIFFERENT;
     }
 
@@ -107,7 +107,14 @@ public final class VerifyCommand implements Subcommand {
         return e.getMessage();
     }
 
-    private static String text(Verdict v) {
+    /** A single directory has nothing to be compared with, so "whole" says less than it seems to. */
+    private static String scope(Found only, boolean toTheEnd) {
+        String logs = only.running() ? "the logbook" : "the logbook and the journal";
+        return "checked: the numbering and format of the CSV rows" + (toTheEnd ? ", and the checksums of " + logs : "")
+                + "\nnot checked: the values in the CSV files; to compare them, also name a second copy, such as the live directory\n";
+    }
+
+    private static String text(Verdict v, boolean toTheEnd) {
         Table table = new Table("directory", ">sensors", ">compared", ">last", "peer", "record");
         boolean oneHash = v.first() == null;
         for (Found f : v.found()) {
@@ -131,6 +138,9 @@ public final class VerifyCommand implements Subcommand {
                 text.append("sha256 of ").append(v.from()).append("..").append(v.upTo()).append(": ").append(f.sha256()).append("  ")
                         .append(f.path()).append('\n');
             }
+        }
+        if (v.found().size() == 1) {
+            text.append(scope(v.found().get(0), toTheEnd));
         }
         if (v.first() != null) {
             text.append(Format.bad("different from sequence " + v.first().sequence() + " on")).append(", ")
