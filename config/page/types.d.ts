@@ -105,6 +105,8 @@ interface Watch {
   isQuiet: boolean;
   /** A reading has just come, whatever time it bears. */
   isSending: boolean;
+  /** The host is still copying the history, so it lacks the newest readings. */
+  isCopying: boolean;
 }
 
 /** `handled` is an acknowledged or snoozed alarm, and `beyond` a value past a limit whose delay still runs. */

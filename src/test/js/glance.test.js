@@ -26,6 +26,11 @@ test('only what the peer calls ok is green, and only under a limit that it keeps
   assert.equal(seen({temperature_c: null, further: {battery_pct: 80}}).level, 'unjudged');
 });
 
+test('a host that copies the history calls no sensor silent, and shows no old value as current', () => {
+  const {age, isOld, level} = seen({state: 'silent', age_seconds: 2e7, quiet_since: '2025-07-01T00:00Z'}, {isCopying: true});
+  assert.deepEqual([age, isOld, level], ['old value, copying history', true, 'quiet']);
+});
+
 test('the page has no test for silence of its own', () => {
   const missed = {age_seconds: 240, quiet_since: '2026-03-01T09:56Z'};
   assert.deepEqual([seen(missed).isOld, seen(missed).age], [false, '4 min ago']);

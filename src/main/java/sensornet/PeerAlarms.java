@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -38,6 +37,7 @@ import sensornet.base.host.ExitMarks;
 import sensornet.base.text.UserText;
 import sensornet.catalog.LiveCatalog;
 import sensornet.feed.RecordFeed;
+import sensornet.findings.MemberFindings;
 import sensornet.http.AlarmService;
 import sensornet.http.ChangeRefused;
 import sensornet.http.CheckedChange;
@@ -181,8 +181,11 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     /** What only this host knows. It does not block. */
     List<Finding> ownFindings() {
-        return Stream.concat(notifier.channelFindings().stream(), Stream.of(thread.trouble(), watcher.recordTrouble())
-                .filter(Objects::nonNull).map(this::cannotJudge)).toList();
+        List<Finding> found = new ArrayList<>(notifier.channelFindings());
+        Stream.ofNullable(thread.trouble()).forEach(why -> found.add(cannotJudge(why)));
+        Stream.ofNullable(watcher.recordTrouble())
+                .forEach(why -> found.add(MemberFindings.cannotJudge(logbook.roster().self(), why, "if that lasts, see its log")));
+        return found;
     }
 
     /** A watcher that hangs or fails must not take the rest of the list with it. */
@@ -227,8 +230,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     }
 
     private Finding cannotJudge(String why) {
-        String self = logbook.roster().self();
-        return Finding.trouble("cannot_judge", self, why, "read its log, and restart it").meaning(self + " may miss an alarm");
+        return MemberFindings.cannotJudge(logbook.roster().self(), why, "read its log, and restart it");
     }
 
     @Override

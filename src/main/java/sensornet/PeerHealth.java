@@ -180,6 +180,9 @@ final class PeerHealth implements AutoCloseable {
         if (sensors.isEmpty()) {
             found.add(Finding.advice("no_readings", "", "the group has no readings", "add a sensor with peer setup"));
         }
+        if (!now.isInView() && now.fetching() != null) { // this host lacks the newest readings and settings, and not_recording says so
+            found.removeIf(each -> each.kind().equals(Finding.QUIET) || each.severity() == Finding.Severity.ADVICE);
+        }
         return new FindingList(found).plus(HostReports.fitting(config.peerId(), own())); // also if its report cannot be written
     }
 

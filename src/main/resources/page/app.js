@@ -44,7 +44,7 @@ async function round(isFirst) {
   await care.refresh();
   await alarms.refresh();
   await refreshFindings();
-  await overview.refresh(members, status.shared_sensors);
+  await overview.refresh(members, status.shared_sensors, Boolean(status.peer.fetching));
   await hosts.refreshSensors();
   showGroup(status, members); // before the charts, which can be slow: an alarm must not wait for them
   shownAt = Date.now();

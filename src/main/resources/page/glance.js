@@ -59,7 +59,8 @@ function mainQuantity(sensor, values, {alarms, limits}) {
 }
 
 /** @type {(sensor: Sensor, watch: Watch, isOld: boolean) => string} */
-function ageOf({age_seconds: age, quiet_since: quiet}, {isSending}, isOld) {
+function ageOf({age_seconds: age, quiet_since: quiet}, {isSending, isCopying}, isOld) {
+  if (isCopying && isOld) return 'old value, copying history';
   if (age > UNSET_CLOCK_S) return 'clock was not set';
   if (age < -WRONG_CLOCK_S) return `clock ${length(-age)} ahead`;
   if (quiet && isSending) return `sends times of ${length(age)} ago`;

@@ -61,7 +61,7 @@ function causes(s, group) {
   const pastLimits = findings.filter(one => one.kind === 'past_limit'), missed = findings.filter(one => one.kind === 'host_missing');
   const ringing = board.alarms.filter(alarm => alarm.host && alarm.kind !== 'disk').map(alarm => alarm.host);
   const unrung = group.isMissing ? Object.keys(s.missing_since).filter(host => !ringing.includes(host)) : [], gone = [...ringing, ...unrung];
-  const quiet = quietOnes().filter(one => !pastLimits.some(({subject}) => subject === one.name));
+  const quiet = s.peer.fetching ? [] : quietOnes().filter(one => !pastLimits.some(({subject}) => subject === one.name));
   const hostOf = id => (probeOf(sensorOf(id), id) ?? sensorOf(id))?.host;
   const lostProbes = quiet.filter(one => isLostProbe(one.sensor)), unjudged = quiet.filter(one => !lostProbes.includes(one));
   const on = hosts => unjudged.filter(one => hosts.includes(hostOf(one.sensor))), others = unjudged.filter(one => !on(gone).includes(one));

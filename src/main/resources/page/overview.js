@@ -30,8 +30,9 @@ let showOpen = () => {};
 /**
  * @param {Host[]} hosts they know which of their sensors make values up, or have none
  * @param {object[]} shared the sensors that several hosts can receive
+ * @param {boolean} isCopying whether this host is still copying the history
  */
-export async function refresh(hosts, shared = []) {
+export async function refresh(hosts, shared = [], isCopying = false) {
   const first = [...new Set([...alarmed(), ...state.favourites])].slice(0, IDS_AT_ONCE), isByName = state.sort === 'name';
   const {limits} = await askLimits(JSON.stringify([board.rules, board.unwatched])), quiet = board.quiet.map(one => one.sensor);
   judgeProbesBy(limits);
@@ -48,7 +49,7 @@ export async function refresh(hosts, shared = []) {
     if (!begin && sensors.length) await attempt(() => choose(sensors));
   }
   await countToday([...new Set([...sensors.map(sensor => sensor.id), ...charted()])]);
-  const glanceOf = glancing(limits, new Set(quiet));
+  const glanceOf = glancing(limits, new Set(quiet), isCopying);
   shown = (isWall && !state.match ? allSensors() : sensors).map(glanceOf);
   const never = state.page ? [] : hosts.flatMap(host => (host.silent_sensors ?? []).map(sensor => ({...sensor, host: host.id})))
     .filter(sensor => sensor.id.toLowerCase().includes(state.match.toLowerCase()));
@@ -76,13 +77,14 @@ export async function refreshHistory() {
   if (hasTiles(state)) await attempt(() => state.isList ? refreshExtremes(shown) : refreshSparks(begin));
 }
 
-/** @type {(limits: Limit[], quiet: Set<string>) => (sensor: Sensor) => Glance} */
-function glancing(limits, quiet) {
-  const unwatched = new Set(board.unwatched), near = limits.filter(limit => sensorOf(limit.sensor));
+/** @type {(limits: Limit[], quiet: Set<string>, isCopying: boolean) => (sensor: Sensor) => Glance} */
+function glancing(limits, quiet, isCopying) {
+  const unwatched = new Set(isCopying ? [] : board.unwatched), near = limits.filter(limit => sensorOf(limit.sensor));
   return sensor => glance(sensor, {
     alarms: alarmsOf(sensor.id), limits: near.filter(limit => sensor.ids.includes(limit.sensor)), isSending: isSending(sensor),
     isSnoozed: snoozeOf(sensor, board.snoozes) !== undefined, isInMaintenance: isInMaintenance(sensor.name),
     isUnwatched: sensor.ids.some(id => unwatched.has(id)), isQuiet: sensor.ids.some(id => quiet.has(id)) && !livingProbes(sensor).length,
+    isCopying,
   }, now());
 }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import sensornet.csvfile.DamagedFile;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.HeldState;
@@ -45,7 +46,9 @@ final class SeriesReader {
         try {
             return fromRecord.get();
         } catch (UncheckedIOException e) {
-            trouble = "the record cannot be read (" + e.getCause() + "), so the timers of rules begin again: run verify";
+            trouble = e.getCause() instanceof DamagedFile
+                    ? "a damaged CSV file could not be read, which may delay alarms; the host rebuilds it from its journal by itself"
+                    : "the record cannot be read (" + e.getCause().getMessage() + "), so the timers of rules begin again: run verify";
             troubleEnds = now.steady() + TROUBLE_MS;
             return without.get();
         }

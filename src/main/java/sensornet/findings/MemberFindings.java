@@ -115,6 +115,11 @@ public final class MemberFindings {
                 "upgrade it, since that release reports no findings to the group");
     }
 
+    /** The host cannot evaluate all of its rules. */
+    public static Finding cannotJudge(String host, String why, String remedy) {
+        return Finding.trouble("cannot_judge", host, why, remedy).meaning(host + " may miss an alarm");
+    }
+
     private static Finding notRecording(String host, String why) {
         return Finding.trouble("not_recording", host, "it does not accept readings: " + why, "if that lasts, see its log")
                 .meaning(host + " records no readings at present");

@@ -303,7 +303,7 @@ class ValueAlarmTest extends FreezerScenario {
         g.add("* above -15");
         g.reports("freezer", -10);
         heard("raised");
-        assertTrue(g.board("a").troubles().get(0).contains("Input/output error"));
+        assertTrue(g.board("a").troubles().get(0).contains("(Input/output error)"));
     }
 
     @Test

@@ -99,7 +99,7 @@ final class GroupTable {
             List<SensorStatus> rows = judged.probes().size() > 1 ? judged.probes() : List.of(sensor);
             for (SensorStatus s : rows) {
                 table.row(SensorProbes.label(sensor.name(), s.name(), rows.size()), s.sequence(), isAhead(s) ? "?" : length(s.ageSeconds()),
-                        temperature(s.temperature()), s.humidity(), s.pressure(), more(s, judged, best.peer().id()));
+                        temperature(s.temperature()), s.humidity(), s.pressure(), more(s, judged, best.peer()));
             }
         }
         long more = best.sensorCount() - best.sensors().size();
@@ -130,10 +130,10 @@ final class GroupTable {
     }
 
     /** Its state unless that is good, its further quantities as far as they fit, and where it is. */
-    private String more(SensorStatus sensor, SensorStatus judged, Object peer) {
+    private String more(SensorStatus sensor, SensorStatus judged, PeerStatus.Self peer) {
         List<String> texts = new ArrayList<>();
         if (isAhead(sensor)) {
-            texts.add("dated " + length(-sensor.ageSeconds().longValue()) + " ahead of the clock of " + peer);
+            texts.add("dated " + length(-sensor.ageSeconds().longValue()) + " ahead of the clock of " + peer.id());
         }
         String state = judged.state();
         boolean isPair = judged.probes().size() > 1;
@@ -145,7 +145,9 @@ final class GroupTable {
         if (sensor.state().equals("lost")) {
             texts.add("missing");
         }
-        if (isQuiet(sensor, judged)) {
+        if (!peer.fetching().isEmpty()) {
+            texts.add("history is still being copied");
+        } else if (isQuiet(sensor, judged)) {
             texts.add("quiet" + (sensor.quietSince().isEmpty() ? "" : " since " + sensor.quietSince().replaceAll("\\.\\d+Z", "Z")));
             if (isPair && state.equals("ok")) {
                 texts.add("the other probe still watches");

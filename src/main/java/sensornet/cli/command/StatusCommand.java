@@ -182,7 +182,11 @@ public final class StatusCommand implements Subcommand {
         try {
             HttpText.Said said = group.get("/alarms");
             alarms = Answer.read(said, AlarmStatus::read);
-            board = json ? ",\"alarms\":" + said.text().strip() : Answer.read(said, answer -> AlarmTables.status(answer.members()));
+            if (json) {
+                board = ",\"alarms\":" + said.text().strip();
+            } else if (peers.stream().anyMatch(peer -> peer.peer().fetching().isEmpty())) { // otherwise the findings list the alarms
+                board = Answer.read(said, answer -> AlarmTables.status(answer.members()));
+            }
         } catch (PeerClient.TooOld | PeerClient.Refused e) {
             // They run a release without alarms.
         } catch (IOException e) {

@@ -56,6 +56,15 @@ class GroupTableTest {
     }
 
     @Test
+    void aHostThatCopiesTheHistoryCallsNoSensorQuiet() {
+        String status = ("{'peer':{'id':'b','http':'127.0.0.1:2','phase':'JOINING','fetching':%s},'missing':[],'log':{},'queues':{},"
+                + "'sensors':[{'id':'s','quiet_since':'2026-05-04T14:19:39Z','further':{}}]}").replace('\'', '"');
+        String copying = shown(read(status.formatted("\"from a: 8 % done\"")));
+        assertTrue(copying.endsWith("  history is still being copied\n"), copying);
+        assertTrue(shown(read(status.formatted("null"))).contains("quiet since 2026-05-04"));
+    }
+
+    @Test
     void oneMemberIsNotMany() {
         String alone = "{\"peer\":{\"id\":\"a\",\"http\":\"127.0.0.1:2\",\"phase\":\"LEADER\",\"group\":\"g\"},\"view\":{\"id\":1,\"leader\":\"a\","
                 + "\"members\":[{\"id\":\"a\"}]},\"missing\":[],\"log\":{},\"rates\":{},\"queues\":{},\"sensors\":[]}";
