@@ -7,6 +7,7 @@ import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 import sensornet.notify.channel.Problems;
 import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.SendProblem;
 
 /**
  * One channel of the group, for the page and {@code status}. Holds no secret.
@@ -26,12 +27,6 @@ import sensornet.notify.delivery.ChannelSpec;
 public record ChannelHealth(String name, String kind, long afterMs, List<String> hosts, int waiting, String problem, boolean broken,
         long darkMs, @Internal Map<String, String> faults, @Internal boolean isBeingChecked, @Internal boolean hasButtons,
         @Internal String person) {
-    // A problem names the background task that has failed, if it is no failure to send.
-    private static final String LISTENING = "listening for buttons: ";
-    private static final String DARK = "dark=: ";
-    /** A proxy that buffers passes messages on, but holds back the stream of taps, which never ends. */
-    private static final String NO_STREAM = LISTENING + Problems.TIMEOUT;
-
     @Internal
     public ChannelHealth {
         hosts = List.copyOf(hosts);
@@ -79,10 +74,11 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
         if (problem.isEmpty()) {
             return lack + " when " + hosts.get(0) + " dies";
         }
-        if (problem.contains(LISTENING)) {
-            return "buttons such as Acknowledge may not work for " + receiver();
-        }
-        return problem.contains(DARK) ? "you may not hear of a power cut" : "messages may not reach " + receiver();
+        return switch (SendProblem.parse(problem).task()) {
+            case SendProblem.LISTENING -> "buttons such as Acknowledge may not work for " + receiver();
+            case SendProblem.DARK -> "you may not hear of a power cut";
+            default -> "messages may not reach " + receiver();
+        };
     }
 
     private Optional<Finding> cause() {
@@ -102,7 +98,10 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
     private String remedy() {
         String usual = person.isEmpty() ? "check the service and its --" + option() + ", and then try it with peer alarm test"
                 : "check the ntfy server, and then try it with peer person test " + person;
-        return problem.contains(NO_STREAM) ? "if ntfy is behind nginx, set proxy_buffering off there; otherwise " + usual : usual;
+        // A proxy that buffers passes messages on, but holds back the stream of taps, which never ends.
+        SendProblem failure = SendProblem.parse(problem);
+        boolean lacksStream = failure.task().equals(SendProblem.LISTENING) && failure.detail().startsWith(Problems.TIMEOUT);
+        return lacksStream ? "if ntfy is behind nginx, set proxy_buffering off there; otherwise " + usual : usual;
     }
 
     /** What helps a person whose base no running host has. */

@@ -28,6 +28,7 @@ import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.internal.rules.RuleSuggestion;
 import sensornet.json.JsonWriter;
+import sensornet.notify.delivery.SendProblem;
 
 /** {@code alarm}: the group's rules, and its alarms. */
 public final class AlarmCommand implements Subcommand {
@@ -212,7 +213,8 @@ public final class AlarmCommand implements Subcommand {
         Set<Object> reached = receipts.stream().filter(receipt -> "sent".equals(receipt.get("status")))
                 .map(receipt -> receipt.get("channel")).collect(Collectors.toSet());
         if (receipts.isEmpty() || receipts.stream().anyMatch(receipt -> !reached.contains(receipt.get("channel")))) {
-            boolean isBusy = receipts.stream().anyMatch(receipt -> String.valueOf(receipt.get("problem")).contains("HTTP 429"));
+            boolean isBusy = receipts.stream()
+                    .anyMatch(receipt -> SendProblem.parse(String.valueOf(receipt.get("problem"))).httpStatus() == 429);
             String remedy = isBusy ? "its server has had too many requests, so try again in five minutes"
                     : "check its --notify on the hosts that have it";
             throw new IOException("not every channel has got the test message: " + remedy);

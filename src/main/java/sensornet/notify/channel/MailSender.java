@@ -9,6 +9,7 @@ import sensornet.alarm.Notice;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.SummaryHooks;
 import sensornet.notify.delivery.ChannelSpec.Kind;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 
 /** One receiver of mail. The mail library is behind {@link SmtpCall}, so it is loaded when the first mail is sent. */
@@ -91,7 +92,7 @@ final class MailSender extends ReadableSender {
     private SendResult mail(ReadableMessage message, String link, String note, SummaryHooks.Attachment file) {
         // Each receiver gets a mail of its own. With a wrong password, that would be as many failed logins.
         SendResult way = login.receivers.size() > 1 && !account.password.isEmpty() ? checkConnection() : SendResult.SENT;
-        if (way.problem().contains(SmtpCall.LOGIN_REFUSED)) {
+        if (SendProblem.parse(way.problem()).detail().startsWith(SmtpCall.LOGIN_REFUSED)) {
             return way;
         }
         String text = message.text(MAX_BYTES) + "\n" + note + (link.isEmpty() ? "" : "\n" + link + "\n");

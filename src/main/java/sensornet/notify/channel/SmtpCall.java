@@ -29,6 +29,7 @@ import org.eclipse.angus.mail.smtp.SMTPTransport;
 import sensornet.base.Fuse;
 import sensornet.internal.message.SummaryHooks;
 import sensornet.notify.channel.MailAccount.Security;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 
 /** One mail over one connection, with a deadline for the whole and a bound on what the server may say. */
@@ -157,7 +158,8 @@ final class SmtpCall {
 
     /** Whether the server has asked for a later try. With 452 it lacks the room, which a smaller mail may find. */
     static boolean isDeferred(SendResult result) {
-        return result.problem().matches("SMTP 4(?!52).*");
+        int status = SendProblem.parse(result.problem()).smtpStatus();
+        return status / 100 == 4 && status != 452;
     }
 
     /** In SMTP 4xx is a passing fault, and 5xx a lasting one. */

@@ -13,7 +13,7 @@ final class ButtonListenerTask implements BackgroundTask {
 
     @Override
     public String name() {
-        return "listening for buttons";
+        return SendProblem.LISTENING;
     }
 
     @Override

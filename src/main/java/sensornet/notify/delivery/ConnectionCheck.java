@@ -147,7 +147,7 @@ final class ConnectionCheck {
         if (!result.isSent()) {
             return Notice.line(result.problem(), Turn.MAX_PROBLEM);
         }
-        return own(offer).filter(known -> !known.isFoundByCheck()).map(known -> "at its last message: " + known.problem()).orElse("");
+        return own(offer).filter(known -> !known.isFoundByCheck()).map(known -> SendProblem.EARLIER + known.problem()).orElse("");
     }
 
     /** Of the last check or test message. */
@@ -178,7 +178,7 @@ final class ConnectionCheck {
             pauseMs = switch (result.verdict()) {
                 case FORBIDDEN -> DAY_MS;
                 // Repeated logins get a host banned. But a 404 may be a proxy's while its server restarts, and the ping waits.
-                case REFUSED -> result.problem().startsWith("HTTP 404") ? MAX_RETRY_MS
+                case REFUSED -> SendProblem.parse(result.problem()).httpStatus() == 404 ? MAX_RETRY_MS
                         : Math.max(MAX_RETRY_MS, Math.min(MAX_REFUSED_MS, pauseMs * REFUSED_GROWTH));
                 default -> Math.max(RETRY_MS, Math.min(MAX_RETRY_MS, pauseMs * 2));
             };

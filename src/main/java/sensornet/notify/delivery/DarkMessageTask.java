@@ -55,7 +55,7 @@ final class DarkMessageTask implements BackgroundTask {
 
     @Override
     public String name() {
-        return "dark=";
+        return SendProblem.DARK;
     }
 
     @Override

@@ -38,7 +38,7 @@ final class PersonCheck {
     }
 
     private static boolean isDenial(String problem) {
-        return problem.startsWith("HTTP 403");
+        return SendProblem.parse(problem).httpStatus() == 403;
     }
 
     Optional<Send> next(DeliveryState state, StepTimer timer) {

@@ -50,7 +50,7 @@ public record SendResult(Verdict verdict, String problem, long retryAfterMs, Ser
 
     /** Whether the server works, and only wants fewer requests. */
     boolean isTooMany() {
-        return problem.startsWith("HTTP 429");
+        return SendProblem.parse(problem).httpStatus() == 429;
     }
 
     public boolean isSent() {

@@ -1,0 +1,29 @@
+package sensornet.notify.delivery;
+
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import sensornet.base.Internal;
+
+/**
+ * The parts of a problem such as "on lab1, dark=: HTTP 403, forbidden". Released types and the logbook carry only that text, so it is
+ * parsed here. Only its beginning counts, because the rest may quote a server.
+ *
+ * @param task {@link #LISTENING}, {@link #DARK} or empty
+ * @param httpStatus 0 if there is none, and so is {@code smtpStatus}
+ */
+@Internal
+public record SendProblem(String task, int httpStatus, int smtpStatus, String detail) {
+    public static final String LISTENING = "listening for buttons";
+    public static final String DARK = "dark=";
+    static final String EARLIER = "at its last message: ";
+    private static final Pattern START = Pattern.compile("(?:on \\S+, |" + EARLIER + ")?(?:(" + LISTENING + "|" + DARK + "): )?"
+            + "(?:HTTP (\\d{3})|SMTP (\\d{3}))?");
+
+    public static SendProblem parse(String problem) {
+        Matcher start = START.matcher(problem);
+        start.lookingAt(); // Every part is optional, so this always matches.
+        return new SendProblem(Objects.toString(start.group(1), ""), Integer.parseInt(Objects.toString(start.group(2), "0")),
+                Integer.parseInt(Objects.toString(start.group(3), "0")), problem.substring(start.end()));
+    }
+}
