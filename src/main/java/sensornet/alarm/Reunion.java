@@ -112,7 +112,7 @@ final class Reunion {
         return result.isEnding(open.value()) && reportOn(open).isPresent() && allClear.hasHeardAllSensors(open.value().source());
     }
 
-    /** Such as "a, b and c could not reach each other from 03:10 to 03:15. They kept measuring". */
+    /** Such as "a, b and c could not reach each other from 03:10 to 03:15". */
     String sentence() {
         List<String> hosts = cutOff.stream().flatMap(Reunion::bothSides).distinct().sorted().toList();
         List<String> loners = hosts.stream().filter(host -> cutOff.stream().allMatch(open -> bothSides(open).anyMatch(host::equals)))
@@ -122,9 +122,7 @@ final class Reunion {
         Comparator<LogbookEntry<Alarm>> ownFirst = Comparator.comparing(open -> !open.wasWitnessed());
         LogbookEntry<Alarm> first = cutOff.stream().min(ownFirst.thenComparingLong(result::since)).orElseThrow();
         long to = cutOff.stream().mapToLong(this::met).max().orElseThrow();
-        boolean haveAllReported = cutOff.stream().map(Reunion::missingHost).distinct().count() == hosts.size();
-        return who + " could not reach each other from " + result.clock(result.since(first)) + " to " + result.clock(to)
-                + (haveAllReported ? ". They kept measuring" : "");
+        return who + " could not reach each other from " + result.clock(result.since(first)) + " to " + result.clock(to);
     }
 
     private static Stream<String> bothSides(LogbookEntry<Alarm> open) {

@@ -12,7 +12,6 @@ import static sensornet.alarm.Phones.WEBHOOK;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,55 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.notify.delivery.ChannelSpec;
 
-/** What people read when running hosts lose each other. The hosts a, b and c have one freezer each, and each test begins at 03:10. */
+/** What people read when running hosts lose each other. */
 @Tag("long")
-class NetworkOutageTest {
-    private static final List<String> HOSTS = List.of("a", "b", "c");
+class NetworkOutageTest extends OutageScenario {
     private static final String C_IS_MISSING = "03:12:01 loud Alarm | Host c has been missing since 03:10. "
             + "That leaves 1 sensor unwatched: freezer-c";
-
-    private final AlarmGroup g = new AlarmGroup();
-    private final Phones phones = new Phones(g);
-
-    @BeforeEach
-    void start() throws RuleException {
-        g.start("a", "b", "c");
-        HOSTS.forEach(host -> reads(host, -20));
-        g.add("freezer* above -15 for 1m");
-        g.run(10 * MINUTE);
-    }
-
-    private void reads(String host, double value) {
-        g.reports(host, "freezer-" + host, Rule.TEMPERATURE, value);
-    }
-
-    private void dropWifiOfC() {
-        g.offline.add("c");
-        g.cut(List.of("a", "b"), List.of("c"));
-    }
-
-    private void switchRouterOff() {
-        g.offline.addAll(HOSTS);
-        HOSTS.forEach(host -> g.logbooks.view(host));
-        g.settle();
-    }
-
-    /** The channels answer that long before the hosts meet. */
-    private void heal(long meetingMs, String order) {
-        g.offline.clear();
-        g.run(meetingMs);
-        g.merge(order.split(""));
-        g.run(MINUTE);
-    }
-
-    private void reads(String channel, String... messages) {
-        assertEquals(List.of(messages), phones.texts(channel));
-    }
-
-    /** Without their times. */
-    private List<String> words(String channel) {
-        return phones.texts(channel).stream().map(text -> text.substring("03:00:00 ".length())).toList();
-    }
 
     private List<AlarmRecords.PastAlarm> history() {
         return AlarmRecords.history(g.member("a").logbook, alarm -> true, 100);
@@ -84,7 +39,7 @@ class NetworkOutageTest {
         List<String> read = words(OWNER);
         assertEquals(1, read.size(), read::toString);
         assertTrue(read.get(0).matches("All clear \\| Host c is back after 5 min.* \\| c and the other hosts could not reach each other"
-                + " from 03:10 to 03:15. They kept measuring"), read::toString);
+                + " from 03:10 to 03:15"), read::toString);
         g.run(HOUR);
         reads(OWNER);
         reads(DEPUTY);
@@ -104,7 +59,7 @@ class NetworkOutageTest {
         g.cut(List.of("b", "a"), List.of("c"));
         heal(3 * SECOND, "cba");
         g.run(5 * HOUR);
-        String outage = "a, b and c could not reach each other from 03:10 to 03:55. They kept measuring";
+        String outage = "a, b and c could not reach each other from 03:10 to 03:55";
         assertEquals(List.of("Network outage | " + outage), words(OWNER));
         reads(DEPUTY);
         List<Notice> ofPrograms = phones.read(WEBHOOK).stream().flatMap(message -> message.notices().stream()).toList();
@@ -126,8 +81,8 @@ class NetworkOutageTest {
         g.run(3 * MINUTE);
         heal(SECOND, "abc");
         g.run(2 * MINUTE);
-        assertEquals(List.of("Network outage | c and the other hosts could not reach each other from 03:10 to 03:17. They kept measuring"
-                + " | a, b and c could not reach each other from 03:18 to 03:21. They kept measuring"), words(OWNER));
+        assertEquals(List.of("Network outage | c and the other hosts could not reach each other from 03:10 to 03:17"
+                + " | a, b and c could not reach each other from 03:18 to 03:21"), words(OWNER));
         assertEquals(2, AlarmRecords.outages(history()).size());
     }
 
@@ -270,7 +225,7 @@ class NetworkOutageTest {
         heal(0, "abc");
         String read = String.join("\n", words(OWNER));
         assertTrue(read.contains("Host c is back after 8 min"), read);
-        assertFalse(read.contains("kept measuring") || read.contains("Host a"), read);
+        assertFalse(read.contains("Host a"), read);
     }
 
     @Test
@@ -321,7 +276,7 @@ class NetworkOutageTest {
         switchRouterOff();
         g.run(5 * MINUTE);
         heal(5 * SECOND, "abc");
-        assertEquals(List.of("Network outage | a, b and c could not reach each other from 03:10 to 03:15. They kept measuring"),
+        assertEquals(List.of("Network outage | a, b and c could not reach each other from 03:10 to 03:15"),
                 words(OWNER));
     }
 

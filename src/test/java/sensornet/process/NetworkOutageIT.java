@@ -15,7 +15,7 @@ import sensornet.json.JsonReader;
 
 /** Three hosts and a real ntfy on a network of their own. What do the phone and the page say after that network has failed? */
 class NetworkOutageIT extends WalkSite {
-    private static final String OUTAGE = " could not reach each other from \\d\\d:\\d\\d to \\d\\d:\\d\\d. They kept measuring";
+    private static final String OUTAGE = " could not reach each other from \\d\\d:\\d\\d to \\d\\d:\\d\\d";
 
     private final List<PeerProcess> hosts = new ArrayList<>();
     private Lan lan;

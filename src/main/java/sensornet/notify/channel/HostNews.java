@@ -15,10 +15,10 @@ final class HostNews {
     static List<Notice> withoutNeedless(List<Notice> notices) {
         Set<String> untold = notices.stream().filter(notice -> notice.state() == Notice.State.RAISED).map(Notice::alarm)
                 .collect(Collectors.toSet());
-        List<Notice> ends = notices.stream().filter(notice -> notice.state() == Notice.State.CLEARED)
-                .filter(end -> !end.details().missing().isEmpty()).toList();
+        List<Notice> ends = notices.stream().filter(notice -> notice.state() == Notice.State.CLEARED).toList();
         List<Notice> allClears = ends.stream().filter(end -> !untold.contains(end.alarm())).toList();
-        Set<String> needless = ends.stream().filter(end -> isNeedless(end, allClears)).map(Notice::alarm).collect(Collectors.toSet());
+        Set<String> needless = ends.stream().filter(end -> !end.details().missing().isEmpty() && isNeedless(end, allClears))
+                .map(Notice::alarm).collect(Collectors.toSet());
         return notices.stream().filter(notice -> !needless.contains(notice.alarm())).toList();
     }
 

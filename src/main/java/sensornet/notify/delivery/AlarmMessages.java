@@ -40,7 +40,7 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
         List<AlarmMessages> alarms = new ArrayList<>();
         for (List<AlarmMessages> ofSubject : bySubject.values()) {
             ofSubject.sort(Comparator.comparing(alarm -> !alarm.isOver()));
-            List<Seen<Notice>> copies = ofSubject.stream().filter(AlarmMessages::missesHost).flatMap(one -> one.messages.stream()).toList();
+            List<Seen<Notice>> copies = ofSubject.stream().filter(one -> !one.isOver()).flatMap(one -> one.messages.stream()).toList();
             ofSubject.forEach(one -> alarms.add(one.missesHost() ? new AlarmMessages(one.messages, one.replaces, false, copies) : one));
         }
         return alarms;
