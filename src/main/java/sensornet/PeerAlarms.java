@@ -90,6 +90,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         ownChannels = channels.specs().stream().map(ChannelSpec::id).toList();
         watcher = new AlarmWatcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());
         notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::vouches, site);
+        notifier.repeatIf(watcher::needsAnswer);
         watcher.askForDelays(notifier::firstDelayMs);
         // A watcher that hangs from the start must not hold back the messages of the others.
         notifier.sendOnlyIf(() -> watcher.isInformed() || selfCheck.stalled().contains(Part.ALARM));

@@ -52,6 +52,7 @@ public final class AlarmWatcher {
     private long expected = Now.NEVER;
     private volatile boolean isInformed;
     private volatile Set<String> snoozed = Set.of();
+    private volatile Set<String> stillBad = Set.of();
     private volatile String recordTrouble;
     private volatile Map<String, Long> gapLimits = Map.of();
     private long limitsRenewed = Now.LONG_AGO;
@@ -247,8 +248,13 @@ public final class AlarmWatcher {
             } else {
                 renewAfterSnooze(open.value(), result);
             }
+            // Each side of a network partition may have raised this alarm, and a button acknowledges only the copy in its message.
+            if (open.value().source().isSilence() && result.acknowledgement(result.key(open.value())) != null) {
+                hushed.add(open.value().id());
+            }
         }
         snoozed = hushed;
+        stillBad = result.stillBad();
         recordTrouble = watched.record.trouble(now);
         return new Checked(result, silence, missed);
     }
@@ -278,6 +284,12 @@ public final class AlarmWatcher {
     /** Whether the alarm is acknowledged or snoozed. An acknowledgement counts as soon as this member's logbook has it. Any thread. */
     public boolean isHushed(String alarm) {
         return snoozed.contains(alarm) || logbook.get(AlarmBook.ACK, alarm).isPresent();
+    }
+
+    /** Returns whether the alarm is still bad, within its rule's hours, and neither acknowledged nor snoozed. Any thread. */
+    @Internal
+    public boolean needsAnswer(String alarm) {
+        return stillBad.contains(alarm) && !isHushed(alarm);
     }
 
     /**

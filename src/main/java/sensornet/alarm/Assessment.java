@@ -173,6 +173,19 @@ final class Assessment {
         return findings.containsKey(key(alarm));
     }
 
+    /** Returns the ids of the open, unacknowledged alarms whose trouble is there now, within the hours of their rules. */
+    Set<String> stillBad() {
+        Set<String> ids = new HashSet<>();
+        for (LogbookEntry<Alarm> entry : book.raised.all()) {
+            Alarm alarm = entry.value();
+            if (isFound(alarm) && !isEnding(alarm) && isInForce(alarm) && acknowledgement(key(alarm)) == null) {
+                ids.add(alarm.id());
+                lookAgainAt(now.steady() + Spans.MINUTE - Math.floorMod(now.wall(), Spans.MINUTE)); // A rule's hours end at a full minute.
+            }
+        }
+        return ids;
+    }
+
     boolean isEnding(Alarm alarm) {
         return endings.containsKey(alarm.id());
     }

@@ -69,7 +69,7 @@ final class ChannelRequest implements Errand.Context {
 
     SendResult run() {
         try {
-            if (send.errand() != null) {
+            if (send.errand() != null && !(send.errand() instanceof Errand.Repeat)) {
                 return sender.perform(send.errand(), this);
             }
             if (sender.traits().isReadByPeople()) {

@@ -114,6 +114,12 @@ public final class Notifier implements AutoCloseable {
         delivery.sendOnlyIf(condition);
     }
 
+    /** See {@link Delivery#repeatIf}. Call this before {@link #start}. */
+    @Internal
+    public void repeatIf(Predicate<String> needsAnswer) {
+        delivery.repeatIf(needsAnswer);
+    }
+
     public void start() {
         logbook.addListener(new Logbook.Listener() {
             // Also for events of other kinds: the end of a snooze makes an escalation due.
@@ -334,6 +340,8 @@ public final class Notifier implements AutoCloseable {
             limited.warn(key, whatFailed(send.errand()) + id + ": " + result.problem());
         } else if (send.errand() instanceof Errand.Tell tell) {
             LOG.info("Sent to {}: {}", id, tell.memo().title());
+        } else if (send.errand() instanceof Errand.Repeat) {
+            LOG.info("Sent to {}: a repeat of the unanswered alarms", id);
         } else if (!send.notices().isEmpty()) {
             int n = send.notices().size();
             LOG.info("Sent to {}: {}", id, n == 1 ? send.notices().get(0).text() : n + " messages in one");

@@ -141,6 +141,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
             return "The last one has not been sent: the hosts have to run at its time.";
         }
         return drill.get().isPutOff() ? "The last one was put off, since " + drill.get().obstacle() + "."
-                : "The last one has not reached " + String.join(", ", names) + ": it needs a working server, and half of the day's quota.";
+                : "The last one has not reached " + String.join(", ", names) + ": it needs a working server, and half of the day's quota."
+                        + " Phones get it a minute apart.";
     }
 }

@@ -59,6 +59,7 @@ public final class AlarmMember implements Logbook.Listener {
                         hasButtons && channel.kind() == ChannelSpec.Kind.NTFY, 0)));
         delivery = new Delivery(logbook, channels, traits, watcher::isHushed,
                 () -> watcher.hearsSensors(clock.get()) && canJudge.getAsBoolean());
+        delivery.repeatIf(watcher::needsAnswer);
         delivery.sendOnlyIf(watcher::isInformed);
         drills = new DrillBook(logbook, () -> state.phones(logbook), () -> state.isAnyRinging(watcher::isHushed));
         drillTimer = new DrillTimer(drills);

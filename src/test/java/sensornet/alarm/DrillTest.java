@@ -82,7 +82,7 @@ class DrillTest {
         while (now() < end) {
             long step = Math.min(end - now(), MINUTE - now() % MINUTE);
             long minuteOfHour = now() % HOUR / MINUTE;
-            if (minuteOfHour == 59 || minuteOfHour == 0) {
+            if (minuteOfHour == 59 || minuteOfHour <= 1) {
                 g.run(step);
             } else {
                 g.pause(step);
@@ -104,7 +104,8 @@ class DrillTest {
     }
 
     private void assertBothRangOnlyAt(String time) {
-        assertEquals(List.of(time + " Ben", time + " owner"), rung.stream().sorted().toList(), () -> shown("waits") + " " + g.news());
+        String minuteLater = time.replace(":00", ":01");
+        assertEquals(List.of(time + " Ben", minuteLater + " owner"), rung, () -> shown("waits") + " " + g.news());
     }
 
     @Test
@@ -126,6 +127,30 @@ class DrillTest {
         fastForward(DAY);
         assertEquals(List.of(), rung);
         assertEquals("2026-12-07T02:00:00Z", shown("next"));
+    }
+
+    @Test
+    void phonesRingAMinuteApartDespiteAFailingPhoneAndAChangeOfHost() {
+        append(List.of(new Person("Cleo", 0, "3", "owner").edit("Added"), new Person("Dan", 0, "4", "owner").edit("Added")));
+        set(MONTHLY);
+        g.unreachable.add("Ben");
+        g.run(HOUR + 30 * SECOND);
+        g.kill("a");
+        g.run(10 * MINUTE);
+        assertEquals(List.of("02T04:00 Cleo", "02T04:01 Dan", "02T04:02 owner"), rung);
+    }
+
+    @Test
+    void phonesThatHaveWaitedForAnAlarmStillRingApart() throws RuleException {
+        append(List.of(new Person("Cleo", 0, "3", "owner").edit("Added")));
+        set(MONTHLY);
+        g.run(HOUR + 10 * SECOND);
+        g.reports("f1", -4);
+        g.add("f1 above -15");
+        g.run(10 * MINUTE);
+        g.ask((desk, now) -> desk.acknowledge("f1", "", now));
+        g.run(5 * MINUTE);
+        assertEquals(List.of("02T04:00", "02T04:10", "02T04:11"), rung.stream().map(line -> line.split(" ")[0]).toList());
     }
 
     @Test
@@ -240,7 +265,7 @@ class DrillTest {
         set("daily 04:00 UTC");
         fastForward(3 * DAY);
         assertEquals(List.of(), findings());
-        g.run(HOUR + MINUTE);
+        g.run(HOUR + 2 * MINUTE);
         assertEquals(List.of("trouble Ben", "trouble owner"), findings());
         tap("owner");
         assertEquals(List.of("advice Ben"), findings());

@@ -230,7 +230,7 @@ class DrillIT {
     }
 
     private Map<?, ?> awaitDrill(String topic) {
-        Await.until(topic + " gets the drill", () -> !drills(topic).isEmpty());
+        Await.until(topic + " gets the drill", Duration.ofMinutes(4), () -> !drills(topic).isEmpty());
         return drills(topic).get(0);
     }
 

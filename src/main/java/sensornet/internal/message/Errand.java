@@ -7,13 +7,17 @@ import java.util.Optional;
 import sensornet.base.Internal;
 
 /**
- * A request to a notification service that is not about an alarm, such as sending a summary or checking the connection. Such requests run
- * beside the alarms of their channel, and never hold one up.
+ * A request to a notification service that is no new message of an alarm, such as sending a summary or checking the connection. Such
+ * requests run beside the alarms of their channel, and never hold one up.
  */
 public sealed interface Errand {
 
     /** Sends a memo. */
     record Tell(Memo memo) implements Errand {
+    }
+
+    /** Sends the open alarms that come with the request a second time. */
+    record Repeat() implements Errand {
     }
 
     /** Reads taps on buttons, until the connection ends. */

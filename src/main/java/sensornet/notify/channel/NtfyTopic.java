@@ -22,11 +22,12 @@ public record NtfyTopic(URI address) {
     private static final Pattern LOGIN = Pattern.compile("(?<=://)[^/?]*@");
     private static final Pattern LOGIN_PARAMETER = Pattern.compile("(?i)(?<=[?&])(token|auth)=[^&]*");
     private static final String ANDROID = """
-            On Android, an alarm sounds only once by default. To make it ring until you react, turn on
-            "Keep alerting for highest priority" in the app's settings. Also let the app override Do Not Disturb.""";
+            On Android, turn on "Instant delivery" for this topic, or an alarm can be late or lost. An alarm sounds only
+            once, unless you turn on "Keep alerting for highest priority" in the app's settings. To stop that sound, swipe
+            the message away after you tap a button. Also let the app override Do Not Disturb.""";
     private static final String IPHONE = """
             A muted iPhone stays silent. "Critical Alerts" changes that, but needs version 1.8 of the app, which was
-            not released in November 2026. For the night, add Pushover or a voice call.""";
+            not released in November 2026. A push can also be lost, so add a second channel, such as Pushover or a voice call.""";
     private static final String OWN_SERVER = """
             The phone must reach this server from home too. For an iPhone, the server needs upstream-base-url.""";
 

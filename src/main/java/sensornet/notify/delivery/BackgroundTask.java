@@ -45,6 +45,10 @@ interface BackgroundTask {
         return Optional.empty();
     }
 
+    /** Is called when an errand has ended, whether or not it has succeeded. */
+    default void ended(LocalChannel local, SendResult result, long now) {
+    }
+
     /** What to record of an errand that has succeeded. */
     default List<Edit> done(LocalChannel local, Errand errand, ServiceAnswer answer, long begunAt) {
         return List.of();

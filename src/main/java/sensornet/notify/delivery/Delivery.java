@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.Notice;
+import sensornet.base.Internal;
 import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
@@ -114,6 +115,12 @@ public final class Delivery {
     /** Nothing is sent while this is false. Call {@link #step} when it has become true. */
     public void sendOnlyIf(BooleanSupplier condition) {
         maySend = condition;
+    }
+
+    /** Turns on the repeat after five minutes, for the alarms whose id passes the test. */
+    @Internal
+    public void repeatIf(Predicate<String> needsAnswer) {
+        errands.repeats.needsAnswer = needsAnswer;
     }
 
     /**
@@ -234,7 +241,7 @@ public final class Delivery {
 
     /** Returns the messages that the channel should get now, and asks for a step for the rest. */
     private List<Due> takeDueMessages(LocalChannel local, ChannelState channel, StepTimer timer) {
-        List<Due> due = local.meeting.admit(timer.takeDue(channel.unsent(state, hushed, timer.now), Due::at), timer);
+        List<Due> due = local.meeting.admit(timer.takeDue(channel.unsent(state, hushed, timer.now), Due::at), local.spec, timer);
         boolean hasButtons = state.channels.values().stream().anyMatch(any -> any.traits.hasButtons());
         if (hasButtons && !timer.isDue(sendsSince + REPLAY_MS)) {
             timer.lookAgainAt(sendsSince + REPLAY_MS);

@@ -2,6 +2,7 @@ package sensornet.notify.delivery;
 
 import static sensornet.internal.message.ServiceAnswer.Quota.SCARCE;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,16 +26,25 @@ import sensornet.notify.Phone;
 final class DrillTask implements BackgroundTask {
     /** For a server that fails. Much later, the drill would come at a time that nobody has chosen. */
     private static final long WAIT_MS = 3_600_000;
+    /** The time between two phones. A server may accept a burst and push only its first messages. */
+    private static final long APART_MS = 60_000;
+    /** If a phone's message has not succeeded in this time, the next phone goes ahead. */
+    private static final long HEAD_START_MS = 5_000;
     /** Far more than a group has at a time, but people come and go. */
     private static final int MAX_PHONES = 200;
 
     private final Logbook logbook;
     private final Predicate<String> hushed;
     private final KindReader<Drill> drillReader = new KindReader<>(Drill.KIND, Drill::of);
+    private final KindReader<PhoneAsked> askedReader = new KindReader<>(PhoneAsked.KIND, PhoneAsked::of);
     /** By channel. */
     private final Map<String, Drill> underWay = BoundedMap.of(MAX_PHONES);
     /** Null unless a drill is being held. */
     private Seen<Drill> drill;
+    /** When the group may send to the next phone. */
+    private long nextAt;
+    /** The end of the head start of this host's request, while that is under way. */
+    private long busyUntil = StepTimer.AT_ONCE;
 
     DrillTask(Logbook logbook, Predicate<String> hushed) {
         this.logbook = logbook;
@@ -55,6 +65,10 @@ final class DrillTask implements BackgroundTask {
     public void read(Reading reading) {
         drill = reading.of(drillReader).stream().filter(seen -> !seen.value().isPutOff() && reading.now() < seen.since() + WAIT_MS)
                 .findAny().orElse(null);
+        if (drill != null) {
+            nextAt = reading.of(askedReader).stream().filter(asked -> asked.value().drill().equals(drill.value().key()))
+                    .mapToLong(asked -> asked.at() + APART_MS).max().orElse(drill.at());
+        }
     }
 
     /** On an iPhone, the button of a drill would replace that of an alarm. */
@@ -74,19 +88,39 @@ final class DrillTask implements BackgroundTask {
         return hasSeenItBegin && local.pacing.quotaLeft >= SCARCE;
     }
 
+    /** Asks for a step if the phone has to wait. All hosts put the phones in the same order, with the failing ones last. */
+    private boolean isNext(LocalChannel local, DeliveryState state, StepTimer timer) {
+        if (!state.roster.withoutCoverage().isEmpty()) {
+            return true; // A host of release 0.9.0 would take over after a minute, and a phone could ring twice.
+        }
+        int place = state.channels.values().stream().filter(other -> other.isRunning() && hasWork(other, other.traits, state, timer.now))
+                .map(other -> other.spec.id()).sorted(Comparator.comparing(state.failedErrands::containsKey)).toList()
+                .indexOf(local.spec.id());
+        long at = Math.max(busyUntil, nextAt + Math.max(0, place) * HEAD_START_MS);
+        timer.lookAgainAt(at);
+        return timer.isDue(at);
+    }
+
     @Override
     public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
         local.wantsQuotaOf = drill.at(); // a deputy's channel may not have asked for months
-        if (local.knowsQuotaOf < drill.at() || !maySend(local, state)) {
+        if (local.knowsQuotaOf < drill.at() || !maySend(local, state) || !isNext(local, state, timer)) {
             return Optional.empty();
         }
+        busyUntil = timer.now + HEAD_START_MS;
         underWay.put(local.spec.id(), drill.value());
         return Optional.of(new Errand.Tell(Memo.drill(drill.value().key(), GroupSetting.TITLE.valueIn(logbook))));
     }
 
     @Override
     public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
-        return maySend(local, state) ? Optional.of(new Takeover.Owed(drill.value().key(), Overdue.PATIENCE_MS)) : Optional.empty();
+        boolean isOwed = maySend(local, state) && isNext(local, state, timer);
+        return isOwed ? Optional.of(new Takeover.Owed(drill.value().key(), Overdue.PATIENCE_MS)) : Optional.empty();
+    }
+
+    @Override
+    public void ended(LocalChannel local, SendResult result, long now) {
+        busyUntil = StepTimer.AT_ONCE;
     }
 
     @Override

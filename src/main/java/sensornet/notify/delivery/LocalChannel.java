@@ -50,6 +50,8 @@ final class LocalChannel {
     Delivery.Send sending;
     /** The keys of what is being sent, and of the older messages that it makes untrue. */
     List<String> covered = List.of();
+    /** What {@link RepeatTask} is sending. */
+    List<Notice> repeating = List.of();
     /** Failures in a row here. Those that change nothing for other hosts are not in the logbook. */
     int failures;
     long notBefore = Long.MIN_VALUE;

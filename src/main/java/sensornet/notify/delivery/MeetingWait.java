@@ -1,5 +1,6 @@
 package sensornet.notify.delivery;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,7 +10,8 @@ import sensornet.notify.delivery.ChannelState.Due;
 
 /**
  * Holds back what a host believes only because it was cut off: that the others are missing, and that an old alarm still needs its
- * reminder. When its network returns, the channel may answer a moment before the other hosts do. A new alarm of a sensor never waits here.
+ * reminder, repeat or escalation. When its network returns, the channel may answer a moment before the other hosts do. A sensor's alarm
+ * never waits here until a person has been notified of it.
  *
  * <p>A host learns that its network is back only by trying. So once a message of a lone host has failed, connection checks do the trying,
  * and each one that fails prolongs the wait.
@@ -68,10 +70,18 @@ final class MeetingWait {
     }
 
     /** Returns those that need not wait, and asks for a step for the rest. */
-    List<Due> admit(List<Due> due, StepTimer timer) {
+    List<Due> admit(List<Due> due, ChannelSpec channel, StepTimer timer) {
         Set<String> newAlarms = due.stream().map(Due::notice).filter(notice -> notice.state() == State.RAISED).map(Notice::alarm)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        if (channel.delayMs() > 0 && !newAlarms.isEmpty()) {
+            state.alarms.stream().filter(alarm -> !alarm.isOver() && wasPersonNotified(alarm)).map(AlarmMessages::id)
+                    .forEach(newAlarms::remove);
+        }
         return timer.takeDue(due, message -> endsAt(message.notice(), newAlarms));
+    }
+
+    private boolean wasPersonNotified(AlarmMessages alarm) {
+        return state.channels.values().stream().anyMatch(channel -> channel.traits.isReadByPeople() && channel.wasTold(alarm));
     }
 
     private long endsAt(Notice notice, Set<String> newAlarms) {
@@ -80,6 +90,7 @@ final class MeetingWait {
             // After a meeting they wait for each other, so that one message tells of the whole outage.
             return Math.max(ofCutOff, state.callsAMemberMissing() ? metAt + AFTER_MEETING_MS : StepTimer.AT_ONCE);
         }
-        return notice.state() == State.REMINDER && !newAlarms.contains(notice.alarm()) ? ofCutOff : StepTimer.AT_ONCE;
+        boolean isOfOpenAlarm = notice.state() == State.RAISED || notice.state() == State.REMINDER;
+        return isOfOpenAlarm && !newAlarms.contains(notice.alarm()) ? ofCutOff : StepTimer.AT_ONCE;
     }
 }

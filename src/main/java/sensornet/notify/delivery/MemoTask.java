@@ -94,7 +94,11 @@ final class MemoTask implements BackgroundTask {
     }
 
     private static String markKey(ChannelState channel, String about) {
-        return "sent " + channel.spec.id() + " " + about;
+        return markKey(channel.spec, about);
+    }
+
+    static String markKey(ChannelSpec channel, String about) {
+        return "sent " + channel.id() + " " + about;
     }
 
     /** The marks of what that channel has got. */

@@ -61,6 +61,11 @@ final class Pacing {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns whether the alarm was acknowledged or snoozed since its last message. The end of a snooze has a reminder of its own. */
+    boolean wasHushed(String alarm) {
+        return hushedAt.containsKey(alarm);
+    }
+
     private void noteHeard(Notice notice, long sentAt) {
         boolean isNewest = toldAt.merge(notice.subject(), sentAt, Math::max) == sentAt;
         if (isNewest && notice.state() != State.CLEARED) {
@@ -92,7 +97,7 @@ final class Pacing {
         long pause = quotaLeft < RESERVE ? SLOWER_IN_RESERVE * ROUND_MS : ROUND_MS;
         List<Notice> notices = ofSubject.stream().map(Due::notice).toList();
         // What follows a snooze or an acknowledgement is always news.
-        if (notices.stream().anyMatch(notice -> notice.unresolved() || hushedAt.containsKey(notice.alarm()))) {
+        if (notices.stream().anyMatch(notice -> notice.unresolved() || wasHushed(notice.alarm()))) {
             return Long.MIN_VALUE;
         }
         if (notices.stream().allMatch(this::isOvertakenAllClear)) {

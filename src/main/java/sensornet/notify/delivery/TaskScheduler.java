@@ -41,6 +41,7 @@ final class TaskScheduler {
     /** Between the checks of ntfy topics: a server allows few requests at a time, and alarms need them. */
     private static final long STAGGER_MS = 15_000;
 
+    final RepeatTask repeats = new RepeatTask();
     private final Logbook logbook;
     private final DegradedHosts degraded;
     private final DarkMessageTask dark;
@@ -90,7 +91,7 @@ final class TaskScheduler {
         degraded = new DegradedHosts(logbook);
         dark = new DarkMessageTask(allWellAt);
         tasks = List.of(new ButtonListenerTask(), dark, new MemoTask(), new DrillTask(logbook, hushed),
-                new PushoverEmergencyTask(hushed));
+                new PushoverEmergencyTask(hushed), repeats);
     }
 
     void add(LocalChannel local) {
@@ -205,7 +206,8 @@ final class TaskScheduler {
         if (!isReady) {
             return Optional.empty();
         }
-        job.running = job.task.next(job.local, state, timer).map(errand -> new Send(job.local.spec, List.of(), List.of(), errand))
+        job.running = job.task.next(job.local, state, timer)
+                .map(errand -> new Send(job.local.spec, List.of(), job.task == repeats ? job.local.repeating : List.of(), errand))
                 .orElse(null);
         job.begunAt = timer.now;
         job.isCalledOff = false;
@@ -293,6 +295,7 @@ final class TaskScheduler {
     private void finished(Job job, SendResult result, long now) {
         Errand errand = job.running.errand();
         job.running = null;
+        job.task.ended(job.local, result, now);
         if (job.isCalledOff) {
             return;
         }

@@ -1,0 +1,79 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.AlarmGroup.SECOND;
+import static sensornet.alarm.Phones.DEPUTY;
+import static sensornet.alarm.Phones.OWNER;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What people read about a sensor that really had an alarm during a network outage. */
+@Tag("long")
+class AlarmsInOutageTest extends OutageScenario {
+    @ParameterizedTest
+    @CsvSource({"a, 0, abc", "b, 0, abc", "c, 0, abc", "a, 0, cba", "b, 5, cab"})
+    void aWifiSensorThatHadNoReadingsIsReported(String host, int seconds, String order) throws RuleException {
+        g.add("freezer* silent for 10m");
+        g.stops("freezer-" + host);
+        switchRouterOff();
+        g.run(50 * MINUTE);
+        reads(host, -20);
+        heal(seconds * SECOND, order);
+        g.run(5 * MINUTE);
+        String read = String.join("\n", words(OWNER));
+        assertTrue(read.contains("freezer-" + host + " has been silent since 03:10"), read);
+        assertEquals(2, read.split("has been silent").length, read);
+        assertEquals(List.of(), g.board("a").alarms());
+    }
+
+    @Test
+    void aReturningHostDoesNotWakeTheDeputyForAThawThatIsOver() throws RuleException {
+        reads("a", -5);
+        g.run(3 * MINUTE);
+        dropWifiOfC();
+        g.ask((desk, now) -> desk.acknowledge("freezer-a", "", now));
+        reads("a", -20);
+        g.run(28 * MINUTE + 20 * SECOND);
+        heal(19 * SECOND, "abc");
+        reads(DEPUTY);
+    }
+
+    @Test
+    void anEscalationDoesNotWaitIfOnlyASirenKnowsOfTheThaw() {
+        g.unreachable.add(OWNER);
+        reads("c", -5);
+        g.run(3 * MINUTE);
+        dropWifiOfC();
+        g.offline.addAll(HOSTS);
+        g.run(28 * MINUTE + 20 * SECOND);
+        g.offline.remove("c");
+        g.run(10 * SECOND);
+        assertTrue(words(DEPUTY).toString().contains("freezer-c was at -5 °C"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, abc", "19, abc", "19, bca"})
+    void aSensorThatStaysSilentRingsOnceAndOneTapAnswersIt(int seconds, String order) throws RuleException {
+        g.add("freezer* silent for 1m");
+        g.stops("freezer-b");
+        switchRouterOff();
+        g.run(2 * MINUTE);
+        heal(seconds * SECOND, order);
+        List<Phones.Message> loud = phones.read(OWNER).stream().filter(Phones.Message::isLoud).toList();
+        assertEquals(1, loud.size(), loud::toString);
+        String id = loud.get(0).notices().stream().filter(notice -> notice.sensor().equals("freezer-b")).findFirst().orElseThrow().alarm();
+        g.ask((desk, now) -> desk.acknowledge(id, "", now));
+        g.run(40 * MINUTE);
+        reads(DEPUTY);
+        reads("b", -20);
+        g.run(15 * MINUTE);
+        String read = String.join("\n", words(OWNER));
+        assertTrue(read.matches("All clear \\| freezer-b reports again [^|]*"), read);
+    }
+}
