@@ -135,10 +135,11 @@ class DrillIT {
         Await.until("the drill begins", () -> HttpIT.get(host(), "/logbook?kind=notify.drill").contains("obstacle"));
         kill("c");
         Commands.run("sh", "-c", "kill -CONT " + ntfy.pid());
+        start("c"); // Otherwise its alarm would interrupt the drill before the third phone.
     }
 
     private void sheTapsWhileNoHostListens(Map<?, ?> drill) throws IOException {
-        kill("a", "b");
+        kill("a", "b", "c");
         ntfy.tap(drill, HEARD);
         start("a", "b", "c");
         Await.until("her tap counts", () -> phone("Anna").get("text").toString().matches("answered on [^,]*"));
