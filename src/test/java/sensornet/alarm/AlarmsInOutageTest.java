@@ -17,14 +17,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class AlarmsInOutageTest extends OutageScenario {
     @ParameterizedTest
-    @CsvSource({"a, 0, abc", "b, 0, abc", "c, 0, abc", "a, 0, cba", "b, 5, cab"})
+    @CsvSource({"a, 0, abc", "b, 0, abc", "c, 0, abc", "a, 0, cba", "b, 5, cab", "a, 30, abc"})
     void aWifiSensorThatHadNoReadingsIsReported(String host, int seconds, String order) throws RuleException {
         g.add("freezer* silent for 10m");
         g.stops("freezer-" + host);
         switchRouterOff();
         g.run(50 * MINUTE);
+        g.merge(order.split("")); // The hosts reconnect first, then the sensor does, and the uplink comes last.
+        g.run(seconds * SECOND + 1);
         reads(host, -20);
-        heal(seconds * SECOND, order);
+        g.run(MINUTE);
+        g.offline.clear();
         g.run(5 * MINUTE);
         String read = String.join("\n", words(OWNER));
         assertTrue(read.contains("freezer-" + host + " has been silent since 03:10"), read);
