@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import sensornet.base.Internal;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
@@ -47,6 +48,10 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
     public record Source(Kind kind, String rule, String sensor, String quantity, String host, String channel) {
         static Source builtIn(Kind kind, String rule, String host) {
             return new Source(kind, rule, "", "", host, "");
+        }
+
+        boolean isBatteryOrSignal() {
+            return kind == Kind.LIMIT && ColumnMeaning.of(quantity).isHousekeeping();
         }
 
         /** Whether it is about one sensor that has stopped. */

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import sensornet.base.Internal;
 import sensornet.internal.health.Maintenance;
-import sensornet.internal.quantity.ColumnMeaning;
 
 /**
  * Rules and alarms at one moment, for people. Times are milliseconds since 1970. Those of timers, such as the end of a snooze, are on this
@@ -42,9 +41,7 @@ public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> sno
     /** Returns whether maintenance explains the alarm. No defrost explains a weak battery or signal. */
     @Internal
     public boolean isMaintenance(Open open) {
-        Alarm.Source source = open.alarm().source();
-        boolean isOfDevice = source.kind() == Alarm.Kind.LIMIT && ColumnMeaning.of(source.quantity()).isHousekeeping();
-        return open.isSnoozed() && !isOfDevice && !maintenanceOf(open.name()).isEmpty();
+        return open.isSnoozed() && !open.alarm().source().isBatteryOrSignal() && !maintenanceOf(open.name()).isEmpty();
     }
 
     /**

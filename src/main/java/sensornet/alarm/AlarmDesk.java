@@ -105,8 +105,8 @@ public final class AlarmDesk {
         Set<String> answers = new LinkedHashSet<>();
         for (Alarm alarm : chosen) {
             String answer = "Acknowledged: " + alarm.text();
-            if (!comment.isEmpty() || !book.acks.has(alarm.id()) // the first comment stays
-                    || book.snoozes(alarm, names).findAny().isPresent()) {
+            boolean isSnoozed = book.snoozes(alarm, names).findAny().isPresent();
+            if (!comment.isEmpty() || !book.acks.has(alarm.id()) || isSnoozed) { // the first comment stays
                 Map<String, String> fields = alarm.fields();
                 fields.putAll(Map.of("comment", comment, "text", alarm.text()));
                 fields.put(Edit.SUMMARY, answer + (comment.isEmpty() ? "" : " (" + comment + ")"));
@@ -118,9 +118,13 @@ public final class AlarmDesk {
                 book.losses.all().stream().filter(loss -> told == null || HostCheck.isTold(loss, List.of(told)))
                         .forEach(loss -> edits.add(book.losses.forget(loss.event().key())));
             }
-            answers.add(answer);
+            answers.add(isSnoozed && open.contains(alarm) ? answer + cautionIfUnsent(alarm) : answer);
         }
         return new Accepted(edits, String.join("\n", answers));
+    }
+
+    private String cautionIfUnsent(Alarm snoozed) {
+        return book.raised.has(snoozed.id()) ? "" : ". If it is still bad when its snooze ends, that alarm needs a new acknowledgement";
     }
 
     /** An alarm that is named by its id may be acknowledged again. */
@@ -176,7 +180,7 @@ public final class AlarmDesk {
         return new SnoozeChanges(watcher, now).snooze(sensor, true, Spans.parse(length), comment(typedComment));
     }
 
-    /** A snooze of each sensor that is meant, which ends early when that sensor has been beyond a limit and has recovered. */
+    /** A snooze of each sensor that is meant, which ends early when the work on that sensor seems to be over. */
     @Internal
     public Accepted defrost(String sensors, String length, String typedComment, Now now) throws RuleException {
         return new SnoozeChanges(watcher, now).defrost(sensors, Spans.parse(length), comment(typedComment));

@@ -2,7 +2,6 @@ package sensornet.alarm;
 
 import java.util.List;
 import java.util.stream.Stream;
-import sensornet.internal.quantity.ColumnMeaning;
 
 /** One trouble can end while another goes on. This keeps the words "All clear" for sensors that are alive and within all their limits. */
 record AllClear(WatchList watched, Presence presence, Assessment result) {
@@ -36,12 +35,6 @@ record AllClear(WatchList watched, Presence presence, Assessment result) {
             return "";
         }
         return "; but " + all.get(0) + (all.size() > 1 ? ", and more is wrong" : "");
-    }
-
-    /** As an empty {@link #objection}, but for the sensor's battery and signal. */
-    boolean measuresWell(Alarm.Source source) {
-        return concerned(source).filter(series -> !ColumnMeaning.of(series.column).isHousekeeping())
-                .allMatch(series -> objection(source, series).isEmpty());
     }
 
     private Stream<WatchedSeries> concerned(Alarm.Source source) {

@@ -56,7 +56,7 @@ final class Decisions {
         result.renewals.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), renewal.unansweredMs(), false));
         result.findings.forEach((key, alarm) -> {
             if (result.open(key).isEmpty()) {
-                result.whenDue(Math.max(result.heldUntil(alarm), reunion.awaitsRowsUntil(alarm)), () -> raise(alarm, 0, 0, false));
+                result.whenDue(Math.max(result.heldUntil(alarm), reunion.awaitsRowsUntil(alarm)), () -> raiseFirst(alarm));
             }
         });
         tellStillOpen();
@@ -81,6 +81,15 @@ final class Decisions {
             clear(late.ending(), true, Map.of("open", "0", "recovered", Boolean.toString(late.isFlapping()), "late", "true"));
         }
         return edits;
+    }
+
+    /** An acknowledgement during a snooze does not answer the alarm after it. One for a flapping sensor is minutes old, and holds. */
+    private void raiseFirst(Alarm alarm) {
+        boolean wasOnlyFlapping = result.snoozedUntil(alarm) == Now.LONG_AGO && result.cleared(result.key(alarm)).findAny().isPresent();
+        if (book.acks.has(alarm.id()) && !wasOnlyFlapping) {
+            edits.add(book.acks.forget(alarm.id()));
+        }
+        raise(alarm, 0, 0, false);
     }
 
     private void raise(Alarm alarm, long steps, long unansweredMs, boolean isLate) {

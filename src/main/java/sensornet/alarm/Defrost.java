@@ -4,15 +4,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * A snooze of one sensor that ends when the sensor has been warm and has recovered. Earlier releases take it for a plain snooze.
+ * A maintenance window: a snooze of one sensor that {@link DefrostEnds} can end early. Releases before 0.9.0 take it for a plain snooze.
  *
- * <p>That it has been warm is in the logbook, so it outlasts a restart and a change of the watcher. It is an entry of its own, since a
- * watcher that rewrote the snooze could bring back one that a person has just ended.
+ * <p>Each alarm that it holds back is a separate logbook entry, since a watcher that rewrote the snooze could bring back one that a person
+ * has just ended. A brief excursion must not get such an entry, or release 0.9.0 would end the snooze when the door closes.
  *
  * @param held the alarms for a limit that it has held back, one for each rule
  */
@@ -21,7 +20,9 @@ record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
     static final String UNTIL_RECOVERED = "until-recovered";
     static final String PATTERN = "pattern";
     static final String IDENTITY = "defrost";
-    /** A field of its removal: the time of the reading that ended it, on the sensor's clock. */
+    /** This field of the snooze says for how many milliseconds the defrost had run when it was prolonged. */
+    static final String ELAPSED = "elapsed";
+    /** This field of its removal marks an early end. It holds the time of the newest reading, on the sensor's clock. */
     static final String RECOVERED_AT = "recovered-at";
 
     /** Also those whose time is over, until they are removed. */
@@ -46,14 +47,22 @@ record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
         return snooze.event().key();
     }
 
+    /** Returns the steady time at which it began. Prolonging it does not change that time. */
+    long began(Now now) {
+        return snooze.at(now) - Alarm.whole(snooze.event(), ELAPSED);
+    }
+
+    static boolean isEarlyEnd(Edit edit) {
+        return edit.kind().equals(AlarmBook.SNOOZE) && edit.fields().containsKey(RECOVERED_AT);
+    }
+
     boolean isRunning(Now now) {
         return snooze.at(now) + snooze.value() > now.steady();
     }
 
     /** A weak battery says nothing about a defrost, and would keep the refilled freezer unwatched. */
     boolean concerns(Alarm.Source source, SensorNames names) {
-        boolean isOfDevice = source.kind() == Alarm.Kind.LIMIT && ColumnMeaning.of(source.quantity()).isHousekeeping();
-        return !source.sensor().isEmpty() && !isOfDevice && AlarmBook.concerns(new Selector(sensor()), source, names);
+        return !source.sensor().isEmpty() && !source.isBatteryOrSignal() && AlarmBook.concerns(new Selector(sensor()), source, names);
     }
 
     /** Notes that it holds that alarm back. Every member finds the same key. */

@@ -5,13 +5,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.internal.message.Memo;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.logbook.Edit;
 
-/** Notes what each {@link Defrost} holds back, ends it when its sensor has recovered, and tells people that it is watched again. */
+/** Notes what each {@link Defrost} holds back, ends it when the work seems to be over, and notifies people of its end. */
 final class DefrostEnds {
+    private static final long MAX_PROBE_WAIT_MS = 5 * Spans.MINUTE;
+
     private final AllClear allClear;
     private final Assessment result;
     private final AlarmBook book;
@@ -30,10 +34,12 @@ final class DefrostEnds {
         for (Defrost defrost : all) {
             if (defrost.isRunning(result.now)) {
                 follow(defrost);
-            } else if (isWell(defrost)) { // Decisions removes it. If it is not well, the alarm is the message.
-                tell(defrost, "the time of its snooze is over");
+            } else if (expiresWithoutAlarm(defrost)) { // Decisions removes the snooze.
+                notifyOfEnd(defrost, "the time of its snooze is over");
             }
         }
+        Set<WatchedSeries> followed = all.stream().flatMap(defrost -> deciding(defrost).stream()).collect(Collectors.toSet());
+        allClear.watched().series().filter(series -> !followed.contains(series)).forEach(WatchedSeries::dropRangeHistory);
         Set<String> present = all.stream().map(Defrost::identity).collect(Collectors.toSet());
         book.held.all().stream().filter(held -> !present.contains(held.event().field(Defrost.IDENTITY)))
                 .forEach(held -> edits.add(book.held.forget(held.event().key())));
@@ -45,13 +51,49 @@ final class DefrostEnds {
                 .map(alarm -> defrost.hold(alarm, book)).filter(edit -> !book.held.has(edit.key())).toList();
         if (!newlyHeld.isEmpty() && book.held.keys().size() < Assessment.MAX_OPEN) {
             edits.addAll(newlyHeld);
-        } else if (!defrost.held().isEmpty() && result.heldBy(defrost).allMatch(held -> result.isEnding(held.value()))) {
-            if (isWell(defrost)) {
-                end(defrost);
-            } else {
-                series(defrost).forEach(WatchedSeries::awaitNextValue);
-            }
+            return;
         }
+        if (alarmsOf(defrost).anyMatch(result::isEnding)) {
+            return; // An all-clear has to come first. Otherwise the end of the snooze would wake a deputy for its alarm.
+        }
+        DefrostProgress progress = progress(defrost);
+        if (progress.hasPassedOppositeLimit()) {
+            end(defrost, "it has passed a limit that the maintenance does not explain");
+        } else if (hasRecovered(defrost, progress)) {
+            end(defrost, "it has recovered");
+        } else {
+            result.whenDue(progress.settlesAt(), () -> end(defrost, "it was back in range for " + Spans.words(DefrostProgress.SETTLED_MS)));
+        }
+    }
+
+    /** Alarms of other quantities count only while no deciding one was held back, since humidity may stay high after the washing. */
+    private boolean hasRecovered(Defrost defrost, DefrostProgress progress) {
+        List<WatchedSeries> live = live(defrost);
+        if (defrost.held().isEmpty() || live.isEmpty()) {
+            return false;
+        }
+        if (live.stream().flatMap(series -> series.brokenLimits(result.now)).findAny().isPresent()) {
+            return false;
+        }
+        Set<String> quantities = deciding(defrost).stream().map(series -> series.rules().quantity()).collect(Collectors.toSet());
+        Predicate<LogbookEntry<Alarm>> isDeciding = held -> quantities.contains(held.value().source().quantity());
+        // A probe that failed while warm before the defrost holds its alarm open, and must not end the defrost as it begins.
+        if (defrost.held().stream().noneMatch(isDeciding) || !progress.hasLeftRange()) {
+            return result.heldBy(defrost).allMatch(held -> result.isEnding(held.value()));
+        }
+        return result.heldBy(defrost).filter(isDeciding)
+                .allMatch(held -> result.isEnding(held.value()) || isOverWithoutDeadProbes(defrost, held, live));
+    }
+
+    /** A probe that is still warm may only be rebooting with its host, or be the last to return after an outage, so it gets some time. */
+    private boolean isOverWithoutDeadProbes(Defrost defrost, LogbookEntry<Alarm> held, List<WatchedSeries> live) {
+        long resumed = live.stream().mapToLong(WatchedSeries::resumed).min().orElseThrow();
+        long deadAt = deciding(defrost).stream().filter(series -> !live.contains(series))
+                .mapToLong(series -> Math.max(series.newest().heard(), resumed) + Math.min(series.standsMs(result.now), MAX_PROBE_WAIT_MS))
+                .max().orElse(Now.LONG_AGO);
+        result.lookAgainAt(deadAt);
+        Rule rule = book.ruleOf(held.value().source()).orElseThrow();
+        return result.isDue(deadAt) && new Recovery(allClear.watched(), result, held, rule).isOverFor(live);
     }
 
     /** The open ones, and those that would be raised without it. */
@@ -61,38 +103,49 @@ final class DefrostEnds {
                 .filter(alarm -> defrost.concerns(alarm.source(), result.names));
     }
 
-    /** An all-clear that is still held back has to come first. Otherwise the end of the snooze would wake a deputy for its alarm. */
-    private boolean isWell(Defrost defrost) {
-        return living(defrost).findAny().isPresent() && allClear.measuresWell(source(defrost))
-                && alarmsOf(defrost).noneMatch(alarm -> alarm.source().kind() == Alarm.Kind.LIMIT || result.isEnding(alarm));
+    private boolean expiresWithoutAlarm(Defrost defrost) {
+        return !live(defrost).isEmpty() && alarmsOf(defrost).noneMatch(alarm -> alarm.source().kind() == Alarm.Kind.LIMIT);
     }
 
-    private void end(Defrost defrost) {
-        tell(defrost, "it is back within its limits, so its snooze has ended");
-        long newest = living(defrost).mapToLong(series -> series.newest().time()).min().orElseThrow();
+    private void end(Defrost defrost, String reason) {
+        boolean isWell = allClear.objection(source(defrost)).isEmpty();
+        notifyOfEnd(defrost, isWell ? "it is back within its limits, so its snooze has ended" : "its snooze has ended");
+        long newest = deciding(defrost).stream().mapToLong(series -> series.newest().time()).max().orElseThrow();
         edits.add(Edit.remove(AlarmBook.SNOOZE, defrost.sensor(), Map.of(Defrost.RECOVERED_AT, Long.toString(newest),
-                Edit.SUMMARY, "The snooze for " + result.names.name(defrost.sensor()) + " has ended, since it has recovered")));
+                Edit.SUMMARY, "The snooze for " + result.names.name(defrost.sensor()) + " has ended, since " + reason)));
     }
 
     /** It is written before the removal. If the host dies between the two, the next watcher writes the same key, which is sent once. */
-    private void tell(Defrost defrost, String why) {
+    private void notifyOfEnd(Defrost defrost, String why) {
         ended.add(defrost.sensor());
         boolean isStillSnoozed = book.snoozes.all().stream().filter(other -> !ended.contains(other.event().key()))
                 .filter(other -> AlarmBook.concerns(new Selector(other.event().key()), source(defrost), result.names))
                 .anyMatch(other -> !result.isDue(other.at(result.now) + other.value()));
         if (!isStillSnoozed && !result.owedSnoozes.contains(defrost.sensor())) {
             String name = result.names.name(defrost.sensor());
-            edits.add(Memo.brief(Notice.digest("watched " + defrost.identity()), "watched " + defrost.sensor(), "Watched again: " + name,
-                    name + " is watched again: " + why + ".", "").edit());
+            String worst = progress(defrost).worst()
+                    .map(level -> Sentences.at(level.value(), level.rule().quantity(), result.scale))
+                    .map(value -> " At worst it was " + value + ".").orElse("");
+            String text = name + " is watched again: " + why + allClear.objection(source(defrost)) + "." + worst;
+            edits.add(Memo.watchedAgain(Notice.digest("watched " + defrost.identity()), defrost.sensor(), name, text).edit());
         }
     }
 
-    private List<WatchedSeries> series(Defrost defrost) {
-        return allClear.watched().series(defrost.sensor());
+    private DefrostProgress progress(Defrost defrost) {
+        return DefrostProgress.of(deciding(defrost), defrost.began(result.now), allClear.watched().record, result.now);
     }
 
-    private Stream<WatchedSeries> living(Defrost defrost) {
-        return series(defrost).stream().filter(series -> series.isAlive(result.now) && !series.isQuiet(result.now));
+    /** Returns the series that decide whether the sensor is in range: its temperatures with limits, or else all but battery and signal. */
+    private List<WatchedSeries> deciding(Defrost defrost) {
+        List<WatchedSeries> measured = allClear.watched().series(defrost.sensor()).stream()
+                .filter(series -> series.hasValueToJudge() && !ColumnMeaning.of(series.column).isHousekeeping()).toList();
+        List<WatchedSeries> temperatures = measured.stream()
+                .filter(series -> series.rules().limits().stream().anyMatch(Rule::isAboutTemperature)).toList();
+        return temperatures.isEmpty() ? measured : temperatures;
+    }
+
+    private List<WatchedSeries> live(Defrost defrost) {
+        return deciding(defrost).stream().filter(series -> series.isReporting(result.now)).toList();
     }
 
     /** Stands for any alarm of its sensor for a limit. */

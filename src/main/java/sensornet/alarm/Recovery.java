@@ -35,6 +35,12 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         }
     }
 
+    /** Returns whether the alarm would end if the sensor had only these probes. Call it after {@link #review}. */
+    boolean isOverFor(List<WatchedSeries> probes) {
+        return probes.stream().filter(series -> series.isUnder(rule))
+                .allMatch(series -> judge(series) != null && result.isDue(releasesAt(series)));
+    }
+
     /** The probes that have left the sensor's pair since the trouble began. */
     private List<WatchedSeries> leftMeanwhile(List<WatchedSeries> counting) {
         return Stream.ofNullable(watched.id(open.value().source().sensor())).flatMap(id -> id.sensor().allSeries())

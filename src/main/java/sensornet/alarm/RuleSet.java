@@ -63,6 +63,10 @@ record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, doubl
         return Stream.concat(onValues.stream(), onSilence.stream());
     }
 
+    List<Rule> limits() {
+        return onValues.stream().filter(rule -> rule.kind() == Alarm.Kind.LIMIT).toList();
+    }
+
     boolean isCalm(double value) {
         return value >= calmLow && value <= calmHigh;
     }

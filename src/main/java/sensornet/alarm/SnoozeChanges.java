@@ -98,15 +98,17 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         keys.forEach((name, key) -> edits.add(put(key, defrostFields(key, selector), ms, "Snoozed " + name + length, comment)));
         return new Accepted(edits, "Snoozed " + Sentences.many(keys.keySet()) + length + ". "
                 + (keys.size() == 1 ? "It" : "Each") + " is not watched until it has been beyond a limit and has recovered, or until that"
-                + " time. If it is still bad then, a message comes." + warnOfReplaced(keys.values()) + warnOfOlderMembers(keys.values()),
-                keys.keySet());
+                + " time. If it is still bad then, a message comes. After an open door or a silence, the snooze ends once the sensor has"
+                + " been in range for " + Spans.words(DefrostProgress.SETTLED_MS) + "."
+                + warnOfReplaced(keys.values()) + warnOfOlderMembers(keys.values()), keys.keySet());
     }
 
     /** Whoever gives a running defrost more time must not have to let the freezer get warm again. */
     private Map<String, String> defrostFields(String key, Selector selector) {
         Map<String, String> fields = new HashMap<>(Map.of(Defrost.UNTIL_RECOVERED, "true", Defrost.PATTERN, selector.text()));
         Defrost.all(book).stream().filter(before -> before.sensor().equals(key) && before.isRunning(now))
-                .forEach(before -> fields.put(Defrost.IDENTITY, before.identity()));
+                .forEach(before -> fields.putAll(Map.of(Defrost.IDENTITY, before.identity(),
+                        Defrost.ELAPSED, Long.toString(now.steady() - before.began(now)))));
         return fields;
     }
 

@@ -74,7 +74,8 @@ final class StandbyWatcher {
     /** Whether it is a message, or one waits for it. The rest only tidies up, at times on which members need not agree. */
     static boolean matters(Edit edit) {
         List<String> told = List.of(Notice.KIND, Memo.KIND, AlarmBook.RAISED, AlarmBook.GONE, AlarmBook.HELD);
-        return edit.kind().equals(AlarmBook.RULE) || (edit.action() == Edit.Action.PUT && told.contains(edit.kind()));
+        return edit.kind().equals(AlarmBook.RULE) || Defrost.isEarlyEnd(edit)
+                || (edit.action() == Edit.Action.PUT && told.contains(edit.kind()));
     }
 
     /** Notes that the watcher should make these edits. Returns the steady time from which this member makes them itself. */
@@ -102,7 +103,9 @@ final class StandbyWatcher {
 
     /** Adds who wrote them in whose place. */
     List<Edit> signed(List<Edit> edits) {
-        return edits.isEmpty() ? edits
+        // Release 0.9.0 ends a defrost in fewer cases, which does not mean that its host has stalled.
+        boolean isExcused = roster.withoutCoverage().contains(watcher()) && edits.stream().anyMatch(Defrost::isEarlyEnd);
+        return edits.isEmpty() || isExcused ? edits
                 : Stream.concat(edits.stream(), Stream.of(DegradedHosts.relieved(watcher(), roster.self(), "an alarm"))).toList();
     }
 }

@@ -89,7 +89,7 @@ final class WatchedSensor {
     /** A rule about its battery or its silence does not say that a fridge is cold. */
     boolean hasLimits() {
         return series().stream().anyMatch(series -> series.exists() && !ColumnMeaning.of(series.column).isHousekeeping()
-                && series.rules().onValues().stream().anyMatch(rule -> rule.condition() instanceof Condition.Limits));
+                && !series.rules().limits().isEmpty());
     }
 
     Stream<Rule> rules() {

@@ -31,6 +31,8 @@ final class WatchedSeries {
     private final HeldState state;
     /** By the id of an open alarm. */
     private final Map<String, Worsening> worsenings = new HashMap<>(0);
+    /** This is null except during a defrost. */
+    private RangeHistory rangeHistory;
     private RuleSet rules;
     private Rhythm rhythm = new Rhythm();
     private Sample newest;
@@ -121,6 +123,9 @@ final class WatchedSeries {
         recheckIfLate(sample, followsSkip);
         // A device may report its battery now, and then hand in the temperatures of the last hour.
         boolean isNewest = isPresent || (newest == null ? owner.heard() - sample.heard() < Spans.DAY : sample.time() > newest.time());
+        if (rangeHistory != null && (followsSkip || !isNewest)) {
+            rangeHistory.noteMissedRows();
+        }
         return Math.min(isNewest ? advance(sample, mayHaveWaited, now) : Now.NEVER, spans.due());
     }
 
@@ -152,6 +157,9 @@ final class WatchedSeries {
             return sample.arrived() + rules.leastSilenceMs();
         }
         delivered = mayHaveWaited ? delivered : sample.arrived();
+        if (rangeHistory != null) {
+            isAwaited |= rangeHistory.take(sample, standsMs(now), now);
+        }
         long next = isAwaited ? sample.arrived() : sample.heard() + rules.leastSilenceMs();
         isAwaited = false;
         for (Worsening course : worsenings.values()) {
@@ -199,6 +207,18 @@ final class WatchedSeries {
 
     void keepWorseningsOf(Set<String> alarms) {
         worsenings.keySet().retainAll(alarms);
+    }
+
+    /** Returns the history since that steady time, which new readings extend until {@link #dropRangeHistory}. */
+    RangeHistory rangeHistory(long since, SeriesReader record, Now now) {
+        if (rangeHistory == null || rangeHistory.needsRebuild(rules, since, now)) {
+            rangeHistory = new RangeHistory(this, since, record, now);
+        }
+        return rangeHistory;
+    }
+
+    void dropRangeHistory() {
+        rangeHistory = null;
     }
 
     double changePerHour() {

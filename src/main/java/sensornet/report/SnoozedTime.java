@@ -23,6 +23,8 @@ record SnoozedTime(NamedSensor sensor, List<Snooze> snoozes, long end, long leng
     private static final long NOTED_MS = 30 * 60_000;
     /** Many sensors give whole seconds, so their row can seem older than the snooze that came before it. */
     private static final long ROUNDING_MS = 1_000;
+    /** A defrost that a frost ends overlaps with that frost for a moment, and must not be quoted as its reason. */
+    private static final long MOMENT_MS = 5_000;
     private static final int MOST_NAMED = 3;
     private static final int MAX_REASON = 500;
 
@@ -36,6 +38,9 @@ record SnoozedTime(NamedSensor sensor, List<Snooze> snoozes, long end, long leng
                 restMs += Math.max(0, snooze.from() - reached);
                 reached = Math.max(reached, snooze.to());
             }
+        }
+        if (reached - start < MOMENT_MS && end - reached > MOMENT_MS) {
+            return new SnoozedTime(sensor, List.of(), end, end - start, end - start);
         }
         return new SnoozedTime(sensor, own, end, end - start, restMs + Math.max(0, end - reached));
     }

@@ -7,73 +7,16 @@ import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
 import static sensornet.alarm.AlarmGroup.SECOND;
 
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
 import sensornet.internal.health.Part;
-import sensornet.internal.message.Errand;
-import sensornet.notify.delivery.ChannelSpec;
 
-/** A snooze that ends with a recovery. The rule rings after ten minutes, and clears after five. */
+/** A snooze that ends with a recovery. {@link DefrostMishapTest} has the other ways in which it ends. */
 @FullTier
-class DefrostTest {
-    private static final String RULE = "freezer* above -15 for 10m until -17";
-    private static final String RECOVERED = "phone: freezer is watched again: it is back within its limits, so its snooze has ended.";
-
-    private final AlarmGroup g = new AlarmGroup();
-    private final GivenNames names = new GivenNames();
-    private final List<String> told = new ArrayList<>();
-
-    @BeforeEach
-    void install() throws RuleException {
-        g.names = names;
-        g.channels = List.of(ChannelSpec.of("phone", ChannelSpec.Kind.TELEGRAM, 0), ChannelSpec.of("siren", ChannelSpec.Kind.WEBHOOK, 0),
-                ChannelSpec.of("deputy", ChannelSpec.Kind.TELEGRAM, 20 * MINUTE));
-        g.onArrival = send -> {
-            if (send.errand() instanceof Errand.Tell tell) {
-                told.add(send.channel().name() + ": " + tell.memo().text());
-            }
-            send.notices().forEach(notice -> told.add(send.channel().name() + ": " + notice.state().word()));
-        };
-        g.start("a", "b", "c");
-        g.reports("freezer", -20);
-        g.add(RULE);
-        g.run(MINUTE);
-    }
-
-    private String defrost(String sensors, String length) throws RuleException {
-        return g.ask((desk, now) -> desk.defrost(sensors, length, "yearly", now));
-    }
-
-    private void reads(double value, long ms) {
-        g.reports("freezer", value);
-        g.run(ms);
-    }
-
-    /** A message to people waits a moment for others. */
-    private void hears(String... messages) {
-        g.run(messages.length == 0 ? 0 : MINUTE);
-        assertEquals(List.of(messages), told.stream().sorted().toList(), g.news()::toString);
-        told.clear();
-    }
-
-    private void snoozed(String... expected) {
-        assertEquals(List.of(expected), g.board("c").snoozes().stream().map(AlarmBoard.Snooze::name).toList());
-    }
-
-    private void endsAfter(long ms, String... messages) {
-        g.run(ms - SECOND);
-        snoozed("freezer");
-        hears();
-        g.run(SECOND);
-        snoozed();
-        hears(messages);
-    }
-
+class DefrostTest extends DefrostScenario {
     @Test
     void itEndsAsAnAlarmWouldClearAndTheNextThawRings() throws RuleException {
         assertTrue(defrost("freezer", "24h").startsWith("Snoozed freezer for at most 24 h. It is not watched until it has been beyond"));
@@ -91,11 +34,11 @@ class DefrostTest {
     }
 
     @Test
-    void anOpenDoorDoesNotEndItAndItsTimeEndsQuietly() throws RuleException {
+    void anOpenDoorDoesNotEndItAtOnceAndItsTimeEndsQuietly() throws RuleException {
         defrost("freezer", "2h");
         reads(-5, 9 * MINUTE);
         reads(-20, 0);
-        endsAfter(111 * MINUTE, "phone: freezer is watched again: the time of its snooze is over.");
+        endsAfter(111 * MINUTE, "phone: freezer is watched again: the time of its snooze is over. At worst it was at -5 °C.");
     }
 
     @Test
@@ -229,18 +172,6 @@ class DefrostTest {
     }
 
     @Test
-    void everyLimitHasToBeKept() throws RuleException {
-        g.add("freezer below -30 for 1h");
-        defrost("freezer", "24h");
-        reads(15, HOUR);
-        reads(-35, 20 * MINUTE);
-        snoozed("freezer");
-        reads(-25, 0);
-        snoozed();
-        hears(RECOVERED);
-    }
-
-    @Test
     void aRuleThatIsReplacedMeanwhileDoesNotKeepItGoing() throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
@@ -258,7 +189,6 @@ class DefrostTest {
         assertEquals("Snoozed freezer for", defrost("*", "24h").substring(0, 19));
         g.reports("b", "second", Rule.TEMPERATURE, 15);
         reads(15, HOUR);
-        g.stops("second");
         reads(-20, HOUR);
         snoozed("freezer");
         g.reports("b", "second", Rule.TEMPERATURE, -20);

@@ -56,6 +56,8 @@ final class LabWeek {
     private final Random random;
     private final List<WeekFreezer> freezers = new ArrayList<>();
     private final Map<String, Owner> owners = new HashMap<>();
+    /** When each running defrost began, by sensor. */
+    private final Map<String, Long> defrosts = new HashMap<>();
     private final Deque<Heard> untapped = new ArrayDeque<>();
     private final Set<String> keys = new HashSet<>();
     /** Owners do nothing meanwhile, so that the judge need not know which hosts have heard of it. */
@@ -139,7 +141,11 @@ final class LabWeek {
             if (owners.get(sensor) != Owner.LOOKS_ONCE_A_SHIFT) {
                 continue;
             }
-            if (random.nextInt(10) == 0) {
+            int draw = random.nextInt(10);
+            if (draw == 1) {
+                ask((desk, now) -> desk.defrost(sensor, "4h", "", now));
+                defrosts.put(sensor, now());
+            } else if (draw == 0) {
                 ask((desk, now) -> desk.snooze(sensor, "1h", now));
                 course.snoozes().add(new Interval(now(), now() + HOUR));
             } else if (g.board("a").alarms().stream().map(open -> open.alarm().source())
@@ -230,7 +236,17 @@ final class LabWeek {
                 freezer.tick(now());
             }
             g.settle();
+            record.courses().forEach(this::noteEndOfDefrost);
             tap();
+        }
+    }
+
+    /** {@link DefrostWeekTest} checks when a defrost ends. Here the judge checks that nothing after that end is lost. */
+    private void noteEndOfDefrost(Course course) {
+        String sensor = course.device().sensor();
+        AlarmMember host = g.member(course.device().host());
+        if (defrosts.containsKey(sensor) && host != null && host.logbook.get(AlarmBook.SNOOZE, sensor).isEmpty()) {
+            course.snoozes().add(new Interval(defrosts.remove(sensor), now()));
         }
     }
 

@@ -64,7 +64,7 @@ public final class AlarmCommand implements Subcommand {
                 .addOption(OptionSpec.builder("--comment").type(String.class).paramLabel("TEXT")
                         .description("Why. The report quotes it.").build())
                 .addOption(OptionSpec.builder(UNTIL_RECOVERED)
-                        .description("For a defrost or service: it ends when the sensor has been warm and is cold again.").build());
+                        .description("For a defrost or service: it ends early if the sensor leaves its range and recovers.").build());
         add(spec, reading("try", "Says when a rule would have rung in the record.").addOption(OptionSpec.builder("--since")
                 .type(String.class).paramLabel("WHEN").description("A day, a time, or how far back. Default: 30d.")
                 .build()), "RULE", "In quotes.")

@@ -24,6 +24,7 @@ public record Memo(String key, String subject, String title, String text, String
     public static final int MAX_BYTES = 3_990;
     private static final int MAX_TITLE = 120;
     private static final String DRILL = "drill";
+    private static final String WATCHED = "watched ";
 
     public Memo {
         title = MessageText.line(title, MAX_TITLE);
@@ -49,6 +50,15 @@ public record Memo(String key, String subject, String title, String text, String
 
     public boolean isDrill() {
         return subject.equals(DRILL);
+    }
+
+    /** Reports the end of a defrost. */
+    public static Memo watchedAgain(String key, String sensor, String name, String text) {
+        return brief(key, WATCHED + sensor, "Watched again: " + name, text, "");
+    }
+
+    public boolean isWatchedAgain() {
+        return !isSummary && subject.startsWith(WATCHED);
     }
 
     /** Once this is appended to the logbook, the group sends the memo. */

@@ -36,6 +36,7 @@ final class ReadableMessage {
     /** What kind of message it is, such as "Alarm"; or the counts, such as "2 alarms" and "1 cleared". */
     private final List<String> heading;
     private final Supplier<Map<String, SensorLabel>> ringing;
+    private final boolean textRepeatsTitle;
 
     /** What a line says, in the order of the message. */
     enum News {
@@ -79,6 +80,7 @@ final class ReadableMessage {
     /** @param ringing see {@code Errand.Context} */
     ReadableMessage(List<Notice> notices, Function<Notice, SensorLabel> labels, Supplier<Map<String, SensorLabel>> ringing) {
         this.ringing = ringing;
+        textRepeatsTitle = false;
         Map<String, Map<String, List<Notice>>> bySubject = new LinkedHashMap<>();
         HostNews.withoutNeedless(notices).forEach(notice -> bySubject.computeIfAbsent(notice.subject(), subject -> new LinkedHashMap<>())
                 .computeIfAbsent(notice.alarm(), alarm -> new ArrayList<>()).add(notice));
@@ -113,6 +115,7 @@ final class ReadableMessage {
             lines.add(new Line(newsOf(memo), line, memo.isDrill() ? List.of(memo.key()) : named, SensorLabel.NONE));
             named.forEach(open::remove);
         }
+        textRepeatsTitle = memo.isWatchedAgain() || memo.text().startsWith(memo.title());
         key = memo.key();
         heading = List.of(memo.title());
     }
@@ -225,7 +228,7 @@ final class ReadableMessage {
     String subject() {
         String start = String.join(", ", heading);
         String line = lines.get(0).text;
-        return MessageText.line(line.startsWith(start) && isQuiet() ? start : start + ": " + line, MAX_SUBJECT)
+        return MessageText.line(textRepeatsTitle ? start : start + ": " + line, MAX_SUBJECT)
                 + places(lines.subList(0, 1));
     }
 

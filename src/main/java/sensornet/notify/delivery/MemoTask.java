@@ -4,6 +4,7 @@ import static sensornet.internal.message.ServiceAnswer.Quota.RESERVE;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,8 @@ final class MemoTask implements BackgroundTask {
     private static final long REPORT_MS = 8 * MINUTE_MS;
     /** One tap may acknowledge many alarms, whose events arrive one by one. */
     private static final long GATHER_MS = 300;
+    /** The end of a defrost waits this long for the end of another, and for a minute in all. */
+    private static final long NEXT_END_MS = 5_000;
     /** Far more than a host has at a time, but people come and go. */
     private static final int MAX_CHANNELS = 1_000;
 
@@ -156,11 +159,31 @@ final class MemoTask implements BackgroundTask {
             timer.lookAgainAt(gatheredAt);
             return timer.isDue(gatheredAt) ? Optional.of(announce(channel, untold)) : Optional.empty();
         }
+        List<Memo> waiting = unsent(channel, state, timer.now).stream()
+                .filter(memo -> memo.isSummary() || local.pacing.quotaLeft >= RESERVE).toList();
+        List<Memo> ends = waiting.stream().filter(Memo::isWatchedAgain).toList();
+        boolean areEndsDue = !ends.isEmpty() && areGathered(ends, timer);
         // The newest first, so that one which the service refuses blocks no later one.
-        Optional<Memo> newest = unsent(channel, state, timer.now).stream()
-                .filter(memo -> memo.isSummary() || local.pacing.quotaLeft >= RESERVE).reduce((older, newer) -> newer);
-        newest.ifPresent(memo -> records.put(local.spec.id(), List.of(new DoneMark(memo.key(), "").edit(markKey(channel, memo.key())))));
-        return newest.map(Errand.Tell::new);
+        return waiting.stream().filter(memo -> areEndsDue || !memo.isWatchedAgain()).reduce((older, newer) -> newer)
+                .map(newest -> send(channel, newest.isWatchedAgain() ? ends : List.of(newest)));
+    }
+
+    private boolean areGathered(List<Memo> ends, StepTimer timer) {
+        LongSummaryStatistics times = memos.stream().filter(memo -> ends.contains(memo.value())).mapToLong(Seen::at).summaryStatistics();
+        long gatheredAt = Math.min(times.getMax() + NEXT_END_MS, times.getMin() + MINUTE_MS);
+        timer.lookAgainAt(gatheredAt);
+        return timer.isDue(gatheredAt);
+    }
+
+    /** Sends one memo, or the ends of several defrosts as one message. */
+    private Errand send(ChannelState channel, List<Memo> batch) {
+        List<String> keys = batch.stream().map(Memo::key).toList();
+        records.put(channel.spec.id(), keys.stream().map(key -> new DoneMark(key, "").edit(markKey(channel, key))).toList());
+        if (batch.size() == 1) {
+            return new Errand.Tell(batch.get(0));
+        }
+        String text = batch.stream().map(Memo::text).collect(Collectors.joining("\n"));
+        return new Errand.Tell(Memo.watchedAgain(Notice.digest(String.join("", keys)), "", batch.size() + " sensors", text));
     }
 
     /** Other memos may be left out to spare the quota. */

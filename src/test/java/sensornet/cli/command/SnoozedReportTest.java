@@ -84,6 +84,13 @@ class SnoozedReportTest {
     }
 
     @Test
+    void aDefrostIsNoReasonForTheExcursionThatEndedIt() throws IOException, UsageException {
+        snooze("02T09:00", "bert", "a", 24, "Cleaning the shelves");
+        record.change("2025-06-02T10:00:02Z", "", Edit.remove("alarm.snooze", "a"));
+        assertEquals("There was no alarm.", verdictAfter(WARM));
+    }
+
+    @Test
     void noLaterCommandExcusesThePast() throws IOException, UsageException {
         snooze("02T09:00", "bert", "Old*", 48, "service");
         snooze("02T16:00", "bert", "a", 1, "it was a defrost");

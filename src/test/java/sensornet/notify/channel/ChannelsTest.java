@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.alarm.Notice;
 import sensornet.base.Threads;
+import sensornet.internal.message.Memo;
 import sensornet.json.JsonReader;
 import sensornet.notify.ErrandContext;
 import sensornet.notify.StandIn;
@@ -256,5 +257,11 @@ class ChannelsTest {
         assertEquals(SendResult.Verdict.REFUSED, sender("run:" + directory + "/missing").send(ONE, "").verdict());
         assertEquals(SendResult.failed("the command did not end in time, and was killed"),
                 new CommandSender("sleep 100", false, 100).send(ONE, ""));
+    }
+
+    @Test
+    void theMailSubjectOfADefrostsEndNamesItsSensorOnce() {
+        Memo memo = Memo.watchedAgain("0123456789abcdef", "a", "Freezer 1", "Freezer 1 is watched again: its snooze has ended.");
+        assertEquals("Watched again: Freezer 1", new ReadableMessage(memo, Map::of).subject());
     }
 }

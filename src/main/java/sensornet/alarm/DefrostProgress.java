@@ -1,0 +1,74 @@
+package sensornet.alarm;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import sensornet.alarm.RangeHistory.Level;
+import sensornet.alarm.RangeHistory.Run;
+import sensornet.alarm.RangeHistory.Side;
+
+/**
+ * Combines the {@link RangeHistory} of a sensor's probes, to show how far its {@link Defrost} has come. All times are steady times.
+ *
+ * @param runs the runs of all probes since the defrost began, in the order of their beginnings
+ */
+record DefrostProgress(List<Run> runs, long began) {
+    static final long SETTLED_MS = 2 * Spans.HOUR;
+
+    static DefrostProgress of(List<WatchedSeries> probes, long began, SeriesReader record, Now now) {
+        return new DefrostProgress(probes.stream().flatMap(series -> series.rangeHistory(began, record, now).runsAfter(began))
+                .sorted(Comparator.comparingLong(Run::from)).toList(), began);
+    }
+
+    boolean hasLeftRange() {
+        return runs.stream().anyMatch(run -> run.worst().side() != Side.WITHIN);
+    }
+
+    /** Returns when the sensor has first been in range for two hours after an excursion or a silence, or else {@link Now#NEVER}. */
+    long settlesAt() {
+        long liveUntil = began;
+        long settles = Now.NEVER;
+        for (Run run : runs) {
+            if (settles <= Math.min(run.from(), liveUntil)) {
+                return settles;
+            }
+            boolean isFirstDisturbance = settles == Now.NEVER;
+            boolean wereAllSilent = run.from() > liveUntil;
+            if (run.worst().side() != Side.WITHIN) {
+                settles = isFirstDisturbance ? run.to() + SETTLED_MS : Math.max(settles, run.to() + SETTLED_MS);
+            } else if (wereAllSilent || (isFirstDisturbance && endsSilence(run))) {
+                // The return of one probe starts the two hours, but a loose cable must not restart them again and again.
+                settles = run.from() + SETTLED_MS;
+            }
+            liveUntil = Math.max(liveUntil, run.to());
+        }
+        return settles <= liveUntil ? settles : Now.NEVER;
+    }
+
+    /** Returns whether a value has passed both limits. A silent fridge may have been switched off, so it counts as having been warm. */
+    boolean hasPassedOppositeLimit() {
+        Map<String, Side> firstSides = new HashMap<>();
+        boolean wasSilent = false;
+        for (Run run : runs) {
+            Level level = run.worst();
+            wasSilent |= endsSilence(run);
+            if (level.side() != Side.WITHIN) {
+                Side first = firstSides.computeIfAbsent(level.rule().quantity(), quantity -> level.side());
+                if (level.side() != first || (wasSilent && level.isOvercooled())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean endsSilence(Run run) {
+        return run.followsSilence() && run.from() > began;
+    }
+
+    Optional<Level> worst() {
+        return runs.stream().map(Run::worst).filter(level -> level.rule().kind() == Alarm.Kind.LIMIT).max(Level.BY_EXCESS);
+    }
+}

@@ -1,0 +1,102 @@
+package sensornet.alarm;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+import sensornet.internal.quantity.ColumnMeaning;
+
+/**
+ * Records when one series was within, above or below its limits during a {@link Defrost}. Unlike a {@link Judge}, it ignores the rules'
+ * delays. It is rebuilt from the stored readings, so it needs no logbook entry to survive a restart. All times are steady times.
+ */
+final class RangeHistory {
+    private static final int MAX_RUNS = 1_000;
+    /** A lower limit under this many °C belongs to a fridge or freezer, and a higher one to something like an incubator. */
+    private static final double COOLED_BELOW_CELSIUS = 10;
+
+    enum Side { WITHIN, ABOVE, BELOW }
+
+    /** A value, and the rule whose limit it exceeds most or comes closest to. */
+    record Level(Rule rule, double value) {
+        static final Comparator<Level> BY_EXCESS = Comparator.comparingDouble(level -> level.rule.excess(level.value));
+
+        Side side() {
+            if (rule.condition() instanceof Condition.Limits limits && limits.isBad(value)) {
+                return value > limits.high() ? Side.ABOVE : Side.BELOW;
+            }
+            return Side.WITHIN;
+        }
+
+        boolean isOvercooled() {
+            boolean isTooCold = side() == Side.BELOW && rule.isAboutTemperature();
+            return isTooCold && rule.condition() instanceof Condition.Limits limits
+                    && ColumnMeaning.of(rule.quantity()).toCelsius(limits.low()) < COOLED_BELOW_CELSIUS;
+        }
+    }
+
+    /** Consecutive readings on one side. The last of them counts until the next reading, or until the silence limit. */
+    record Run(Level worst, long from, long to, boolean followsSilence) {
+    }
+
+    private final RuleSet rules;
+    private final long from;
+    private final Deque<Run> runs = new ArrayDeque<>();
+    private final long earliestRebuild;
+    private boolean lacksRows;
+
+    /** Reads the series from that time on. Rows that cannot be read count as a silence, which can only end a defrost sooner. */
+    RangeHistory(WatchedSeries series, long since, SeriesReader record, Now now) {
+        long limitMs = series.standsMs(now);
+        rules = series.rules();
+        from = since - limitMs;
+        boolean isComplete = record.orElse(() -> record.replay(series, series.toSensorTime(from), sample -> {
+            take(sample, limitMs, now);
+            return true;
+        }), () -> false, now);
+        earliestRebuild = isComplete ? now.steady() + Spans.MINUTE : Now.NEVER;
+    }
+
+    /** Adds the newest reading, and returns whether it begins a new run. */
+    boolean take(Sample sample, long limitMs, Now now) {
+        Level level = level(sample, now);
+        Run last = runs.pollLast();
+        long time = last == null ? sample.heard() : Math.max(last.from(), sample.heard());
+        boolean followsSilence = last == null || time > last.to();
+        if (!followsSilence && level.side() == last.worst().side()) {
+            Level worst = Level.BY_EXCESS.compare(level, last.worst()) > 0 ? level : last.worst();
+            runs.add(new Run(worst, last.from(), time + limitMs, last.followsSilence()));
+            return false;
+        }
+        if (last != null) {
+            runs.add(new Run(last.worst(), last.from(), Math.min(last.to(), time), last.followsSilence()));
+        }
+        runs.add(new Run(level, time, time + limitMs, followsSilence));
+        if (runs.size() > MAX_RUNS) {
+            runs.removeFirst();
+        }
+        return true;
+    }
+
+    /** Prefers the limits that apply at that hour. If none does, all count, so that a defrost by day ends before a night rule begins. */
+    private Level level(Sample sample, Now now) {
+        List<Rule> limits = rules.limits();
+        List<Rule> inForce = limits.stream().filter(rule -> rule.appliesAt(now.toWall(sample.heard()))).toList();
+        return (inForce.isEmpty() ? limits : inForce).stream().map(rule -> new Level(rule, sample.value())).max(Level.BY_EXCESS)
+                .orElseGet(() -> new Level(rules.all().findFirst().orElseThrow(), sample.value()));
+    }
+
+    /** Notes that rows were stored which did not reach {@link #take}, because they came late or were skipped. */
+    void noteMissedRows() {
+        lacksRows = true;
+    }
+
+    boolean needsRebuild(RuleSet current, long since, Now now) {
+        return !rules.equals(current) || since < from || (lacksRows && now.steady() >= earliestRebuild);
+    }
+
+    Stream<Run> runsAfter(long since) {
+        return runs.stream().filter(run -> run.to() > since);
+    }
+}

@@ -1,0 +1,302 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.AlarmGroup.SECOND;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
+import sensornet.internal.health.Part;
+import sensornet.internal.message.SensorLabel;
+import sensornet.notify.channel.PhoneScreen;
+
+/** Tests defrosts that do not go as planned, and the messages at their end. */
+@FullTier
+class DefrostMishapTest extends DefrostScenario {
+    private void pair() {
+        List.of("freezer", "second").forEach(id -> names.give(id, "freezer"));
+        second(-20);
+        g.run(HOUR);
+    }
+
+    private void second(double value) {
+        g.reports("b", "second", Rule.TEMPERATURE, value);
+    }
+
+    private void useRules(double value, String... rules) throws RuleException {
+        g.ask((desk, now) -> desk.remove(RULE, now));
+        reads(value, HOUR);
+        for (String rule : rules) {
+            g.add(rule);
+        }
+    }
+
+    private void humidity(double value, int minutes) {
+        for (int i = 0; i < minutes; i++) {
+            g.record("c", "freezer", g.wall("c"), "humidity_pct", value);
+            g.run(MINUTE);
+        }
+    }
+
+    private void pauses(long ms) {
+        g.stops("freezer");
+        g.run(ms);
+    }
+
+    private void disturb(String fault) throws RuleException {
+        switch (fault) {
+            case "restart" -> {
+                g.freeze("a", "b", "c");
+                g.start("a", "b", "c");
+            }
+            case "takeover" -> {
+                g.kill("a");
+                g.start("a");
+            }
+            default -> {
+                defrost("freezer", "24h");
+                disturb("restart");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restart", "takeover", "prolonged"})
+    void eachOpenDoorStartsTheTwoHoursAgain(String fault) throws RuleException {
+        defrost("freezer", "24h");
+        reads(15, 10 * SECOND);
+        reads(-20, HOUR);
+        reads(-14, 10 * SECOND);
+        reads(-20, HOUR);
+        assertEquals(List.of(), g.member("a").logbook.all(AlarmBook.HELD));
+        disturb(fault);
+        endsAfter(HOUR, RECOVERED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restart", "takeover", "prolonged"})
+    void eachSilenceStartsTheTwoHoursAgain(String fault) throws RuleException {
+        defrost("freezer", "24h");
+        pauses(11 * MINUTE);
+        reads(-20, HOUR);
+        pauses(3 * HOUR);
+        reads(-20, HOUR);
+        disturb(fault);
+        endsAfter(HOUR, RECOVERED.replace("15", "-20"));
+    }
+
+    @Test
+    void neitherAnEarlierExcursionNorAShortPauseCounts() throws RuleException {
+        reads(15, MINUTE);
+        reads(-20, MINUTE);
+        defrost("freezer", "4h");
+        pauses(9 * MINUTE);
+        reads(-20, 0);
+        endsAfter(231 * MINUTE, "phone: freezer is watched again: the time of its snooze is over. At worst it was at -20 °C.");
+    }
+
+    @Test
+    void aLateRowStartsTheTwoHoursToo() throws RuleException {
+        defrost("freezer", "24h");
+        g.run(HOUR);
+        g.record("c", "freezer", g.wall("c") - 30 * MINUTE - SECOND, Rule.TEMPERATURE, 15);
+        endsAfter(90 * MINUTE, RECOVERED);
+    }
+
+    @Test
+    void anUploadThatAlreadyHasTheNextThawEndsIt() throws RuleException {
+        defrost("freezer", "24h");
+        pauses(4 * HOUR);
+        for (int minute = 239; minute >= 0; minute--) {
+            g.record("c", "freezer", g.wall("c") - minute * MINUTE, Rule.TEMPERATURE, minute > 200 || minute < 30 ? 15 : -20);
+        }
+        reads(15, 2 * MINUTE);
+        assertTrue(told.contains("phone: raised"), told::toString);
+    }
+
+    @Test
+    void aDefrostOutsideTheHoursOfItsRuleEnds() throws RuleException {
+        useRules(-20, "freezer above -15 for 10m during 22:00-02:00 UTC");
+        defrost("freezer", "24h");
+        reads(15, HOUR);
+        reads(-20, 0);
+        endsAfter(2 * HOUR, RECOVERED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"freezer outside 2..8 for 10m", "freezer above 8 for 10m;freezer below 2 for 10m"})
+    void theOppositeLimitEndsItAtOnce(String rules) throws RuleException {
+        useRules(5, rules.split(";"));
+        defrost("freezer", "24h");
+        reads(15, MINUTE);
+        reads(5, HOUR);
+        disturb("restart");
+        g.run(MINUTE);
+        reads(-4, 0);
+        snoozed();
+        hears("phone: freezer is watched again: its snooze has ended; but freezer is below 2 °C. At worst it was at 15 °C.");
+        g.run(9 * MINUTE);
+        hears("phone: raised", "siren: raised");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2..8, 5, 20, -4, true", "2..8, 5, 0, -4, false", "2..8, 5, 20, 15, false", "36..38, 37, 20, 5, false",
+        "10..14, 12, 20, 5, false"})
+    void afterASilenceOnlyAFrostEndsIt(String range, double usual, int silentMinutes, double next, boolean ends) throws RuleException {
+        useRules(usual, "freezer outside " + range + " for 10m");
+        defrost("freezer", "24h");
+        pauses(silentMinutes * MINUTE);
+        reads(next, MINUTE);
+        assertEquals(ends, g.board("a").snoozes().isEmpty());
+    }
+
+    @Test
+    void humidityNeitherEndsItEarlyNorKeepsItGoing() throws RuleException {
+        humidity(50, 5);
+        g.add("freezer humidity above 80");
+        defrost("freezer", "24h");
+        humidity(95, 20);
+        reads(15, 0);
+        humidity(95, 60);
+        reads(-20, 0);
+        humidity(95, 4);
+        snoozed("freezer");
+        humidity(95, 1);
+        hears("phone: freezer is watched again: its snooze has ended; but freezer (humidity) is above 80 %. At worst it was at 15 °C.",
+                "phone: raised", "siren: raised");
+    }
+
+    @Test
+    void withoutATemperatureRuleTheOtherQuantitiesDecide() throws RuleException {
+        useRules(-20);
+        humidity(50, 5);
+        g.add("freezer humidity above 80 for 10m");
+        defrost("freezer", "24h");
+        humidity(95, 1);
+        humidity(50, 119);
+        endsAfter(MINUTE, RECOVERED.replace("15 °C", "95 %"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aProbeThatFailsWhileWarmDoesNotKeepItGoing(boolean watcherHangs) throws RuleException {
+        pair();
+        defrost("freezer", "24h");
+        g.ask((desk, now) -> desk.snooze("free*", "3h", now)); // Without any message, the end itself has to be taken over.
+        second(15);
+        reads(15, HOUR);
+        g.stops("second");
+        g.run(HOUR);
+        reads(-20, 4 * MINUTE);
+        snoozed("freezer", "free*");
+        if (watcherHangs) {
+            g.member("a").hung.add(Part.ALARM);
+        }
+        g.run(watcherHangs ? 3 * MINUTE : MINUTE);
+        snoozed("free*");
+    }
+
+    @Test
+    void aProbeThatFailedWhileWarmBeforeDoesNotEndIt() throws RuleException {
+        pair();
+        second(15);
+        g.run(HOUR);
+        g.stops("second");
+        g.run(HOUR);
+        defrost("freezer", "24h");
+        g.run(3 * HOUR);
+        snoozed("freezer");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void aWarmProbeGetsTimeToRestart(int outageMinutes) throws RuleException {
+        pair();
+        defrost("freezer", "24h");
+        second(15);
+        g.run(HOUR);
+        g.stops("second");
+        pauses(outageMinutes * MINUTE);
+        reads(-20, 2 * MINUTE);
+        second(15);
+        g.run(HOUR);
+        snoozed("freezer");
+    }
+
+    @Test
+    void aLooseCableStartsTheTwoHoursOnlyOnce() throws RuleException {
+        pair();
+        defrost("freezer", "24h");
+        for (int i = 0; i < 2; i++) {
+            pauses(20 * MINUTE);
+            reads(-20, 20 * MINUTE);
+        }
+        endsAfter(HOUR, RECOVERED.replace("15", "-20"));
+    }
+
+    @Test
+    void aPairWithASlowProbeSendsNoPastAlarm() throws RuleException {
+        useRules(-20, "freezer above -15");
+        g.clockErrors.put("b", -20 * SECOND);
+        g.clockErrors.put("c", 20 * SECOND);
+        pair();
+        defrost("freezer", "24h");
+        g.run(MINUTE);
+        reads(15, HOUR);
+        reads(-20, HOUR);
+        hears(RECOVERED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+    void anAcknowledgementDoesNotAnswerTheAlarmAfterTheSnooze(boolean isDefrost, boolean isEndedByHand) throws RuleException {
+        g.ask((desk, now) -> isDefrost ? desk.defrost("freezer", "2h", "", now) : desk.snooze("freezer", "2h", now));
+        reads(15, HOUR);
+        assertTrue(g.ask((desk, now) -> desk.acknowledge("freezer", "", now)).endsWith("needs a new acknowledgement"));
+        if (isEndedByHand) {
+            g.ask((desk, now) -> desk.snooze("freezer", "0", now));
+        } else {
+            g.run(HOUR);
+        }
+        hears("phone: raised", "siren: raised");
+        g.run(20 * MINUTE);
+        hears("deputy: raised");
+    }
+
+    @Test
+    void anAcknowledgementOfAnAlarmThatWasSentHolds() throws RuleException {
+        reads(15, 11 * MINUTE);
+        defrost("freezer", "2h");
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        g.run(MINUTE);
+        told.clear();
+        g.run(4 * HOUR);
+        hears();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void snoozesThatEndTogetherShareOneMessage(boolean recover) throws RuleException {
+        List<String> ids = IntStream.range(0, 20).mapToObj(i -> "freezer-" + i).toList();
+        ids.forEach(id -> g.reports(id, -20));
+        defrost("freezer-*", "30m");
+        ids.forEach(id -> g.reports(id, recover ? 15 : -20));
+        g.run(15 * MINUTE);
+        for (String id : ids) {
+            g.reports(id, -20);
+            g.run(SECOND);
+        }
+        g.run(30 * MINUTE);
+        List<List<String>> screens = g.sends.stream().map(send -> PhoneScreen.of(send, SensorLabel.NONE))
+                .filter(screen -> !screen.isEmpty()).toList();
+        assertEquals(List.of("Watched again: 20 sensors"), screens.stream().map(screen -> screen.get(0)).toList());
+        assertEquals(21, screens.get(0).size());
+    }
+}
