@@ -44,6 +44,8 @@ final class RangeHistory {
     private final long from;
     private final Deque<Run> runs = new ArrayDeque<>();
     private final long earliestRebuild;
+    /** After a restart, only the first live reading shows whether the sensor's clock is behind. The history is then rebuilt. */
+    private final boolean trustsSensorClock;
     private boolean lacksRows;
 
     /** Reads the series from that time on. Rows that cannot be read count as a silence, which can only end a defrost sooner. */
@@ -51,6 +53,7 @@ final class RangeHistory {
         long limitMs = series.standsMs(now);
         rules = series.rules();
         from = since - limitMs;
+        trustsSensorClock = !series.newest().isLive();
         boolean isComplete = record.orElse(() -> record.replay(series, series.toSensorTime(from), sample -> {
             take(sample, limitMs, now);
             return true;
@@ -92,8 +95,10 @@ final class RangeHistory {
         lacksRows = true;
     }
 
-    boolean needsRebuild(RuleSet current, long since, Now now) {
-        return !rules.equals(current) || since < from || (lacksRows && now.steady() >= earliestRebuild);
+    boolean needsRebuild(WatchedSeries series, long since, Now now) {
+        boolean canCorrectClock = trustsSensorClock && series.newest().isLive();
+        boolean canAddRows = lacksRows && now.steady() >= earliestRebuild;
+        return !rules.equals(series.rules()) || since < from || canCorrectClock || canAddRows;
     }
 
     Stream<Run> runsAfter(long since) {

@@ -211,7 +211,7 @@ final class WatchedSeries {
 
     /** Returns the history since that steady time, which new readings extend until {@link #dropRangeHistory}. */
     RangeHistory rangeHistory(long since, SeriesReader record, Now now) {
-        if (rangeHistory == null || rangeHistory.needsRebuild(rules, since, now)) {
+        if (rangeHistory == null || rangeHistory.needsRebuild(this, since, now)) {
             rangeHistory = new RangeHistory(this, since, record, now);
         }
         return rangeHistory;
