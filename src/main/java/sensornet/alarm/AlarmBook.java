@@ -23,6 +23,8 @@ final class AlarmBook {
     static final String SNOOZE = "alarm.snooze";
     /** This field of a snooze keeps it from matching a host. Setup gives a host's first probe the id of the host. */
     static final String SENSOR_ONLY = "sensor-only";
+    /** This field of an acknowledgement says whether its alarm was snoozed. Releases before 0.10.0 do not write it. */
+    static final String WHILE_SNOOZED = "while-snoozed";
     static final String HELD = "alarm.held";
     static final String GONE = "host.gone";
     static final String RETIRED = "retire";

@@ -110,6 +110,7 @@ public final class AlarmDesk {
                 Map<String, String> fields = alarm.fields();
                 fields.putAll(Map.of("comment", comment, "text", alarm.text()));
                 fields.put(Edit.SUMMARY, answer + (comment.isEmpty() ? "" : " (" + comment + ")"));
+                fields.put(AlarmBook.WHILE_SNOOZED, Boolean.toString(isSnoozed));
                 answer += cover(alarm, shown, fields);
                 edits.add(book.acks.put(alarm.id(), fields));
             }

@@ -85,8 +85,9 @@ final class Decisions {
 
     /** An acknowledgement during a snooze does not answer the alarm after it. One for a flapping sensor is minutes old, and holds. */
     private void raiseFirst(Alarm alarm) {
-        boolean wasOnlyFlapping = result.snoozedUntil(alarm) == Now.LONG_AGO && result.cleared(result.key(alarm)).findAny().isPresent();
-        if (book.acks.has(alarm.id()) && !wasOnlyFlapping) {
+        boolean isOnlyFlapping = result.snoozedUntil(alarm) == Now.LONG_AGO && result.cleared(result.key(alarm)).findAny().isPresent();
+        LogbookEntry<Alarm> ack = book.acks.get(alarm.id());
+        if (ack != null && (!isOnlyFlapping || ack.event().field(AlarmBook.WHILE_SNOOZED).equals("true"))) {
             edits.add(book.acks.forget(alarm.id()));
         }
         raise(alarm, 0, 0, false);
