@@ -92,6 +92,19 @@ class DefrostMishapTest extends DefrostScenario {
         endsAfter(HOUR, RECOVERED.replace("15", "-20"));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {-180, -5, 180})
+    void aRestartKeepsTheExcursionOfASensorWithAWrongClock(int errorMinutes) throws RuleException {
+        g.clockErrors.put("c", errorMinutes * MINUTE);
+        g.run(4 * HOUR);
+        defrost("freezer", "24h");
+        reads(15, MINUTE);
+        reads(-20, HOUR);
+        disturb("restart");
+        reads(-20, 0);
+        endsAfter(HOUR, RECOVERED);
+    }
+
     @Test
     void neitherAnEarlierExcursionNorAShortPauseCounts() throws RuleException {
         reads(15, MINUTE);
@@ -121,11 +134,13 @@ class DefrostMishapTest extends DefrostScenario {
         assertTrue(told.contains("phone: raised"), told::toString);
     }
 
-    @Test
-    void aDefrostOutsideTheHoursOfItsRuleEnds() throws RuleException {
-        useRules(-20, "freezer above -15 for 10m during 22:00-02:00 UTC");
+    @ParameterizedTest
+    @ValueSource(strings = {"freezer below -30 during 22:00-02:00 UTC;freezer above -15 during 22:00-02:00 UTC",
+        "freezer above -15 for 10m;freezer above -25 during 22:00-02:00 UTC"})
+    void nightRulesCountByDayOnlyIfNoOtherApplies(String rules) throws RuleException {
+        useRules(-20, rules.split(";"));
         defrost("freezer", "24h");
-        reads(15, HOUR);
+        reads(15, MINUTE);
         reads(-20, 0);
         endsAfter(2 * HOUR, RECOVERED);
     }
@@ -155,6 +170,53 @@ class DefrostMishapTest extends DefrostScenario {
         pauses(silentMinutes * MINUTE);
         reads(next, MINUTE);
         assertEquals(ends, g.board("a").snoozes().isEmpty());
+    }
+
+    @Test
+    void aFrostInFahrenheitEndsItAfterASilence() throws RuleException {
+        g.reports("c", "fridge", "temperature_f", 41);
+        g.add("fridge temperature_f outside 36..46 for 10m");
+        g.run(HOUR);
+        defrost("fridge", "24h");
+        g.stops("fridge");
+        g.run(HOUR);
+        g.reports("c", "fridge", "temperature_f", 25);
+        snoozed();
+    }
+
+    @Test
+    void aLimitThatIsAddedMeanwhileCounts() throws RuleException {
+        defrost("freezer", "24h");
+        reads(15, MINUTE);
+        g.add("freezer below -30");
+        reads(-35, MINUTE);
+        snoozed();
+    }
+
+    @Test
+    void aLongSilenceLimitDoesNotProlongTheWaitForAFailedProbe() throws RuleException {
+        pair();
+        g.add("freezer silent for 12h");
+        defrost("freezer", "24h");
+        second(15);
+        reads(15, HOUR);
+        g.stops("second");
+        reads(-20, 6 * MINUTE);
+        snoozed();
+    }
+
+    @Test
+    void itWaitsForTheDelayedAllClearOfAFlappingSensor() throws RuleException {
+        useRules(-20, "freezer above -15");
+        reads(-10, MINUTE);
+        reads(-20, MINUTE);
+        reads(-10, 8 * MINUTE);
+        defrost("freezer", "24h");
+        g.run(10 * SECOND);
+        reads(-20, 10 * SECOND);
+        snoozed("freezer");
+        g.run(10 * MINUTE);
+        snoozed();
     }
 
     @Test
@@ -268,6 +330,24 @@ class DefrostMishapTest extends DefrostScenario {
         hears("phone: raised", "siren: raised");
         g.run(20 * MINUTE);
         hears("deputy: raised");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAcknowledgementOfAFlappingSensorHoldsUnlessItWasSnoozed(boolean isSnoozed) throws RuleException {
+        useRules(-20, "freezer above -15");
+        reads(-10, MINUTE);
+        reads(-20, 2 * MINUTE);
+        if (isSnoozed) {
+            defrost("freezer", "2h");
+        }
+        reads(-10, MINUTE);
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        if (isSnoozed) {
+            defrost("freezer", "0");
+        }
+        g.run(HOUR);
+        assertEquals(isSnoozed, told.contains("deputy: raised"), told::toString);
     }
 
     @Test

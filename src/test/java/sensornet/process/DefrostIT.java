@@ -219,6 +219,29 @@ class DefrostIT {
     }
 
     @Test
+    void anUpgradedHostEndsItForAnOlderLeaderWithoutReportingAStall() throws IOException {
+        try (StandIn siren = new StandIn()) {
+            String[] channel = {"--notify", "siren=http://" + siren.address() + "/"};
+            PeerProcess leader = start("b", OldRelease.V0_9_0.launch(), channel);
+            Peers.awaitOneGroup(List.of(leader));
+            PeerProcess standby = start("a", PeerProcess.Launch.PLAIN, channel);
+            Peers.awaitOneGroup(List.of(standby, leader));
+            reads(standby, 5);
+            change(standby, "alarm", "add", "freezer above 8 for 10m");
+            change(standby, "alarm", "add", "freezer below 2");
+            change(standby, "alarm", "add", "freezer silent for 10m");
+            change(leader, DEFROST);
+            reads(standby, 15);
+            reads(standby, -4);
+            Await.until("the frost raises an alarm", Await.PATIENCE.multipliedBy(3),
+                    () -> siren.requests().stream().anyMatch(request -> request.body().contains("below 2")));
+            String logbook = HttpIT.get(standby, "/logbook");
+            assertTrue(logbook.contains("a limit that the maintenance does not explain"), logbook);
+            assertFalse(logbook.contains("had to take over"), logbook);
+        }
+    }
+
+    @Test
     void theLastReleaseOpensTheDirectoryAndWhileItRunsNoDefrostBegins() throws IOException {
         PeerProcess present = start("a", PeerProcess.Launch.PLAIN);
         Peers.awaitOneGroup(List.of(present));
