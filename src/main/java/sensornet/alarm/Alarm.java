@@ -92,6 +92,10 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
         return wording == null ? Wording.parse(text, evidence.newest.time) : wording;
     }
 
+    Alarm withId(String other) {
+        return new Alarm(other, source, since, lastedMs, evidence, text, wording);
+    }
+
     Alarm withText(Wording other) {
         return new Alarm(id, source, since, lastedMs, evidence, other);
     }

@@ -233,7 +233,7 @@ final class Assessment {
     }
 
     /** An alarm may have been ended by hand, and be wanted again. But an id has one life. */
-    private String unused(String wanted) {
+    String unused(String wanted) {
         String id = wanted;
         while (book.cleared.has(id) || book.spent.has(id) || book.raised.has(id)) {
             id = Notice.digest(id);

@@ -200,6 +200,12 @@ public record Notice(String alarm, State state, long number, String rule, String
         return digest(alarm + "\n" + state + "\n" + number);
     }
 
+    /** Returns the id under which the other hosts raise that silence alarm while they cannot reach the sensor's host. */
+    @Internal
+    public static String idForAbsentHost(String alarm) {
+        return digest(alarm + " absent");
+    }
+
     /** Sixteen hexadecimal digits that are the same on every host. They tell texts apart, and protect nothing. */
     public static String digest(String text) {
         UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));

@@ -208,10 +208,12 @@ final class SilenceCheck {
         String limit = " (silence limit " + Spans.words(DurationText.rounded(limitMs)) + ")";
         Wording text = Wording.of(series.owner.name() + what + since + lastValue + limit)
                 .then(PairWords.whoWatches(series, watchingInsteadOf(series)));
-        // If the absent host also finds its sensor silent, that is another alarm, which a network outage does not explain.
-        String absentHost = presence.isMember(series.owner.host()) ? "" : series.owner.host();
-        Alarm alarm = result.alarm(source, salt + absentHost + " " + last.time() + " " + last.sequence(), last.heard(),
+        Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);
+        // If the absent host also finds its sensor silent, that is another alarm, which a network outage does not explain.
+        if (!presence.isMember(series.owner.host())) {
+            alarm = alarm.withId(result.unused(Notice.idForAbsentHost(alarm.id())));
+        }
         result.found(alarm);
         LogbookEntry<Alarm> ack = result.acknowledgement(key);
         if (ack != null && series.newest() != null && last.time() > ack.value().evidence().newest().time()

@@ -35,6 +35,65 @@ class AlarmsInOutageTest extends OutageScenario {
         assertEquals(List.of(), g.board("a").alarms());
     }
 
+    /** Both sides raise the alarm at 03:20, and the channels get that of a and b. Returns at 03:30. */
+    private void silenceHostAndSensor() throws RuleException {
+        g.add("freezer* silent for 10m");
+        g.stops("freezer-c");
+        dropWifiOfC();
+        g.run(20 * MINUTE);
+        g.ask((desk, now) -> desk.acknowledge("c", "", now));
+    }
+
+    private void getsOneAlarmAndItsEnd(String channel) {
+        List<Notice> notices = phones.read(channel).stream().flatMap(message -> message.notices().stream())
+                .filter(notice -> notice.sensor().equals("freezer-c")).toList();
+        assertEquals(List.of(Notice.State.RAISED, Notice.State.CLEARED), notices.stream().map(Notice::state).toList(), channel);
+        assertEquals(notices.get(0).alarm(), notices.get(1).alarm());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, abc", "false, abc", "true, cab", "false, cab"})
+    void anAcknowledgedSilenceIsNotSentAgainWhenItsHostReturns(boolean sensorReturnsFirst, String order) throws RuleException {
+        silenceHostAndSensor();
+        g.ask((desk, now) -> desk.acknowledge("freezer-c", "", now));
+        if (sensorReturnsFirst) {
+            reads("c", -20);
+        }
+        g.run(3 * MINUTE);
+        heal(0, order);
+        reads("c", -20);
+        g.run(30 * MINUTE);
+        getsOneAlarmAndItsEnd(OWNER);
+        getsOneAlarmAndItsEnd(Phones.WEBHOOK);
+        reads(DEPUTY);
+        assertEquals(0, g.member("a").logbook.all(Notice.KIND).size());
+    }
+
+    @Test
+    void anUnansweredSilenceIsEscalatedOnceWhenItsHostReturns() throws RuleException {
+        silenceHostAndSensor();
+        heal(0, "abc");
+        g.run(30 * MINUTE);
+        reads("c", -20);
+        g.run(30 * MINUTE);
+        List.of(OWNER, DEPUTY, Phones.WEBHOOK).forEach(this::getsOneAlarmAndItsEnd);
+    }
+
+    @Test
+    void aSirenThatGotTheSilenceFromTheLoneHostDoesNotSoundAgain() throws RuleException {
+        g.unreachable.add(Phones.WEBHOOK);
+        silenceHostAndSensor();
+        g.unreachable.clear();
+        g.unreachable.add(OWNER); // The owner's all-clear will wait longer than the logbook keeps a message that was sent.
+        g.offline.addAll(HOSTS);
+        g.offline.remove("c");
+        g.run(8 * MINUTE);
+        heal(0, "abc");
+        reads("c", -20);
+        g.run(30 * MINUTE);
+        getsOneAlarmAndItsEnd(Phones.WEBHOOK);
+    }
+
     @Test
     void aReturningHostDoesNotWakeTheDeputyForAThawThatIsOver() throws RuleException {
         reads("a", -5);

@@ -14,9 +14,11 @@ import sensornet.alarm.Notice.State;
  *
  * @param replaces the messages of the alarm that ended only because this worse one began, or none
  * @param isForgotten it has ended so long ago that its messages are gone. All that is left are reminders of a host that was cut off then
- * @param withCopies for an open alarm about a missing host, also the messages of those that other sides of a cut have raised for it
+ * @param withCopies for an open alarm with a missing host or a twin, also the messages of the copies that other hosts have raised
+ * @param twin the same silence of a sensor, as the other side of a network partition has raised it; null if there is none
  */
-record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, boolean isForgotten, List<Seen<Notice>> withCopies) {
+record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, boolean isForgotten, List<Seen<Notice>> withCopies,
+        AlarmMessages twin) {
     /** The end of the one and the beginning of the other are written together. */
     private static final long TOGETHER_MS = 5_000;
     private static final Comparator<Seen<Notice>> ORDER = Comparator.<Seen<Notice>, State>comparing(m -> m.value().state())
@@ -35,15 +37,29 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
             List<AlarmMessages> ofSubject = bySubject.computeIfAbsent(last.subject(), subject -> new ArrayList<>());
             ofSubject.add(new AlarmMessages(messages, ofSubject.stream()
                     .filter(old -> old.last().value().unresolved() && Math.abs(first.since() - old.last().since()) < TOGETHER_MS)
-                    .flatMap(old -> old.messages.stream()).toList(), hasOnlyReminders && !isOpen.test(last.alarm()), messages));
+                    .flatMap(old -> old.messages.stream()).toList(), hasOnlyReminders && !isOpen.test(last.alarm()), messages, null));
         }
         List<AlarmMessages> alarms = new ArrayList<>();
         for (List<AlarmMessages> ofSubject : bySubject.values()) {
             ofSubject.sort(Comparator.comparing(alarm -> !alarm.isOver()));
             List<Seen<Notice>> copies = ofSubject.stream().filter(one -> !one.isOver()).flatMap(one -> one.messages.stream()).toList();
-            ofSubject.forEach(one -> alarms.add(one.missesHost() ? new AlarmMessages(one.messages, one.replaces, false, copies) : one));
+            for (AlarmMessages one : ofSubject) {
+                // An alarm that has ended cannot stand for an open one.
+                AlarmMessages twin = ofSubject.stream().filter(other -> one.isOver() || !other.isOver())
+                        .filter(other -> one.blamesHostFor(other) || other.blamesHostFor(one)).findAny().orElse(null);
+                boolean hasCopies = one.missesHost() || (twin != null && !one.isOver());
+                alarms.add(new AlarmMessages(one.messages, one.replaces, one.isForgotten, hasCopies ? copies : one.messages, twin));
+            }
         }
         return alarms;
+    }
+
+    private boolean blamesHostFor(AlarmMessages other) {
+        return namesMissingHost() && !other.namesMissingHost() && id().equals(Notice.idForAbsentHost(other.id()));
+    }
+
+    private boolean namesMissingHost() {
+        return !last().value().details().missing().isEmpty();
     }
 
     String id() {
@@ -70,7 +86,7 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
 
     /** Whether it is open, and its cause is that a host is absent. */
     boolean missesHost() {
-        return !isOver() && !last().value().details().missing().isEmpty();
+        return !isOver() && namesMissingHost();
     }
 
     boolean isOver() {

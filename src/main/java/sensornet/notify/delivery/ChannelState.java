@@ -161,9 +161,18 @@ final class ChannelState {
         if (traits.isReadByPeople() && message.value().state() == State.RAISED && alarm.withCopies().stream().anyMatch(this::isSent)) {
             return false;
         }
+        if (message.value().state() != State.REMINDER && alarm.twin() != null && !wasTold(alarm) && wasNotifiedWhileOpen(alarm.twin())) {
+            return false;
+        }
         // People get one message of a late alarm. And who came in with a later message does not need the first.
         boolean needless = (alarm.first().value().late() && traits.isReadByPeople()) || message.value().state() == State.RAISED;
         return !(needless && wasTold(alarm));
+    }
+
+    /** An alarm that was sent together with its end does not count, because that message may have named only the network outage. */
+    private boolean wasNotifiedWhileOpen(AlarmMessages alarm) {
+        Seen<SendRecord> record = sent.get(alarm.first().key());
+        return record != null && !(alarm.isOver() && record.equals(sent.get(alarm.last().key())));
     }
 
     boolean isSent(Seen<Notice> message) {

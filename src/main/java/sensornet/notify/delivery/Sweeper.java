@@ -40,6 +40,7 @@ final class Sweeper {
         for (AlarmMessages alarm : state.alarms) {
             boolean lost = unsent.contains(alarm.id()) && !alarm.isTest();
             long expiresAt = alarm.isOver() ? alarm.last().at() + keepMs(lost, crowded) : StepTimer.NEVER;
+            expiresAt = Math.max(expiresAt, twinExpiresAt(alarm, unsent, crowded));
             timer.lookAgainAt(expiresAt);
             boolean expired = timer.isDue(expiresAt);
             // The all-clear goes last: after a crash between two removals the alarm must not look open.
@@ -70,6 +71,12 @@ final class Sweeper {
         }
         sweepOffers(state, timer, edits);
         return edits.subList(0, Math.min(MAX_EDITS, edits.size()));
+    }
+
+    /** Twins are removed together. A channel may have got only one of them, and the other would look unsent if it stayed longer. */
+    private static long twinExpiresAt(AlarmMessages alarm, Set<String> unsent, boolean crowded) {
+        AlarmMessages twin = alarm.twin();
+        return twin == null ? StepTimer.AT_ONCE : twin.last().at() + keepMs(unsent.contains(twin.id()), crowded);
     }
 
     /**
