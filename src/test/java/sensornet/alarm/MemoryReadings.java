@@ -18,6 +18,7 @@ public final class MemoryReadings implements PastReadings {
     private long last;
     /** The sensor whose file cannot be read, or null. */
     String unreadable;
+    IOException readError = new IOException("Input/output error");
     /** Whether a question for a span of time fails. */
     boolean hasDamagedSpans;
 
@@ -46,7 +47,7 @@ public final class MemoryReadings implements PastReadings {
     @Override
     public List<CommittedReading> recent(String sensor, int most, long now) throws IOException {
         if (sensor.equals(unreadable)) {
-            throw new IOException("Input/output error");
+            throw readError;
         }
         List<CommittedReading> rows = new ArrayList<>();
         for (CommittedReading row : after(sensor, 0, 4 * most)) {

@@ -45,6 +45,18 @@ class PastTenseTest {
         reads(OWNER, "Reminder: freezer (p1) was at -9 °C at 03:11, above -15 °C since 03:01; its probe p2 is at -20 °C");
     }
 
+    @Test
+    void aReminderThatHasWaitedPutsTheOtherProbeInThePastToo() throws RuleException {
+        thaw("freezer", "p1", "p2");
+        g.run(10 * MINUTE);
+        g.stops("p1");
+        g.unreachable.add(OWNER);
+        g.run(HOUR + 10 * MINUTE);
+        g.unreachable.clear();
+        g.run(10 * MINUTE);
+        reads(OWNER, "Reminder: freezer (p1) was at -9 °C at 03:11, above -15 °C since 03:01; its probe p2 was at -20 °C");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Milk is at home", "Lab is at 4, left", "On for most of the time"})
     void anEscalationAndAReminderKeepTheName(String name) throws RuleException {

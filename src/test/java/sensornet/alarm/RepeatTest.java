@@ -73,6 +73,15 @@ class RepeatTest {
     }
 
     @Test
+    void aRepeatThatFailsForHalfAnHourIsLeftToTheReminder() throws RuleException {
+        thaw("");
+        g.unreachable.add("owner");
+        g.run(30 * MINUTE);
+        g.unreachable.clear();
+        repeatsWithin(25);
+    }
+
+    @Test
     void alarmsThatAreDueTogetherShareOneMessage() throws RuleException {
         g.reports("f2", -9);
         thaw("");

@@ -3,14 +3,20 @@ package sensornet.alarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
 import static sensornet.alarm.AlarmGroup.SECOND;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sensornet.csvfile.DamagedFile;
+import sensornet.csvfile.PageSums;
+import sensornet.csvfile.WrittenFiles;
 
 /** Rules about values, from the reading to the message. */
 class ValueAlarmTest extends FreezerScenario {
@@ -304,6 +310,23 @@ class ValueAlarmTest extends FreezerScenario {
         g.reports("freezer", -10);
         heard("raised");
         assertTrue(g.board("a").troubles().get(0).contains("(Input/output error)"));
+    }
+
+    @Test
+    void aDamagedFileIsReportedAsBeingRebuilt(@TempDir Path dir) throws RuleException {
+        WrittenFiles files = new WrittenFiles(dir, () -> 0, 1 << 20);
+        PageSums sums = files.findOrBegin("freezer.csv");
+        sums.add(new byte[1], 0, 1);
+        PageSums.Source truncated = files.checked("freezer.csv", sums, (at, into, offset, length) -> -1);
+        g.reports("a-first", -20);
+        g.reports("freezer", -20);
+        MemoryReadings history = (MemoryReadings) g.lookback("a").past();
+        history.unreadable = "freezer";
+        history.readError = assertThrows(DamagedFile.class, () -> truncated.read(0, new byte[1], 0, 1));
+        g.add("* above -15");
+        g.reports("freezer", -10);
+        heard("raised");
+        assertTrue(g.board("a").troubles().get(0).contains("the host rebuilds it from its journal"));
     }
 
     @Test
