@@ -1,6 +1,7 @@
 package sensornet.csvfile;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import org.slf4j.LoggerFactory;
 import sensornet.base.Internal;
 import sensornet.base.file.LiveFiles;
 
@@ -136,7 +138,12 @@ public final class WrittenFiles {
 
     /** A disk that spoils each new copy must not be worn further by them, so a file waits twice as long each time. */
     private void onDamage(String name, PageSums sums) {
-        directory.resolve(SAVED).toFile().delete(); // the peer may stop before the repair; if this fails, a later read finds the damage
+        try {
+            Files.deleteIfExists(directory.resolve(SAVED)); // The peer may stop before the repair.
+        } catch (IOException e) {
+            // A later read finds the damage again. The logger is not a field, so that commands which only read files need not load it.
+            LoggerFactory.getLogger(WrittenFiles.class).debug("Cannot delete {}: {}", SAVED, e.toString());
+        }
         long now = nanos.getAsLong();
         damages.compute(name, (same, last) -> {
             if (files.get(name) != sums || (last != null && last.file == sums)) {
