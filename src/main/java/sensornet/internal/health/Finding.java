@@ -13,8 +13,10 @@ import sensornet.base.Internal;
  * @param text what it means for the owner's sensors, without a full stop. Its first sentence names no id, option or column
  * @param remedy what to do, perhaps after the technical cause; without a full stop
  * @param maintenance the maintenance windows that fully explain the finding. Views for people show those instead
+ * @param candidates for a doubt about which field is meant, the columns that a rule can name to settle it; otherwise empty
  */
-public record Finding(String kind, Severity severity, String subject, String text, String remedy, @Internal List<Maintenance> maintenance) {
+public record Finding(String kind, Severity severity, String subject, String text, String remedy, @Internal List<Maintenance> maintenance,
+                      @Internal List<String> candidates) {
     // The kinds that more than one class names.
     public static final String CHANNELS_DIFFER = "channels_differ";
     public static final String CHANNEL_ON_ONE_HOST = "channel_on_one_host";
@@ -51,7 +53,7 @@ public record Finding(String kind, Severity severity, String subject, String tex
     }
 
     public Finding(String kind, Severity severity, String subject, String text, String remedy) {
-        this(kind, severity, subject, text, remedy, List.of());
+        this(kind, severity, subject, text, remedy, List.of(), List.of());
     }
 
     public static Finding trouble(String kind, String subject, String text, String remedy) {
@@ -70,12 +72,17 @@ public record Finding(String kind, Severity severity, String subject, String tex
     /** Puts the owner's words first. The present text, which only an admin understands, then begins the remedy. */
     @Internal
     public Finding meaning(String plain) {
-        return new Finding(kind, severity, subject, plain, remedy.isEmpty() ? text : text + "; " + remedy, maintenance);
+        return new Finding(kind, severity, subject, plain, remedy.isEmpty() ? text : text + "; " + remedy, maintenance, candidates);
     }
 
     @Internal
     public Finding explainedBy(List<Maintenance> windows) {
-        return new Finding(kind, severity, subject, text, remedy, windows);
+        return new Finding(kind, severity, subject, text, remedy, windows, candidates);
+    }
+
+    @Internal
+    public Finding withCandidates(List<String> columns) {
+        return new Finding(kind, severity, subject, text, remedy, maintenance, columns);
     }
 
     /** Text and remedy in one line. */

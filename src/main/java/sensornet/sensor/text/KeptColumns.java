@@ -1,5 +1,6 @@
 package sensornet.sensor.text;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -80,13 +81,14 @@ final class KeptColumns {
      *
      * @param keeping the value of {@code map} that chooses the first reading
      * @param changing the value of {@code map} that chooses the other reading
+     * @param candidates the columns that a rule can name to settle the doubt; none if the doubt is about a unit
      */
-    void doubt(String sensor, boolean isRecorded, String first, String other, String keeping, String changing) {
+    void doubt(String sensor, boolean isRecorded, String first, String other, String keeping, String changing, List<String> candidates) {
         String option = "--sensor-option " + sensor + ":map=";
         group.doubt(changing, Finding.trouble("reading_in_doubt", sensor,
                 (isRecorded ? "it still records " : "it has no temperature yet: it could record ") + first + ", but it may be " + other,
                 "on each host that receives it, run sudo peer setup " + option + keeping + " for the first, or " + option + changing
-                        + " for the second").meaning(sensor + " may show wrong values"));
+                        + " for the second").meaning(sensor + " may show wrong values").withCandidates(candidates));
     }
 
     /** @param fields none to forget the choice */

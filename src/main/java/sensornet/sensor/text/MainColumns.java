@@ -248,7 +248,7 @@ final class MainColumns {
         String map = first.name() + ":temperature_";
         if (Numbers.isNumber(text)) {
             kept.doubt(slot.sensor, isRecorded, first.field().asSent() + " as " + first.unit().convert(text) + " \u00b0C",
-                    other.convert(text) + " \u00b0C", map + first.unit().measure().ending(), map + other.measure().ending());
+                    other.convert(text) + " \u00b0C", map + first.unit().measure().ending(), map + other.measure().ending(), List.of());
         }
     }
 
@@ -267,7 +267,7 @@ final class MainColumns {
             boolean isUnsettled = hasClaim && !isHolder && isUnsettled(slot, holder, each);
             if (isUnsettled || holder.isSetPointOf(each)) {
                 kept.doubt(slot.sensor, isRecorded, holder.field().asSent() + " as its " + slot.quantity.word, each.field().asSent(),
-                        holder.map(), each.map());
+                        holder.map(), each.map(), List.of(isRecorded ? slot.quantity.column : holder.name(), each.name()));
             } else if (isHolder && !holder.unit().said() && each.mayBeFahrenheit(fields)) {
                 doubtScale(slot, isRecorded, each, Unit.of(Quantity.TEMPERATURE, "f"));
             }

@@ -36,8 +36,10 @@ final class RivalValues {
                 fields = new ArrayList<>(fields);
                 fields.set(i, new Field(Meaning.FURTHER + extra, Meaning.FURTHER + extra, value.text(), value.quoted()));
             } else {
+                Unit main = Unit.of(column);
                 kept.doubt(id, true, Texts.shown(extra + ": " + value.text()) + " as its " + column,
-                        Texts.shown(other + ": " + rival.text()), extra + ':' + column, other + ':' + column);
+                        Texts.shown(other + ": " + rival.text()), extra + ':' + column, other + ':' + column,
+                        List.of(main == null ? column : main.quantity().column, other));
             }
         }
         return fields;

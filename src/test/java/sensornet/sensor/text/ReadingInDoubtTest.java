@@ -77,7 +77,7 @@ class ReadingInDoubtTest {
     }
 
     /** The trouble has both values, outlives a restart, and each of its two options gives its value and ends it. */
-    private void assertInDoubt(String kept, String other, String lines) {
+    private Finding assertInDoubt(String kept, String other, String lines) {
         assertEquals(kept, temperature(lines));
         assertEquals(kept, temperature(lines));
         assertEquals(1, choices.doubts().size());
@@ -88,6 +88,7 @@ class ReadingInDoubtTest {
         assertSure(kept, lines, options.get(0));
         before.forEach(edit -> logbook.append("", edit));
         assertSure(other, lines, options.get(1));
+        return trouble;
     }
 
     @ParameterizedTest
@@ -124,7 +125,7 @@ class ReadingInDoubtTest {
     @Test
     void aGuessOfCelsiusStaysToo() {
         stored("atc_3c2a1b_temp_f", UnitOfMeasure.CELSIUS);
-        assertInDoubt("28", "-2.22", "{`atc_3c2a1b_temp_f`:28}");
+        assertEquals(List.of(), assertInDoubt("28", "-2.22", "{`atc_3c2a1b_temp_f`:28}").candidates());
     }
 
     @ParameterizedTest
@@ -153,7 +154,7 @@ class ReadingInDoubtTest {
     void theRoomKeepsItsColumnBesideAPlaceThatWasPassedOver(String lines) {
         stored("Room (°C)", UnitOfMeasure.CELSIUS);
         fileWith("dewar_c");
-        assertInDoubt("21", "-188", lines);
+        assertEquals(List.of("temperature_c", "dewar_c"), assertInDoubt("21", "-188", lines).candidates());
     }
 
     @Test
@@ -178,7 +179,7 @@ class ReadingInDoubtTest {
     @Test
     void aListedValueThatWasRecordedGoesOn() {
         fileWith();
-        assertInDoubt("2.9", "-18.5", LISTED);
+        assertEquals(List.of("temperature_c", "current_temperature"), assertInDoubt("2.9", "-18.5", LISTED).candidates());
         fileWith("current_temperature");
         assertInDoubt("2.9", "-18.5", LISTED);
         fileWith("current_temperature", "v_temperature");
