@@ -120,7 +120,7 @@ class ArchitectureTest {
     /** They share one package, since released classes stand both at its top and at its bottom. */
     @Test
     void aPartOfTheAlarmsUsesOnlyThoseBelowIt() throws IOException {
-        Map<String, Set<String>> parts = table("The alarms");
+        Map<String, Set<String>> parts = table("Alarm engine");
         JavaClasses alarms = main.that(resideInAPackage("sensornet.alarm").and(describe("", type -> !outer(type).equals("package-info"))));
         assertEquals(alarms.stream().map(ArchitectureTest::outer).distinct().sorted().toList(),
                 parts.values().stream().flatMap(Set::stream).sorted().toList());

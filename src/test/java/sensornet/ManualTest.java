@@ -66,11 +66,11 @@ class ManualTest {
     @Test
     void theOptionsOfEachCommand() throws IOException {
         List<List<String>> rows = rows(section("reference.md", "## Commands"));
-        Map<String, String> elsewhere = Map.of("setup", section("reference.md", "### Options of setup"),
-                "import", section("import.md", "# Import"), "export", section("out.md", "## A table for a spreadsheet"),
+        Map<String, String> elsewhere = Map.of("setup", section("reference.md", "### Setup options"),
+                "import", section("import.md", "# Importing data"), "export", section("out.md", "## Spreadsheet export"),
                 "report", section("report.md", "## Options"));
         Set<String> shared = new TreeSet<>(Set.of("--help"));
-        rows(section("reference.md", "### Options that commands share")).forEach(row -> shared.addAll(find(OPTION, row.get(0))));
+        rows(section("reference.md", "### Common command options")).forEach(row -> shared.addAll(find(OPTION, row.get(0))));
         Set<String> inCode = new TreeSet<>();
         Set<String> documented = new TreeSet<>();
         commands().forEach((command, spec) -> {
@@ -103,7 +103,7 @@ class ManualTest {
         inCode.addAll(inSources("class DeviceRoutes", "\"(/[\\w./]*\\w)/?\""));
         inCode.add("/"); // the page, which also gets all unknown paths
         Set<String> documented = new TreeSet<>();
-        rows(section("routes.md", "# HTTP routes"))
+        rows(section("routes.md", "# HTTP API"))
                 .forEach(row -> documented.addAll(find("[` ](/[a-z0-9./]*)", row.get(0).replace("/SENSOR", ""))));
         assertAgree(inCode, documented);
     }
@@ -124,7 +124,7 @@ class ManualTest {
             inCode.addAll(inSources("Finding", "String " + constant + " = \"([a-z_]+)\""));
         }
         Set<String> documented = new TreeSet<>();
-        for (String heading : List.of("## Trouble", "## Advice", "## What the views add")) {
+        for (String heading : List.of("## Trouble findings", "## Advice findings", "## Additional findings in commands and summaries")) {
             rows(section("findings.md", heading)).forEach(row -> documented.addAll(find("`([a-z_]+)`", row.get(0))));
         }
         assertAgree(inCode, documented);

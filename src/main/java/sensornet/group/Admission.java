@@ -16,7 +16,7 @@ import sensornet.wire.Message;
  * The group's side of joining. A leader makes an offer to each peer that asks, keeps the list of joiners, and admits those
  * that are nearly level with a round. Members that do not lead pass requests on; in an election every peer answers WAIT.
  *
- * <p>See "Joining, merging, restarting: one path" in docs/protocol.md.
+ * <p>See "Joining and rejoining" in docs/protocol.md.
  */
 final class Admission implements ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(Admission.class);

@@ -10,7 +10,7 @@ import sensornet.model.ViewId;
  * The first time, no peer is admitted for a while, because the same one may come back under any name. Later times affect only the
  * joiner itself. Below the quorum nothing is ordered anyway, and a peer that is turned away may be the one that is missing.
  *
- * <p>See "Peers that keep the group waiting" in docs/protocol.md.
+ * <p>See "Admission backoff" in docs/protocol.md.
  */
 final class AdmissionPause {
     /** After this time a joiner that kept the group waiting is forgotten. */

@@ -8,7 +8,7 @@ import sensornet.model.Identity;
  * Limits the dials that requests for a group cause. They come as datagrams, which anybody can forge, and each could name another
  * address (F28). So each newcomer is answered only so often, and only so many new ones at a time.
  *
- * <p>See "Joining, merging, restarting: one path" in docs/protocol.md.
+ * <p>See "Joining and rejoining" in docs/protocol.md.
  */
 final class AnswerLimit {
     private static final int MAX_REMEMBERED = 256;

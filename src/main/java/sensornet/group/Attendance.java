@@ -15,7 +15,7 @@ import sensornet.model.Report;
  * The peers that a {@link Round} invites to its view, and how far each of them is. Their reports decide whether they are a
  * quorum, and whose journal is the best.
  *
- * <p>See "The round: the one way to a new view" and "Quorum and lost data" in docs/protocol.md.
+ * <p>See "View change" and "Quorum and data loss" in docs/protocol.md.
  */
 final class Attendance {
     enum State { ASKED, REPORTED, LEVELLING, LEVEL, OUT }

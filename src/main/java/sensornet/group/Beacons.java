@@ -11,7 +11,7 @@ import sensornet.wire.Message;
  * A leader calls for other groups as long as it leads: by broadcast, and less often at the seeds and at the addresses of earlier
  * members. Without broadcast, nothing else would find those after a partition (attack F28).
  *
- * <p>See "Two leaders meet" in docs/protocol.md.
+ * <p>See "Partition merge" in docs/protocol.md.
  */
 final class Beacons implements ViewListener {
     private static final long BROADCAST_EVERY_MS = 1_000;

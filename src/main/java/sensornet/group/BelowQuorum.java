@@ -23,7 +23,7 @@ import sensornet.wire.Message;
  * ordered below the quorum, so nothing is lost by leaving such a view. This is the pre-vote of Raft (Ongaro 2014, section
  * 9.6): only a peer that can win disturbs the others.
  *
- * <p>See "The way out of a view below the quorum" in docs/protocol.md.
+ * <p>See "Regaining a quorum" in docs/protocol.md.
  */
 final class BelowQuorum implements ViewListener {
     private static final long SAY_EVERY_MS = 1_000;

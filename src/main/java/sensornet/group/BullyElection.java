@@ -16,7 +16,7 @@ import sensornet.wire.Message;
  * nothing is believed once only (the highest peer may reach too few, attack F15c), and the highest member is asked first:
  * if everybody asked all higher ones at once, fifty peers would dial each other a thousand times.
  *
- * <p>See "Who leads" in docs/protocol.md.
+ * <p>See "Leader election" in docs/protocol.md.
  */
 final class BullyElection implements ViewListener {
     private enum State { IDLE, ASKING, WAITING }

@@ -18,7 +18,7 @@ import sensornet.wire.Message;
  * by piece. Used by a newcomer, by a coordinator that lacks the best journal, and by a member that is brought level.
  * A peer that uses it has no view in force. It pulls, so that no queue at the source grows with the history.
  *
- * <p>See "Who is served, and how fast" in docs/protocol.md.
+ * <p>See "State transfer" in docs/protocol.md.
  */
 final class CatchUp {
     private static final Logger LOG = LoggerFactory.getLogger(CatchUp.class);

@@ -7,7 +7,7 @@ import sensornet.wire.Message;
 /**
  * Leaves the group. Members that receive LEAVE do not take this peer for failed, and if it was the leader, elect another at once.
  *
- * <p>See "Leaving" in docs/protocol.md.
+ * <p>See "Graceful shutdown" in docs/protocol.md.
  */
 public final class Departure {
     private final GroupView group;

@@ -10,7 +10,7 @@ import sensornet.model.Member;
  * the others. In a quiet group all messages go to and from the leader. If the others had to dial each other first, that would take half
  * of the time without a leader.
  *
- * <p>See "Who leads" in docs/protocol.md.
+ * <p>See "Leader election" in docs/protocol.md.
  */
 final class ElectionLinks implements ViewListener {
     /** After a new view. Often another one follows at once, with another highest member. */

@@ -5,7 +5,7 @@ package sensornet.group;
  * elections (F30), and so would many leaps. So a leap is followed only once a second, and a long one in parts. That way the end of
  * the range is months away, and a peer can still catch up with a group whose epoch was pushed up.
  *
- * <p>See "Rules that everything leans on" in docs/protocol.md.
+ * <p>See "Safety rules" in docs/protocol.md.
  */
 final class Epochs {
     /** The epoch goes up at once by this much, and by no more than the second in a second. */

@@ -23,7 +23,7 @@ import sensornet.wire.Message;
  * accepted are served. There is one read at a time in all. The askers take turns, each with its newest question, and an asker is
  * skipped while its link has not taken the piece before.
  *
- * <p>See "Who is served, and how fast" in docs/protocol.md.
+ * <p>See "State transfer" in docs/protocol.md.
  */
 final class FetchServer {
     /** A piece takes a slow link between these times: what shares the link, as heartbeats do, waits no longer. */

@@ -26,7 +26,7 @@ import sensornet.wire.Message;
  * holding this object's monitor, and nothing blocks under it: sends and disk operations are handed to queues, so
  * every link and the disk see decisions in the order in which they were made.
  *
- * <p>See "Rules that everything leans on" and "Quorum and lost data" in docs/protocol.md.
+ * <p>See "Safety rules" and "Quorum and data loss" in docs/protocol.md.
  */
 public final class GroupView {
     private static final Logger LOG = LoggerFactory.getLogger(GroupView.class);

@@ -12,7 +12,7 @@ import sensornet.wire.Message;
  * hanging disk under a living thread would stop the whole group for ever (attack F18). A peer whose own disk hangs
  * therefore neither sends nor answers. Safety never rests on any of this.
  *
- * <p>See "Who is dead" in docs/protocol.md.
+ * <p>See "Failure detection" in docs/protocol.md.
  */
 public final class HeartbeatMonitor implements ViewListener {
     private final GroupView group;

@@ -11,7 +11,7 @@ import sensornet.model.View;
  * on without the member, a leader holds a round, a participant gives up the round of a lost coordinator, and all others elect
  * if it was the leader.
  *
- * <p>See "Who is dead" in docs/protocol.md.
+ * <p>See "Failure detection" in docs/protocol.md.
  */
 final class LostMembers {
     private final GroupView group;

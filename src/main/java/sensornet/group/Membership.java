@@ -14,7 +14,7 @@ import sensornet.wire.Message;
  * Puts together the classes that decide who is in the group, and hands each event to those that it concerns.
  * A class is built from those that it calls, so none of them calls back; and it is told of a new view after them.
  *
- * <p>See "Another address" and "Who handles a message" in docs/protocol.md.
+ * <p>See "Address changes" and "Message handlers" in docs/protocol.md.
  */
 public final class Membership {
     private final GroupView group;

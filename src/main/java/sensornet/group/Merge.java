@@ -18,7 +18,7 @@ import sensornet.wire.Message;
  * obeys. So two leaders can never dissolve into each other (attack F22). The side that loses becomes newcomers of the
  * winner, each of its members for itself; what only it had is kept, and put in after the winner's history.
  *
- * <p>See "Two leaders meet" in docs/protocol.md.
+ * <p>See "Partition merge" in docs/protocol.md.
  */
 final class Merge implements ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(Merge.class);

@@ -14,7 +14,7 @@ import sensornet.wire.Message;
  * same path for a first start, a restart with history, an excluded member and the losers of a merge. A peer with a
  * longer history than the group that makes the offer does not take it: it leads alone, and the two groups merge.
  *
- * <p>See "Joining, merging, restarting: one path" in docs/protocol.md.
+ * <p>See "Joining and rejoining" in docs/protocol.md.
  */
 final class Newcomer implements CatchUp.Listener, ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(Newcomer.class);

@@ -11,7 +11,7 @@ import sensornet.model.Member;
  * The peers that the next round invites: all members of the view that are not suspected, joiners, and peers that installed a
  * view with this peer in it, which this peer did not install (attack F17).
  *
- * <p>See "The round: the one way to a new view" in docs/protocol.md.
+ * <p>See "View change" in docs/protocol.md.
  */
 final class NextMembers implements ViewListener {
     private static final int MAX_STRAYS = 64;

@@ -14,7 +14,7 @@ import sensornet.model.WireVersion;
  * The journal of this peer. Its numbers count a change at once; the change itself is on its way to the disk then, and this class
  * knows how far it has come. Guarded by the GroupView monitor.
  *
- * <p>See "Rules that everything leans on" in docs/protocol.md.
+ * <p>See "Safety rules" in docs/protocol.md.
  */
 public final class OwnJournal extends JournalState {
     private final Effects effects;

@@ -16,7 +16,7 @@ import sensornet.wire.Message.RefuseReason;
  * The participant's side of a round: promise on disk, report, be brought level, install. Leadership is sticky: a
  * member that is asked to leave a leader that it does not suspect first asks this leader whether it lives (attacks F1, F16).
  *
- * <p>See "The round: the one way to a new view" in docs/protocol.md.
+ * <p>See "View change" in docs/protocol.md.
  */
 final class Participant implements CatchUp.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(Participant.class);

@@ -3,7 +3,7 @@ package sensornet.group;
 /**
  * What a peer is doing. Every phase but MEMBER and LEADER has a deadline and a way out, held by the class named.
  *
- * <p>See "States, and the way out of each" in docs/protocol.md.
+ * <p>See "States and timeouts" in docs/protocol.md.
  */
 public enum Phase {
     /** No view; asks for a group, leads alone after the join timeout. {@link Newcomer} */

@@ -5,7 +5,7 @@ package sensornet.group;
  * same as here means the same prefix (rule 5). A view list on the wire is thinned out, so it may say nothing of the place where
  * this journal ends: that of a peer that missed a hundred views.
  *
- * <p>See "Who is served, and how fast" in docs/protocol.md.
+ * <p>See "State transfer" in docs/protocol.md.
  */
 final class PrefixSearch {
     /** Halves 60,000 sequence numbers down to one; what is left of more is cut and fetched again. */

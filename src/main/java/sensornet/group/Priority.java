@@ -8,7 +8,7 @@ import java.util.List;
  * Decides which peer is higher in the bully election. To add a rule: write one more constant and put it into {@link #RULES}.
  * A rule must be a total order on ids: only equal ids may compare as equal (attack F30).
  *
- * <p>See "Who leads" in docs/protocol.md.
+ * <p>See "Leader election" in docs/protocol.md.
  */
 public record Priority(String name, Comparator<String> order) implements Comparator<String> {
 

@@ -26,7 +26,7 @@ import sensornet.wire.Message.RefuseReason;
  * and the best journal contains it. A leader may not shorten its view by itself: it could confirm rows that the rest
  * has replaced (attack F1).
  *
- * <p>See "The round: the one way to a new view" in docs/protocol.md.
+ * <p>See "View change" in docs/protocol.md.
  */
 final class Round implements CatchUp.Listener, ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(Round.class);

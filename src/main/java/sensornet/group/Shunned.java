@@ -8,7 +8,7 @@ import sensornet.base.BoundedMap;
  * A peer that has given no cause for longer than the longest time starts anew. At most 64 peers, the oldest out; guarded by the
  * GroupView monitor.
  *
- * <p>See "Peers that keep the group waiting" in docs/protocol.md.
+ * <p>See "Admission backoff" in docs/protocol.md.
  */
 final class Shunned {
     private static final int MAX_PEERS = 64;

@@ -16,7 +16,7 @@ import sensornet.wire.Message;
  * <p>A peer that was paused may read COORDINATOR and STALE in one go, and then STALE names the very view that it has just promised. It
  * believes that from the coordinator.
  *
- * <p>See "A view that is over" in docs/protocol.md.
+ * <p>See "Stale views" in docs/protocol.md.
  */
 final class StaleViews implements ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(StaleViews.class);

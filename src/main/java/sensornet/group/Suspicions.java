@@ -13,7 +13,7 @@ import sensornet.model.Member;
  * The members of the installed view that this peer believes gone. Forgotten with the next view. {@link LostMembers} says what
  * is done about them.
  *
- * <p>See "Who is dead" in docs/protocol.md.
+ * <p>See "Failure detection" in docs/protocol.md.
  */
 final class Suspicions implements ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(Suspicions.class);

@@ -13,7 +13,7 @@ import sensornet.wire.Message;
  * Deals with newcomers that have the id of a member. The member is asked first, and only its answer refuses the newcomer: the
  * id may come back before its death was noticed (power cut and a quick reboot, attack F20).
  *
- * <p>See "The same id again" in docs/protocol.md.
+ * <p>See "Duplicate peer ids" in docs/protocol.md.
  */
 final class TakenIds {
     private static final Logger LOG = LoggerFactory.getLogger(TakenIds.class);

@@ -9,7 +9,7 @@ import sensornet.wire.Message;
 /**
  * VIEW_CHANGE, told again to each member of a new view until it shows that it has installed it.
  *
- * <p>See "The round: the one way to a new view" in docs/protocol.md.
+ * <p>See "View change" in docs/protocol.md.
  */
 final class ViewAnnouncement implements ViewListener {
     private static final long REPEAT_MS = 250;

@@ -18,7 +18,7 @@ import sensornet.model.ViewSpan;
  * retention has taken readings before they were put in again;
  * the view list ascends in view id and in first. Guarded by the GroupView monitor.
  *
- * <p>See "Rules that everything leans on" in docs/protocol.md.
+ * <p>See "Safety rules" in docs/protocol.md.
  */
 public class JournalState {
     /** A report carries this many of the newest views in full, older ones thinned out (attack F21a). */

@@ -30,7 +30,7 @@ import sensornet.wire.Message;
  * <p>A hub that cannot pass events on must not part the others. So a keeper whose exchange is stuck opens a <i>bypass</i>: a further
  * exchange, with the second keeper as its hub. It only spreads events, and counts neither for a confirmation nor for catching up.
  *
- * <p>See "The logbook" in docs/protocol.md.
+ * <p>See "Logbook replication" in docs/protocol.md.
  */
 public final class Replication implements ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(Replication.class);

@@ -8,7 +8,7 @@ import sensornet.model.Member;
  * Dials one incarnation again and again. Decides which answer proves that it was killed (attack F19), and how long to wait
  * before the next attempt. Belongs to the thread of one link.
  *
- * <p>See "Who is dead" in docs/protocol.md.
+ * <p>See "Failure detection" in docs/protocol.md.
  */
 final class Redial {
     /** Between the two signs that prove a death. */

@@ -25,7 +25,7 @@ import sensornet.wire.Message;
  * the journal's {@code lastOf(origin) + 1} on (attack F12). A reading leaves it when the own journal has it: from
  * then on it is the journal that has to keep it, and a cut puts it back to the kept ones.
  *
- * <p>See "Ordering inside a view" and "Kept entries" in docs/protocol.md.
+ * <p>See "Ordering within a view" and "Resubmitting kept entries" in docs/protocol.md.
  */
 public final class Outbox implements ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);

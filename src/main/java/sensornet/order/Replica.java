@@ -11,7 +11,7 @@ import sensornet.wire.Message;
  * A member's part of ordering: append in order, acknowledge what is on disk, deliver what is committed. All messages
  * that come here are of the view in force.
  *
- * <p>See "Ordering inside a view" in docs/protocol.md.
+ * <p>See "Ordering within a view" in docs/protocol.md.
  */
 public final class Replica implements ViewListener {
     private final GroupView group;

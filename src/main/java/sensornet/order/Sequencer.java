@@ -19,7 +19,7 @@ import sensornet.wire.Message;
  * one of its origin, so that resends are harmless and nothing is overtaken. {@code committed} is the minimum over all
  * members of the view, and never before all have shown that they installed it.
  *
- * <p>See "Ordering inside a view" in docs/protocol.md.
+ * <p>See "Ordering within a view" in docs/protocol.md.
  */
 public final class Sequencer implements ViewListener {
     /** Bytes of readings that not all members hold yet; above this, nothing more is taken (G10). */

@@ -31,7 +31,7 @@ import sensornet.wire.Message;
  * time read once, and the one place where ordering messages are fenced. May be called by any thread; never blocks.
  * The very same object runs on sockets in {@code sensornet.Peer} and on virtual time in the simulation.
  *
- * <p>See "Rules that everything leans on" and "Who handles a message" in docs/protocol.md.
+ * <p>See "Safety rules" and "Message handlers" in docs/protocol.md.
  */
 public final class PeerProtocol implements PeerEvents {
     private static final Logger LOG = LoggerFactory.getLogger(PeerProtocol.class);

@@ -172,7 +172,7 @@ enum Attack {
             return true;
         }
     },
-    /** Whom the others believe, they believe: see docs/evidence.md, "What an attacker can still do". */
+    /** Whom the others believe, they believe: see docs/evidence.md, "Known weaknesses". */
     STOLEN_NAMES("the same in the names of members, once a second: documented as one that spoils") {
         @Override
         Supplier<String> begin(Stranger me) {

@@ -10,7 +10,7 @@ import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.WireVersion;
 
-/** Two signs prove that a peer was killed: see "Who is dead" in docs/protocol.md. */
+/** Two signs prove that a peer was killed: see "Failure detection" in docs/protocol.md. */
 class RedialTest {
     private final Redial redial;
 

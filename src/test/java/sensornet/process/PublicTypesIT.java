@@ -68,7 +68,7 @@ class PublicTypesIT {
 
     @Test
     void contributingListsWhatIsBrokenOfTheFirstRelease() throws IOException {
-        String section = Files.readString(Path.of("CONTRIBUTING.md")).split("### What stays broken of 0.1.0")[1].split("\n#")[0];
+        String section = Files.readString(Path.of("CONTRIBUTING.md")).split("### API incompatibilities with 0.1.0")[1].split("\n#")[0];
         Set<String> listed = new TreeSet<>();
         Pattern.compile("(?m)^\\| `([a-z.]+)` \\| (.*?) \\|").matcher(section).results().forEach(row -> Pattern.compile("`(.*?)`")
                 .matcher(row.group(2)).results().forEach(type -> listed.add(row.group(1) + '.' + type.group(1))));

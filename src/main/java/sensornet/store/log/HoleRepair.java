@@ -22,7 +22,7 @@ import sensornet.store.log.Holes.Hole;
  * Repairs a journal file that has damaged lines between sound ones. It copies the sound lines, and fills each damaged stretch (a hole)
  * with the readings that the CSV files have under those numbers. Every reading keeps its number. A subclass writes the new file.
  *
- * <p>See "Damage" in docs/protocol.md.
+ * <p>See "Corruption repair" in docs/protocol.md.
  */
 abstract class HoleRepair {
     /** The highest counter of each origin that was written. */

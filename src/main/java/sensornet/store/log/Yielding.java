@@ -26,7 +26,7 @@ import sensornet.model.Run;
  * host takes rows 53 to 60 back after a power cut, and then joins a host that has 53 to 58. Only 59 and 60 are submitted again.
  *
  * <p>A reading with a stand-in origin is also left out if its number has expired, or if the journal has a proven one with the same
- * number, sensor and time, since the values of its row may be damaged. See "Damage" in docs/protocol.md.
+ * number, sensor and time, since the values of its row may be damaged. See "Corruption repair" in docs/protocol.md.
  */
 final class Yielding {
     /** A reading is looked for up to so many entries away from the number that it had. The store does nothing else meanwhile. */
