@@ -29,7 +29,7 @@ public final class Bench {
     }
 
     private static final List<String> BY_DEFAULT = List.of("throughput", "failover", YearOnDisk.YEAR, AlarmDelays.SECTION, "idle", "start",
-            SmallHost.SECTION, StartBytes.SECTION);
+            SmallHost.SECTION, StartBytes.SECTION, LargeSite.SECTION);
     /** Whoever asks for a number of rounds wants them all. */
     private static final int MINUTES_FOR_ALL_ROUNDS = 24 * 60;
     private static final Map<String, Section> SECTIONS = new LinkedHashMap<>();
@@ -44,6 +44,7 @@ public final class Bench {
         SECTIONS.put("start", StartUp::run);
         SECTIONS.put(SmallHost.SECTION, SmallHost::run);
         SECTIONS.put(StartBytes.SECTION, StartBytes::run);
+        SECTIONS.put(LargeSite.SECTION, LargeSite::run);
         SECTIONS.put("delay", Latency::overLinks);
         SECTIONS.put("fsync", Latency::forced);
         SECTIONS.put("crowd", Crowd::run);
