@@ -115,7 +115,9 @@ final class ChannelState {
     List<Due> unsent(DeliveryState state, Predicate<String> hushed, long now) {
         List<Due> unsent = new ArrayList<>();
         for (AlarmMessages alarm : state.alarms) {
-            addUnsent(alarm, state.route(alarm), hushed.test(alarm.id()), now, unsent);
+            if (countSent(alarm) < alarm.messages().size()) {
+                addUnsent(alarm, state.route(alarm), hushed.test(alarm.id()), now, unsent);
+            }
         }
         return traits.isReadByPeople() ? gathered(unsent) : unsent;
     }
@@ -195,7 +197,16 @@ final class ChannelState {
     }
 
     boolean wasTold(AlarmMessages alarm) {
-        return alarm.messages().stream().anyMatch(this::isSent);
+        return countSent(alarm) > 0;
+    }
+
+    /** This runs several times for each alarm and channel in every step, so it uses no stream. */
+    private int countSent(AlarmMessages alarm) {
+        int count = 0;
+        for (Seen<Notice> message : alarm.messages()) {
+            count += isSent(message) ? 1 : 0;
+        }
+        return count;
     }
 
     /** Who was told hears of the end too: a stand-in though the lost channel is back, and a person though her entry has changed. */

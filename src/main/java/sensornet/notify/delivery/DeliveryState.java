@@ -33,6 +33,7 @@ public final class DeliveryState {
     final List<Seen<Turn>> turns;
     final List<Seen<SendRecord>> records;
     final List<AlarmMessages> alarms;
+    final Set<String> subjectsInAlarm;
     final Map<String, ChannelState> channels = new TreeMap<>();
     /** By the id of their channel. */
     private final Map<String, Person> people = new HashMap<>();
@@ -57,6 +58,8 @@ public final class DeliveryState {
         this.turns = turns;
         this.records = records;
         this.alarms = alarms;
+        subjectsInAlarm = alarms.stream().filter(alarm -> !alarm.isOver()).map(alarm -> alarm.last().value().subject())
+                .collect(Collectors.toSet());
         missing = alarms.stream().filter(AlarmMessages::missesHost).map(alarm -> alarm.last().value().details().missing())
                 .collect(Collectors.toSet());
         // A person whose base no host offers still has a channel, so that it shows as gone.

@@ -57,8 +57,7 @@ final class Pacing {
             }
         }
         hushedAt = stillHushed;
-        subjectsInAlarm = state.alarms.stream().filter(alarm -> !alarm.isOver()).map(alarm -> alarm.last().value().subject())
-                .collect(Collectors.toSet());
+        subjectsInAlarm = state.subjectsInAlarm;
     }
 
     /** Returns whether the alarm was acknowledged or snoozed since its last message. The end of a snooze has a reminder of its own. */
@@ -67,9 +66,10 @@ final class Pacing {
     }
 
     private void noteHeard(Notice notice, long sentAt) {
-        boolean isNewest = toldAt.merge(notice.subject(), sentAt, Math::max) == sentAt;
+        String subject = notice.subject();
+        boolean isNewest = toldAt.merge(subject, sentAt, Math::max) == sentAt;
         if (isNewest && notice.state() != State.CLEARED) {
-            lastHeard.put(notice.subject(), notice);
+            lastHeard.put(subject, notice);
         }
     }
 

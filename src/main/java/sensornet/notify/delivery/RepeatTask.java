@@ -73,12 +73,14 @@ final class RepeatTask implements BackgroundTask {
         for (AlarmMessages alarm : state.alarms) {
             long at = dueAt(alarm, channel, state, timer.now);
             if (at != StepTimer.NEVER && !local.pacing.wasHushed(alarm.id())) {
-                all.add(new Due(alarm.last().value().asReminder(NUMBER), at));
+                all.add(new Due(alarm.last().value(), at));
             }
         }
         long firstAt = all.stream().mapToLong(Due::at).min().orElse(0);
         long gatheredAt = all.stream().mapToLong(Due::at).filter(at -> at <= firstAt + GATHER_MS).max().orElse(0);
-        List<Due> due = local.meeting.admit(timer.takeDue(all, repeat -> Math.max(repeat.at(), gatheredAt)), local.spec, timer);
+        List<Due> reminders = timer.takeDue(all, repeat -> Math.max(repeat.at(), gatheredAt)).stream()
+                .map(repeat -> new Due(repeat.notice().asReminder(NUMBER), repeat.at())).toList();
+        List<Due> due = local.meeting.admit(reminders, local.spec, timer);
         if (!due.isEmpty()) {
             local.wantsQuotaOf = firstAt; // Another host may have sent the alarm.
         }
