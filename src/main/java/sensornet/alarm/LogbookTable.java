@@ -2,6 +2,7 @@ package sensornet.alarm;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,7 @@ final class LogbookTable<T> {
     private final String kind;
     private final Function<LogbookEvent, Optional<T>> parser;
     private Map<String, LogbookEntry<T>> values = new LinkedHashMap<>();
+    private List<LogbookEvent> lastRead = List.of();
 
     LogbookTable(String kind, Function<LogbookEvent, Optional<T>> parser) {
         this.kind = kind;
@@ -26,8 +28,12 @@ final class LogbookTable<T> {
 
     /** @param isWitness whether this host has been in step with its view since the last call */
     void read(Logbook logbook, Now now, boolean isWitness) {
+        List<LogbookEvent> events = logbook.all(kind);
+        if (events.equals(lastRead)) {
+            return;
+        }
         Map<String, LogbookEntry<T>> next = new LinkedHashMap<>();
-        for (LogbookEvent event : logbook.all(kind)) {
+        for (LogbookEvent event : events) {
             LogbookEntry<T> known = values.get(event.key());
             if (known != null && known.event().id().equals(event.id())) {
                 next.put(event.key(), known);
@@ -36,6 +42,7 @@ final class LogbookTable<T> {
             }
         }
         values = next;
+        lastRead = events;
     }
 
     /** Null if there is none. */

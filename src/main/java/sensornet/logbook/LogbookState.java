@@ -26,6 +26,8 @@ public final class LogbookState {
     private final IdSet ids = new IdSet();
     /** By kind and key. More than one put for a key means that they were concurrent; the last one wins. */
     private final Map<String, Map<String, List<LogbookEvent>>> values = new HashMap<>();
+    /** Holds the result of {@link #all} for a kind until its next event, because every step of the alarms and of delivery asks for it. */
+    private final Map<String, List<LogbookEvent>> sortedByKind = new HashMap<>();
     /** Puts that were replaced before they arrived. */
     private final Set<Slot> replacedEarly = new HashSet<>();
     /** By the ordinal of the share. */
@@ -38,6 +40,7 @@ public final class LogbookState {
             return false;
         }
         ids.add(event.id());
+        sortedByKind.remove(event.kind());
         clock = Math.max(clock, event.clock());
         List<LogbookEvent> puts = new ArrayList<>(puts(event.kind(), event.key()));
         int share = LogbookShare.of(event.kind()).ordinal();
@@ -78,8 +81,11 @@ public final class LogbookState {
     }
 
     public List<LogbookEvent> all(String kind) {
-        return values.getOrDefault(kind, Map.of()).values().stream().map(puts -> puts.get(puts.size() - 1))
-                .sorted(LogbookEvent.ORDER).toList();
+        if (!values.containsKey(kind)) {
+            return List.of();
+        }
+        return sortedByKind.computeIfAbsent(kind,
+                changed -> values.get(kind).values().stream().map(puts -> puts.get(puts.size() - 1)).sorted(LogbookEvent.ORDER).toList());
     }
 
     /** All puts that nothing has replaced, in the order of the logbook. */

@@ -77,6 +77,20 @@ class LogbookStateTest {
     }
 
     @Test
+    void theCachedListOfAKindFollowsEveryEvent() {
+        Random random = new Random(1);
+        List<String> kinds = List.of("name", "place");
+        List<String> keys = List.of("s0", "s1", "s2");
+        for (int i = 0; i < 500; i++) {
+            Edit change = new Edit(Edit.Action.values()[random.nextInt(3)], kinds.get(i % 2), keys.get(random.nextInt(3)), Map.of());
+            a.add(edit(random.nextBoolean() ? a : b, 0, change));
+            for (String kind : kinds) {
+                assertEquals(keys.stream().flatMap(key -> a.get(kind, key).stream()).sorted(LogbookEvent.ORDER).toList(), a.all(kind));
+            }
+        }
+    }
+
+    @Test
     void removedKeysTakeNoMemory() {
         a.add(Events.churn(1, 1));
         a.add(Events.churn(1, 2));
