@@ -83,7 +83,7 @@ public interface SensorNames {
         return !isRetired(id) && selectsEvenIfRetired(selector, id);
     }
 
-    /** Like {@link #selects}, for a command that can bring a retired probe back. */
+    /** Like {@link #selects}, for a command that can bring a retired probe back. {@code RuleIndex} has to know each way to match. */
     @Internal
     default boolean selectsEvenIfRetired(Selector selector, String id) {
         boolean matches = selector.matches(name(id));

@@ -79,6 +79,7 @@ final class WatchList {
         Set<String> unwatchedBefore = Set.copyOf(unwatched);
         Set<Rule> older = Set.copyOf(rules);
         List<Rule> added = next.stream().filter(rule -> !places.containsKey(rule)).toList();
+        RuleIndex index = new RuleIndex(next);
         rules = next;
         places.clear();
         next.forEach(rule -> places.put(rule, places.size()));
@@ -91,7 +92,7 @@ final class WatchList {
             WatchedSensor was = known == null ? null : known.sensor();
             boolean wasMatched = !hasNewNames && (was != null || unwatchedBefore.contains(id));
             WatchedId watched = resolve(id, known, wasMatched ? Stream.concat(Stream.ofNullable(was).flatMap(WatchedSensor::rules),
-                    added.stream()).filter(places::containsKey) : next.stream(), now);
+                    added.stream()).filter(places::containsKey) : index.candidates(id, names), now);
             if (watched != null) {
                 equip(watched, known == null ? Long.MAX_VALUE : known.sequence(), Lookback.depth(ids.size()), now);
                 watched.noteWatched(was, hasNewNames && watched.sensor().rules().filter(older::contains)

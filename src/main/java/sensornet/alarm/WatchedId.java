@@ -274,7 +274,7 @@ final class WatchedId {
     void cover(Collection<String> more) {
         Set<String> columns = new TreeSet<>(more);
         columns.addAll(givenColumns());
-        measures |= measures(columns);
+        measures = measures || measures(columns);
         List<WatchedSeries> next = new ArrayList<>(1);
         for (RuleSet set : sensor.sets) {
             List<String> watched = lookback.watched(id, set.quantity(), columns);
