@@ -157,6 +157,38 @@ class FirstChoicesIT {
         Await.until("the trouble ends", () -> !HttpIT.get(told.peer(), "/findings").contains("reading_in_doubt"));
     }
 
+    @Test
+    void anUpgradeKeepsExtraColumnsAndSplitSensorsAndAsksAboutAMissingField() throws IOException {
+        String[] map = {"--sensor-option", "map=bed_temperature:temperature_c"};
+        long now = System.currentTimeMillis() / 1000;
+        String backlog = "{'readings':[{'ts':%d,'temp':-20,'label':'normal'},{'ts':%d,'temp':%d,'label':'normal'}]}".replace('\'', '"');
+        DevicePort old = start("a", "data", OldRelease.V0_9_0.launch(), map);
+        send(old, "hall", "{\"temperature\":9,\"current_temperature\":-20}");
+        send(old, "bed", "{\"temperature\":12,\"bed_temperature\":-20}");
+        send(old, "fz1", "{\"temp_current\":-20}");
+        send(old, "fz1", "{\"temp\":-19}");
+        send(old, "fz2", "{\"temp_current\":-20}");
+        send(old, "fz3", backlog.formatted(now - 3, now - 2, -20));
+        addRule(old, "* above -15");
+        old.peer().terminate();
+        assertEquals(0, old.peer().exitCode());
+
+        DevicePort present = start("a", "data", PeerProcess.Launch.PLAIN, map);
+        send(present, "hall", "{\"temperature\":9}");
+        send(present, "bed", "{\"temperature\":12}");
+        send(present, "fz1", "{\"temp\":-6}");
+        send(present, "fz2", "{\"temp\":-6}");
+        send(present, "fz3", backlog.formatted(now - 1, now, -6));
+        send(present, "fz4", backlog.formatted(now - 1, now, -6));
+        awaitAlarms(present, "fz2", "fz3-normal", "fz4");
+        Await.until("it asks about all three", () -> Stream.of("hall:map", "bed:map", "fz1:map=temp:temperature")
+                .allMatch(HttpIT.get(present.peer(), "/findings")::contains));
+        send(present, "hall", "{\"current_temperature\":-20}");
+        send(present, "bed", "{\"bed_temperature\":-20}");
+        Await.until("the fields have returned", () -> Stream.of("hall:map", "bed:map")
+                .noneMatch(HttpIT.get(present.peer(), "/findings")::contains));
+    }
+
     private DevicePort start(String id, String data, PeerProcess.Launch launch, String... more) throws IOException {
         return DevicePort.start(peers, id, peers.dir().resolve(data), launch, peers.broadcastPort(), more);
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
+import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
@@ -102,11 +103,16 @@ public final class FirstChoices {
         }
     }
 
-    /** Notes that a kept choice may be wrong, once for each sensor and matter. It lasts until a restart, which a new option needs. */
+    /** Notes that a kept choice may be wrong, once for each sensor and matter. It lasts until {@link #endDoubt} or a restart. */
     public void doubt(String matter, Finding trouble) {
         if (logbook != null && doubts.size() < MOST_TITLES) {
             doubts.putIfAbsent(trouble.subject() + ' ' + matter, trouble);
         }
+    }
+
+    @Internal
+    public void endDoubt(String sensor, String matter) {
+        doubts.remove(sensor + ' ' + matter);
     }
 
     public List<Finding> doubts() {
@@ -116,8 +122,13 @@ public final class FirstChoices {
     /** Models are counted apart, or passing Bluetooth thermometers would leave no room for the ids of the owner's sensors. */
     private boolean isFullFor(String key) {
         long alike = logbook.all(KIND).stream()
-                .filter(event -> isTitle(event.key()) == isTitle(key) && isModel(event.key()) == isModel(key)).count();
+                .filter(event -> isTitle(event.key()) == isTitle(key) && isModel(event.key()) == isModel(key))
+                .filter(event -> isFields(event.key()) == isFields(key)).count();
         return alike >= (isTitle(key) ? MOST_TITLES : MOST_IDS);
+    }
+
+    private static boolean isFields(String key) {
+        return key.endsWith(' ' + SeenFields.SUBJECT);
     }
 
     private static boolean isModel(String key) {
@@ -129,7 +140,7 @@ public final class FirstChoices {
     }
 
     private void sayFull(String sensor, String key) {
-        String what = isTitle(key) ? "columns" : "ids";
+        String what = isTitle(key) || isFields(key) ? "columns" : "ids";
         if (!isModel(key) && toldFull.add(what)) { // The log has each model already, and no map stands in for one.
             // No constant: this class is loaded with the options, before the log is set up.
             LoggerFactory.getLogger(FirstChoices.class)

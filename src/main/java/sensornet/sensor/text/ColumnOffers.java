@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,6 +11,7 @@ import sensornet.internal.quantity.Dimension;
 import sensornet.internal.quantity.TitleMeaning;
 import sensornet.internal.quantity.TitleWords;
 import sensornet.payload.Numbers;
+import sensornet.payload.QuantityNames;
 import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Quantity;
@@ -35,7 +35,7 @@ final class ColumnOffers {
     private static final Pattern SETTING = Pattern.compile("wait|time|timer|duration|control|ctrl|fan|relay|switch|state|on|off|sensors"
             + "|sensitivity");
     /** Without "pv": beside a plain temperature, that is a solar panel. */
-    private static final Pattern PRESENT = Pattern.compile("(?!pv)(?:curr?|" + TitleWords.MEASURED + ")");
+    static final Pattern PRESENT = Pattern.compile("(?!pv)(?:curr?|" + TitleWords.MEASURED + ")");
 
     /** Why a field may be a main one, from the weakest reason to the strongest. */
     enum Reason { ELECTRONICS, TITLE, INNER_NAME, NAME }
@@ -91,7 +91,15 @@ final class ColumnOffers {
         }
 
         boolean isMapped(FieldRules wanted) {
-            return wanted.names().containsKey(FieldNames.of(field.field().path()));
+            return field.isMapped(wanted);
+        }
+
+        /** Returns the column that a temperature gets as an extra field, which has a suffix if its value is converted. */
+        String extraColumn(List<NamedField> line) {
+            Unit sent = Quantities.unit(field, unit, line);
+            boolean isConverted = !unit.said() && sent != null && !sent.isOurs();
+            String column = isConverted ? FieldNames.of(name() + "_c") : name();
+            return QuantityNames.isName(column) ? column : column + "_2";
         }
 
         boolean mayBeLimit() {
@@ -112,18 +120,23 @@ final class ColumnOffers {
     private final KeptColumns kept;
     private final Omissions omissions;
     private final Predicate<String> hasTemperature;
-    private final BiPredicate<String, Quantity> hadValue;
+    private final MappedColumns mapped;
+    private final SetPoints setPoints;
 
-    /** The two tell whether, since this start, a sensor's temperature has been chosen, and whether a main column has had a value. */
-    ColumnOffers(KeptColumns kept, Omissions omissions, Predicate<String> hasTemperature, BiPredicate<String, Quantity> hadValue) {
+    /** The offers of one line in the order of its fields, and the set points that were taken out of them. */
+    record Offers(List<Offer> open, List<Offer> setPoints) {
+    }
+
+    /** @param hasTemperature tells whether a sensor's temperature has been chosen since startup */
+    ColumnOffers(KeptColumns kept, Omissions omissions, Predicate<String> hasTemperature, MappedColumns mapped, SetPoints setPoints) {
         this.kept = kept;
         this.omissions = omissions;
         this.hasTemperature = hasTemperature;
-        this.hadValue = hadValue;
+        this.mapped = mapped;
+        this.setPoints = setPoints;
     }
 
-    /** Those of one line, in the order of its fields. */
-    List<Offer> of(String id, List<NamedField> fields, FieldRules wanted) {
+    Offers of(String id, List<NamedField> fields, FieldRules wanted) {
         boolean isTyre = false;
         boolean isRelay = false;
         for (NamedField each : fields) {
@@ -132,12 +145,20 @@ final class ColumnOffers {
         }
         List<Offer> offers = new ArrayList<>();
         for (NamedField each : fields) {
-            Offer offer = each.meaning().unit() != null ? byName(each, isRelay) : byTitle(id, each, fields, wanted);
-            if (offer != null && !(isTyre && offer.unit.quantity() == Quantity.PRESSURE)) {
+            boolean isGuess = !each.isMapped(wanted);
+            Offer offer = each.meaning().unit() != null ? byName(each, isRelay && isGuess) : byTitle(id, each, fields, wanted);
+            if (offer == null || (isTyre && isGuess && offer.isFor(Quantity.PRESSURE))) {
+                continue;
+            }
+            String column = offer.unit.quantity().column;
+            if (mapped.excludes(each, column, wanted)) {
+                omissions.sayOnce(offer.name(), () -> each.asSent() + " is an extra field, since map= gives " + column + " to another one");
+            } else {
                 offers.add(offer);
             }
         }
-        for (Offer setPoint : offers.stream().filter(each -> givesWay(id, each, offers, wanted)).toList()) {
+        List<Offer> extra = setPoints.find(id, offers, fields, wanted);
+        for (Offer setPoint : extra) {
             omissions.sayOnce(setPoint.name(), () -> setPoint.field.asSent() + " is taken for a set point, and is an extra field; map="
                     + setPoint.map() + " says that it is measured");
             offers.remove(setPoint);
@@ -148,41 +169,7 @@ final class ColumnOffers {
             // Weaker fields go too. They would have the column only until this one falls below the range of kelvins.
             offers.removeIf(each -> each.equals(doubted) || (each.isFor(Quantity.TEMPERATURE) && doubted.beats(each)));
         }
-        return offers;
-    }
-
-    /** Whether a plain name leaves the column to a thermostat's measurement, also in a line without that. */
-    private boolean givesWay(String id, Offer offer, List<Offer> line, FieldRules wanted) {
-        if (offer.reason == Reason.TITLE || offer.isMapped(wanted)) {
-            return false;
-        }
-        Quantity quantity = offer.unit.quantity();
-        Offer plain = line.stream().filter(each -> each.isFor(quantity) && each.beats(offer)).findFirst().orElse(offer);
-        String stored = kept.titleSoFar(id, quantity);
-        boolean isSetPoint = line.stream().filter(plain::isSetPointOf)
-                .anyMatch(each -> stored.equals(each.name()) || !hasRecorded(id, offer, each));
-        boolean isGiven = wanted.names().entrySet().stream()
-                .anyMatch(map -> isPresentValue(map.getKey()) && map.getValue().matches(quantity.word + "(?:_[cfk]|_pct)?"));
-        return isSetPoint || isGiven || (isPresentValue(stored) && !KeptColumns.isInOptions(wanted, stored));
-    }
-
-    /**
-     * Whether the set point has had the column. If only one of the two has an extra column, the other has had it, as after an import.
-     * The newest rows say less, since a thermostat that is off sends no set point.
-     */
-    private boolean hasRecorded(String id, Offer plain, Offer measured) {
-        if (hadValue.test(id, plain.unit.quantity())) {
-            return true;
-        }
-        boolean isMeasuredExtra = kept.inFile(id).contains(measured.name());
-        boolean isPlainExtra = kept.inFile(id).contains(plain.name());
-        return isMeasuredExtra == isPlainExtra ? kept.hasMain(id, plain.unit.quantity()) : isMeasuredExtra;
-    }
-
-    /** Of the name of a column, which begins with those of the objects around its field. */
-    private static boolean isPresentValue(String name) {
-        List<String> words = FieldTitles.of(name).qualifiers();
-        return !words.isEmpty() && PRESENT.matcher(words.get(words.size() - 1)).matches();
+        return new Offers(offers, extra);
     }
 
     /** Weather services and NMEA 2000 send kelvin and do not say so. An oven gets that hot too, but has been cooler before. */

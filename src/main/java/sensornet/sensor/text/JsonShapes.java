@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,8 +23,8 @@ import sensornet.payload.Payload;
  * inherits the sender's id, time and unit from the objects around it.
  */
 final class JsonShapes {
-    /** Which object or list the user or the sender's file wants left as it is, and whether that file has a main quantity. */
-    record Exempt(BiPredicate<String, Boolean> covers, BooleanSupplier hasMain) {
+    /** Which object or list the user or the sender's file wants left as it is, and what the labels in its lists mean. */
+    record Exempt(BiPredicate<String, Boolean> covers, ListLabels labels) {
     }
 
     private static final Pattern OF_READINGS = Pattern.compile(".*(?:readings|measurements|samples|values|records|sensors|devices)"
@@ -35,7 +34,6 @@ final class JsonShapes {
     private static final Pattern ENVELOPE = Pattern.compile("nonce|count|total|seq|code|status|err|.*version|source|meta");
     /** Too vague for the time of a whole message, but in one of its readings it beats the sender's. */
     private static final Pattern ITEM_TIME = Pattern.compile("(?:observed|updated?|sampled|measured|captured)(?:at)?");
-    private static final Pattern LABEL = Pattern.compile(".*label|title|alias|caption|(?:display|nick|probe|channel)name");
     private static final int MOST_INHERITED = 16;
     private static final int SHORTEST_ADDRESS = 12;
 
@@ -264,8 +262,8 @@ final class JsonShapes {
             put(listed.computeIfAbsent(scope.with(each.origin(), each.context()), key -> new LinkedHashMap<>()),
                     (isBeside ? Meaning.FURTHER + path + '.' : "") + each.title(), each.value());
         }
-        List<Map<?, ?>> labelled = values.isEmpty() ? items.stream().map(JsonShapes::byLabel).toList() : items;
-        List<Map<?, ?>> named = !labelled.equals(items) && mayUseLabels(items, path) ? labelled : items;
+        List<Map<?, ?>> labelled = values.isEmpty() ? items.stream().map(ListLabels::asName).toList() : items;
+        List<Map<?, ?>> named = !labelled.equals(items) && mayUseLabels(items, path, scope) ? labelled : items;
         if (values.isEmpty() && areReadings(named, path)) {
             named.forEach(item -> item(item, path + '.', scope, JsonNames.origin(item)));
             return true;
@@ -273,18 +271,17 @@ final class JsonShapes {
         return !values.isEmpty();
     }
 
-    /** A list that has filled its sender's file goes on there. Beside the sender's own values, a list with labels may hold presets. */
-    private boolean mayUseLabels(List<Map<?, ?>> items, String path) {
-        return senderMeasures ? OF_READINGS.matcher(last(path)).matches() || last(path).matches("probe|sensor|channels?")
-                : !areReadings(items, path) || (JsonNames.hasMainQuantity(items, true) && !exempt.hasMain.getAsBoolean());
-    }
-
-    /** The item with its label as its name, if it has no other. */
-    private static Map<?, ?> byLabel(Map<?, ?> item) {
-        Map<Object, Object> named = new LinkedHashMap<>(item);
-        item.keySet().stream().filter(key -> LABEL.matcher(JsonNames.plain(key)).matches() && JsonNames.origin(item) == null).findFirst()
-                .ifPresent(key -> named.put("name", named.remove(key)));
-        return named;
+    /** Beside the sender's own values, a list with labels may hold presets. A list without times is only readable by its labels. */
+    private boolean mayUseLabels(List<Map<?, ?>> items, String path, Scope scope) {
+        if (senderMeasures) {
+            boolean mayBeProbes = OF_READINGS.matcher(last(path)).matches() || last(path).matches("probe|sensor|channels?");
+            return mayBeProbes && (!items.stream().allMatch(JsonNames::hasTime) || exempt.labels.areNames(items, path, scope::below));
+        }
+        if (!areReadings(items, path)) {
+            return true;
+        }
+        return JsonNames.hasMainQuantity(items, true) && !exempt.labels.hasFilledSender(path)
+                && exempt.labels.areNames(items, path, scope::below);
     }
 
     /** A listed value must not push the sender's own out of its column: it may be a limit. */

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import sensornet.base.BoundedMap;
 import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.choice.FirstChoices;
+import sensornet.internal.choice.SeenFields;
 import sensornet.internal.health.Finding;
 import sensornet.payload.QuantityNames;
 import sensornet.sensor.source.FieldNames;
@@ -29,6 +30,7 @@ final class KeptColumns {
 
     private final FormerIds former;
     private final FirstChoices group;
+    private final SeenFields seen;
     private final Map<String, Set<String>> files = BoundedMap.of(MOST_SENSORS);
     private final Map<String, Set<Quantity>> measured = BoundedMap.of(MOST_SENSORS);
     /** Also those that the logbook had no room for. */
@@ -37,6 +39,11 @@ final class KeptColumns {
     KeptColumns(FormerIds former, FirstChoices group) {
         this.former = former;
         this.group = group;
+        this.seen = new SeenFields(group);
+    }
+
+    SeenFields seen() {
+        return seen;
     }
 
     /** The record, for questions about ids. */
@@ -89,6 +96,20 @@ final class KeptColumns {
                 (isRecorded ? "it still records " : "it has no temperature yet: it could record ") + first + ", but it may be " + other,
                 "on each host that receives it, run sudo peer setup " + option + keeping + " for the first, or " + option + changing
                         + " for the second").meaning(sensor + " may show wrong values").withCandidates(candidates));
+    }
+
+    /** Raises a trouble, since the expected field is missing while an extra field that could replace it still arrives. */
+    void doubtMissing(String sensor, String expected, ColumnOffers.Offer extra, String column) {
+        Quantity quantity = extra.unit().quantity();
+        group.doubt(quantity.column, Finding.trouble("reading_in_doubt", sensor,
+                "it sends " + extra.field().asSent() + ", which is an extra field, but not " + expected,
+                "if that value is measured, run sudo peer setup --sensor-option " + sensor + ":map=" + extra.field().sentName() + ':'
+                        + extra.unit().mapped() + " on each host that receives it")
+                .meaning(sensor + " may send its " + quantity.word + " under another name").withCandidates(List.of(column)));
+    }
+
+    void endDoubt(String sensor, Quantity quantity) {
+        group.endDoubt(sensor, quantity.column);
     }
 
     /** @param fields none to forget the choice */

@@ -7,21 +7,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.base.BoundedMap;
 import sensornet.internal.choice.ChosenTitle;
-import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.StateWords;
 import sensornet.internal.quantity.TitleMeaning;
 import sensornet.internal.quantity.TitleWords;
 import sensornet.internal.quantity.UnitOfMeasure;
 import sensornet.payload.Numbers;
 import sensornet.sensor.guard.Ranges;
-import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Range;
@@ -43,7 +39,6 @@ final class MainColumns {
     private static final int MOST_REMEMBERED = 9000;
     /** By quantity: what a value must be in if only its title speaks for it. The pressure is that of air. */
     private static final List<Range> LIKELY = List.of(Ranges.PROGRAM.temperature(), Range.of("0", "105"), Range.of("300", "1200"));
-    private static final int MOST_RIVALS = 32;
     /** Stands for a column that no field may take by its title alone. */
     private static final Chosen NO_TITLE = new Chosen("", Reason.TITLE);
 
@@ -61,29 +56,38 @@ final class MainColumns {
     private final KeptColumns kept;
     private final Omissions omissions;
     private final ColumnOffers candidates;
+    private final SetPoints setPoints;
+    private final RivalColumns rivalColumns;
     private final Function<String, List<List<NamedField>>> otherLines;
     private final Map<Slot, Chosen> chosen = BoundedMap.of(MOST_REMEMBERED);
     /** The last value of each column, or the title that leaves it open. A field with the same claim may come in a line of its own. */
     private final Map<Slot, Offer> last = BoundedMap.of(MOST_REMEMBERED);
 
     /** @param otherLines for a sensor, its fields in each line of the present request */
-    MainColumns(KeptColumns kept, Omissions omissions, Function<String, List<List<NamedField>>> otherLines) {
+    MainColumns(KeptColumns kept, Omissions omissions, MappedColumns mapped, Function<String, List<List<NamedField>>> otherLines) {
         this.otherLines = otherLines;
         this.kept = kept;
         this.omissions = omissions;
-        this.candidates = new ColumnOffers(kept, omissions, id -> chosen.containsKey(new Slot(id, Quantity.TEMPERATURE)),
-                (id, quantity) -> last.containsKey(new Slot(id, quantity)));
+        this.rivalColumns = new RivalColumns(kept, omissions);
+        this.setPoints = new SetPoints(kept, mapped, (id, quantity) -> last.containsKey(new Slot(id, quantity)));
+        this.candidates = new ColumnOffers(kept, omissions, id -> chosen.containsKey(new Slot(id, Quantity.TEMPERATURE)), mapped,
+                setPoints);
     }
 
     /** The chosen fields, with the unit that the name of each says. */
     Map<NamedField, Unit> choose(String id, List<NamedField> fields, FieldRules wanted) {
         Map<NamedField, Unit> main = new IdentityHashMap<>(Quantity.values().length);
-        List<Offer> offers = candidates.of(id, fields, wanted);
+        ColumnOffers.Offers all = candidates.of(id, fields, wanted);
+        List<Offer> offers = all.open();
         for (Quantity quantity : Quantity.values()) {
             Slot slot = new Slot(id, quantity);
             Offer best = fill(slot, offers, fields, wanted);
             if (best != null) {
                 main.put(best.field(), best.unit());
+                setPoints.noteFilled(id, best, wanted);
+            } else {
+                all.setPoints().stream().filter(each -> each.isFor(quantity)).findFirst()
+                        .ifPresent(each -> setPoints.noteAlone(id, each, fields, wanted));
             }
             if (best != null && Numbers.isNumber(best.field().text())) {
                 last.put(slot, best);
@@ -117,10 +121,8 @@ final class MainColumns {
             return fillByTitle(slot, best, isNew, offers, fields, wanted);
         }
         boolean mayEndTitle = before == null ? !wanted.names().isEmpty() : before.isTitle(); // after a start, a new map may do so
-        if (mayEndTitle && isMappedTitle(slot, best, wanted)) {
-            confirm(slot, best);
-        } else if (mayEndTitle) {
-            displace(slot, slot.quantity == Quantity.TEMPERATURE && wanted.names().isEmpty());
+        if (mayEndTitle) {
+            settleTitle(slot, best, wanted);
         }
         if (best.reason() == Reason.NAME) {
             closeToTitles(slot, before);
@@ -130,9 +132,13 @@ final class MainColumns {
         return best;
     }
 
-    private boolean isMappedTitle(Slot slot, Offer offer, FieldRules wanted) {
-        String sent = FieldNames.of(offer.field().field().path());
-        return wanted.names().containsKey(sent) && title(slot).filter(stored -> stored.name().equals(sent)).isPresent();
+    /** Updates the stored title, since a mapped field or a plain name fills the column. A measured field may still return. */
+    private void settleTitle(Slot slot, Offer best, FieldRules wanted) {
+        if (best.isMapped(wanted) && title(slot).filter(stored -> stored.name().equals(best.field().sentName())).isPresent()) {
+            confirm(slot, best);
+        } else if (best.isMapped(wanted) || measured(slot, wanted).isEmpty()) {
+            displace(slot, slot.quantity == Quantity.TEMPERATURE && wanted.names().isEmpty());
+        }
     }
 
     /** The user has given the column to the title that had it. That ends its rivals, but rules under its own name must go on. */
@@ -147,12 +153,20 @@ final class MainColumns {
 
     /** The field that had the column so far, by this host's memory or else by the logbook; or null. */
     private Chosen holder(Slot slot, List<Offer> offers, FieldRules wanted) {
+        String measured = measured(slot, wanted);
+        if (offers.stream().anyMatch(each -> each.name().equals(measured))) {
+            chosen.remove(slot); // The measured field takes the column back from a substitute.
+        }
         Chosen known = chosen.get(slot);
         if (known == null && offers.stream().anyMatch(each -> each.isFor(slot.quantity) && each.reason() == Reason.TITLE)) {
             known = title(slot).filter(title -> !KeptColumns.isInOptions(wanted, title.name()))
                     .map(title -> new Chosen(title.name(), Reason.TITLE)).orElse(null);
         }
         return known == null ? probe(slot, offers, wanted) : known;
+    }
+
+    private String measured(Slot slot, FieldRules wanted) {
+        return setPoints.measuredField(slot.sensor, slot.quantity, wanted);
     }
 
     /** After a plain name, no title gets the column. A probe in an inner object keeps its claim for lines without that name. */
@@ -290,10 +304,6 @@ final class MainColumns {
         return kept.title(slot.sensor, slot.quantity);
     }
 
-    /**
-     * If a device sends "Box temp" and "Bed temp" in lines of their own, the first has the column before the second is known. So the
-     * second is noted as its rival in the logbook, and a rule about the sensor's temperature watches both.
-     */
     private void noteRivals(String id, List<Offer> offers, List<NamedField> fields, FieldRules wanted) {
         Slot slot = new Slot(id, Quantity.TEMPERATURE);
         Chosen main = chosen.get(slot);
@@ -301,56 +311,11 @@ final class MainColumns {
         if (!hasTitle && offers.stream().noneMatch(each -> each.reason() == Reason.TITLE)) {
             return;
         }
-        if (main != null && !hasTitle && title(slot).filter(old -> !KeptColumns.isInOptions(wanted, old.name())).isPresent()) {
+        boolean hasLostColumn = main != null && !hasTitle && measured(slot, wanted).isEmpty();
+        if (hasLostColumn && title(slot).filter(old -> !KeptColumns.isInOptions(wanted, old.name())).isPresent()) {
             displace(slot, true); // the plain name was the first after a start, when nothing had asked the logbook
         }
-        ChosenTitle title = title(slot).filter(ChosenTitle::hasPlace).orElse(null);
-        if (title == null) {
-            return;
-        }
-        Set<String> rivals = new TreeSet<>(title.rivals());
-        rivals.removeIf(name -> isSettledByOption(name, wanted));
-        for (Offer each : offers) {
-            String column = each.name().equals(title.name()) ? null : columnAsRival(id, each, fields, wanted);
-            if (column != null && rivals.size() < MOST_RIVALS && !rivals.contains(column)) {
-                rivals.add(column);
-                sayRival(each, title);
-            }
-        }
-        if (!title.rivals().equals(List.copyOf(rivals))) {
-            kept.choose(id, title.column(), new ChosenTitle(title.column(), title.name(), title.unit(), true, List.copyOf(rivals)).fields(),
-                    "rules about its temperature watch " + title.name() + rivals.stream().map(", "::concat).collect(Collectors.joining()));
-        }
-    }
-
-    /** The extra column under which rules are to watch the field; null if they are not. */
-    private String columnAsRival(String id, Offer offer, List<NamedField> fields, FieldRules wanted) {
-        if (!offer.isFor(Quantity.TEMPERATURE) || offer.reason() != Reason.TITLE || offer.rank() == Rank.LETTER) {
-            return null;
-        }
-        Unit unit = Quantities.unit(offer.field(), offer.unit(), fields);
-        if (unit == null) {
-            return null;
-        }
-        boolean isConverted = !offer.unit().said() && !unit.isOurs();
-        String column = isConverted ? FieldNames.of(offer.name() + "_c") : offer.name();
-        if (!ColumnMeaning.of(column).isTemperature() || isSettledByOption(column, wanted)) {
-            return null;
-        }
-        // One that has its column already was not watched by an earlier release, and an upgrade must not change that.
-        boolean isOld = kept.inFile(id).contains(column) || (isConverted && kept.has(id, wanted, offer.name()));
-        return isOld ? null : column;
-    }
-
-    private static boolean isSettledByOption(String column, FieldRules wanted) {
-        return KeptColumns.isInOptions(wanted, column) || KeptColumns.isInOptions(wanted, column.replaceFirst("_c$", ""));
-    }
-
-    private void sayRival(Offer rival, ChosenTitle title) {
-        String wayOut = title.name().equals(title.column()) ? rival.name() + ":NAME ends that"
-                : title.name() + ":temperature_" + title.unit().ending() + " chooses one";
-        omissions.say(rival.field().asSent() + " has the same claim to temperature_c as " + title.name() + ", so rules watch both; map="
-                + wayOut);
+        title(slot).filter(ChosenTitle::hasPlace).ifPresent(title -> rivalColumns.note(id, title, offers, fields, wanted));
     }
 
     private boolean mayTake(Slot slot, Offer offer, Chosen before, List<Offer> offers) {
@@ -377,7 +342,8 @@ final class MainColumns {
     /** Whether another field has as good a claim, so that neither gets the column. The same value in a second unit is no such field. */
     private boolean hasEqual(Slot slot, Offer best, List<Offer> offers, FieldRules wanted) {
         Stream<Offer> elsewhere = otherLines.apply(slot.sensor).stream()
-                .flatMap(line -> candidates.of(slot.sensor, line, wanted).stream()).filter(each -> !each.name().equals(best.name()));
+                .flatMap(line -> candidates.of(slot.sensor, line, wanted).open().stream())
+                .filter(each -> !each.name().equals(best.name()));
         return Stream.concat(offers.stream(), elsewhere)
                 .filter(each -> !each.equals(best) && each.isFor(slot.quantity) && !best.beats(each) && !hasLost(slot, each))
                 .anyMatch(each -> !each.isTwinOf(best) && !each.isSetPointOf(best));

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import sensornet.payload.Numbers;
+import sensornet.sensor.source.FieldNames;
+import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Texts;
 
 /** A field and the meaning of its name. */
@@ -12,6 +14,15 @@ record NamedField(Field field, Meaning meaning) {
 
     String text() {
         return field.text();
+    }
+
+    /** Returns the name under which a {@code map} option refers to the field. */
+    String sentName() {
+        return FieldNames.of(field.path());
+    }
+
+    boolean isMapped(FieldRules wanted) {
+        return !wanted.names().isEmpty() && wanted.names().containsKey(sentName());
     }
 
     boolean isNothing() {

@@ -86,6 +86,7 @@ final class NamedFields {
     private final Omissions omissions;
     private final Quantities quantities;
     private final KeptColumns kept;
+    private final MappedColumns mapped;
     private final NumberedProbes probes;
     private final Repeats repeats = new Repeats();
     private final Map<String, Meaning> meanings = new HashMap<>();
@@ -107,7 +108,8 @@ final class NamedFields {
         this.ids = new NamedIds(own, former.own(own), needsId, remarks.warn(), kept);
         this.probes = new NumberedProbes(kept, omissions);
         this.vessels = new SignalKIds(ids, kept);
-        this.quantities = new Quantities(omissions, meanings, kept, new MainColumns(kept, omissions, this::linesOf));
+        this.mapped = new MappedColumns(kept);
+        this.quantities = new Quantities(omissions, meanings, kept, mapped, new MainColumns(kept, omissions, mapped, this::linesOf));
     }
 
     /**
@@ -304,7 +306,7 @@ final class NamedFields {
     private JsonShapes.Exempt staysWhole(String id) {
         return new JsonShapes.Exempt(
                 (path, isList) -> isList ? rules(id).dropped().contains(FieldNames.of(path)) : kept.hasBelow(id, rules(id), path),
-                () -> kept.hasMain(id, Quantity.TEMPERATURE) || kept.hasMain(id, Quantity.HUMIDITY));
+                new ListLabels(id, kept, rules(id), device -> ids.ofPart(id, forced != null, device, false)));
     }
 
     /** The fields under the names that the sensor's record has for them; null if that changes none. */
@@ -354,6 +356,7 @@ final class NamedFields {
         wasCopy = isOfPeer && fields.stream().map(Field::path).toList().containsAll(QuantityNames.COLUMNS);
         List<Field> former = asFormerly(id, fields);
         List<NamedField> values = former != null ? named(former, wanted) : !hasRules || wanted.equals(rules(own)) ? named : named(fields, wanted);
+        mapped.beginLine(id, values, wanted);
         Reading reading = quantities.reading(id, time, isExact || isOfPeer ? values : withoutCodes(id, values), wanted, line);
         omissions.endLine();
         return reading == null || wanted.dedup() != null && repeats.isRepeat(reading, wanted.dedup()) ? null : reading;

@@ -48,6 +48,7 @@ final class Quantities {
     private final Omissions omissions;
     private final Map<String, Meaning> meanings;
     private final KeptColumns kept;
+    private final MappedColumns mapped;
     private final MainColumns columns;
     /** The last field that held measurements and could not be read; or null. */
     private NamedField unread;
@@ -57,7 +58,8 @@ final class Quantities {
      * @param meanings the meanings of fields by their paths. If a quantity's name is already taken, its new name is put
      *        there
      */
-    Quantities(Omissions omissions, Map<String, Meaning> meanings, KeptColumns kept, MainColumns columns) {
+    Quantities(Omissions omissions, Map<String, Meaning> meanings, KeptColumns kept, MappedColumns mapped, MainColumns columns) {
+        this.mapped = mapped;
         this.kept = kept;
         this.columns = columns;
         this.omissions = omissions;
@@ -151,7 +153,7 @@ final class Quantities {
             return null;
         }
         sayConverted(field, unit.measure(), column);
-        return new NamedField(Field.of(column, converted), field.meaning().called(column));
+        return new NamedField(Field.of(field.isMapped(wanted) ? field.field().path() : column, converted), field.meaning().called(column));
     }
 
     /** The unit that the name says, otherwise the one from another field. Null if that field is only for this quantity, and says an unknown one. */
@@ -272,7 +274,9 @@ final class Quantities {
 
     private void add(NamedField field, String value, SortedMap<String, String> further, FieldRules wanted, List<NamedField> fields) {
         String name = field.meaning().name();
-        if (further.containsKey(name) || !QuantityNames.isName(name)) {
+        if (mapped.excludes(field, name, wanted)) {
+            name = numbered(name, further); // This is not remembered, since other sensors of the source keep the plain name.
+        } else if (further.containsKey(name) || !QuantityNames.isName(name)) {
             name = another(field, further, fields);
         }
         if (!wanted.takes(name)) {
@@ -292,17 +296,21 @@ final class Quantities {
      */
     private String another(NamedField field, SortedMap<String, String> further, List<NamedField> fields) {
         String base = field.meaning().name();
-        String start = base.substring(0, Math.min(base.length(), QuantityNames.MAX_LENGTH - 3));
-        int n = 2;
-        while (further.containsKey(start + '_' + n)) {
-            n++;
-        }
-        String name = start + '_' + n;
+        String name = numbered(base, further);
         boolean isAlone = fields.stream().filter(each -> each.field().path().equals(field.field().path())).count() == 1;
         if (isAlone && meanings.containsKey(field.field().path())) {
             meanings.put(field.field().path(), field.meaning().called(name));
             omissions.say(field.shown() + " is recorded as " + name + ", since " + base + " is taken; map= gives it another name");
         }
         return name;
+    }
+
+    private static String numbered(String base, SortedMap<String, String> further) {
+        String start = base.substring(0, Math.min(base.length(), QuantityNames.MAX_LENGTH - 3));
+        int n = 2;
+        while (further.containsKey(start + '_' + n)) {
+            n++;
+        }
+        return start + '_' + n;
     }
 }

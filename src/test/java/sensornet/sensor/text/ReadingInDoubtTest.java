@@ -244,7 +244,7 @@ class ReadingInDoubtTest {
 
     @Test
     void theLogSaysHowAnotherDeviceUnderTheSameIdGetsTheColumn() {
-        assertEquals("4 - -", each("{`temp_current`:4}\n{`temp`:14}\n{`temp`:15}"));
+        assertEquals("4 - -", each("{`temp_current`:4,`temp`:9}\n{`temp`:14}\n{`temp`:15}"));
         assertEquals(1, logged.stream().filter(line -> line.contains("set point") && line.contains("map=temp:temperature ")).count(),
                 logged::toString);
         assertSure("14", "{`temp`:14}", "map=temp:temperature");

@@ -1,0 +1,69 @@
+package sensornet.internal.choice;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import sensornet.base.BoundedMap;
+import sensornet.base.Internal;
+import sensornet.payload.Ids;
+
+/**
+ * Lists of the fields that a sensor has sent, where that decides how its later messages are read. The lists of a sensor share one
+ * logbook entry, so they survive a restart and apply on every host. Not thread-safe.
+ */
+@Internal
+public final class SeenFields {
+    /** The prefix of the list of fields that {@code map} directs to a column. */
+    public static final String MAPPED = "mapped_";
+    /** The prefix of the list of plain names that have filled a column since the measured field was last sent. */
+    public static final String SUBSTITUTES = "substitutes_";
+    public static final String SET_POINTS = "set_points";
+    static final String SUBJECT = "fields";
+
+    private static final int MOST_SENSORS = 3000;
+    /** All lists of a sensor must fit into one logbook event. */
+    private static final int MOST_CHARACTERS = 900;
+
+    private final FirstChoices group;
+    /** This host's own changes take precedence, so that hosts with different options do not overwrite each other for ever. */
+    private final Map<String, Map<String, String>> changes = BoundedMap.of(MOST_SENSORS);
+
+    public SeenFields(FirstChoices group) {
+        this.group = group;
+    }
+
+    /** Returns the sensor's entry as the logbook has it now. Unlike {@link #get}, it does not wait for the logbook at startup. */
+    public Map<String, String> stored(String sensor) {
+        return group.get(sensor, SUBJECT);
+    }
+
+    public List<String> get(String sensor, String list) {
+        String names = entry(sensor).getOrDefault(list, "");
+        return names.isEmpty() ? List.of() : List.of(names.split(" "));
+    }
+
+    /** Replaces a list, unless it would become too long. */
+    public void set(String sensor, String list, Collection<String> names) {
+        String text = String.join(" ", new TreeSet<>(names));
+        if (text.length() > MOST_CHARACTERS || text.equals(entry(sensor).getOrDefault(list, "")) || !Ids.isId(sensor)) {
+            return;
+        }
+        changes.computeIfAbsent(sensor, id -> new HashMap<>()).put(list, text);
+        group.put(sensor, SUBJECT, entry(sensor), list.replaceFirst("_", " ") + ": " + (text.isEmpty() ? "none" : text));
+    }
+
+    public void add(String sensor, String list, String name) {
+        Collection<String> names = new TreeSet<>(get(sensor, list));
+        names.add(name);
+        set(sensor, list, names);
+    }
+
+    private Map<String, String> entry(String sensor) {
+        group.awaitRecord();
+        Map<String, String> entry = new HashMap<>(stored(sensor));
+        entry.putAll(changes.getOrDefault(sensor, Map.of()));
+        return entry;
+    }
+}

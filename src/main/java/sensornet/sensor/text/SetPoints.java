@@ -1,0 +1,141 @@
+package sensornet.sensor.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import sensornet.base.BoundedMap;
+import sensornet.internal.choice.SeenFields;
+import sensornet.sensor.source.FieldRules;
+import sensornet.sensor.source.Quantity;
+import sensornet.sensor.text.ColumnOffers.Offer;
+import sensornet.sensor.text.ColumnOffers.Reason;
+
+/**
+ * Keeps a thermostat's set point out of the main column. A plain name such as {@code temperature} is a set point once it has appeared
+ * beside the measured field, such as {@code current_temperature}, or once that field returns after it. Until then it may come from a
+ * replacement device, and fills the column. Not thread-safe.
+ */
+final class SetPoints {
+    /** A thermostat sends a few set points in a row while somebody adjusts it. */
+    private static final int LINES_BEFORE_DOUBT = 5;
+    private static final int MOST_COUNTED = 3000;
+
+    private final KeptColumns kept;
+    private final SeenFields seen;
+    private final MappedColumns mapped;
+    private final BiPredicate<String, Quantity> hadValue;
+    /** Counts the consecutive lines that had only a set point, by sensor and quantity. */
+    private final Map<String, Integer> loneLines = BoundedMap.of(MOST_COUNTED);
+
+    /** @param hadValue tells whether a main column of a sensor has had a value since startup */
+    SetPoints(KeptColumns kept, MappedColumns mapped, BiPredicate<String, Quantity> hadValue) {
+        this.kept = kept;
+        this.seen = kept.seen();
+        this.mapped = mapped;
+        this.hadValue = hadValue;
+    }
+
+    /** Returns whether a column name ends like that of a measured field. It may begin with the names of the enclosing objects. */
+    private static boolean isMeasured(String name) {
+        List<String> words = FieldTitles.of(name).qualifiers();
+        return !words.isEmpty() && ColumnOffers.PRESENT.matcher(words.get(words.size() - 1)).matches();
+    }
+
+    /** Returns the measured field that has the main column, or "". It keeps its claim while a plain name substitutes for it. */
+    String measuredField(String id, Quantity quantity, FieldRules wanted) {
+        String stored = kept.titleSoFar(id, quantity);
+        return !stored.isEmpty() && isMeasured(stored) && !KeptColumns.isInOptions(wanted, stored) ? stored : "";
+    }
+
+    /** Returns the offers of a line that must stay extra fields, and remembers what the line shows about them. */
+    List<Offer> find(String id, List<Offer> offers, List<NamedField> line, FieldRules wanted) {
+        List<Offer> found = new ArrayList<>();
+        for (Offer offer : offers) {
+            if (offer.reason() != Reason.TITLE && !offer.isMapped(wanted) && givesWay(id, offer, offers, line, wanted)) {
+                found.add(offer);
+            }
+        }
+        return found;
+    }
+
+    private boolean givesWay(String id, Offer offer, List<Offer> offers, List<NamedField> line, FieldRules wanted) {
+        String expected = expectedField(id, offer, wanted);
+        if (offers.stream().anyMatch(each -> each.name().equals(expected)) || isPaired(id, offer, offers)) {
+            seen.add(id, SeenFields.SET_POINTS, offer.field().sentName());
+            return true;
+        }
+        if (expected.isEmpty()) {
+            return false;
+        }
+        if (offer.reason() == Reason.ELECTRONICS && !wanted.names().containsKey(expected)) {
+            return true;
+        }
+        // Earlier releases kept no list, so only the sensor's file or its options show that the field was an extra one.
+        String column = offer.extraColumn(line);
+        boolean wasExtra = kept.inFile(id).contains(column) || wanted.dropped().contains(column);
+        return wasExtra || seen.get(id, SeenFields.SET_POINTS).contains(offer.field().sentName());
+    }
+
+    /** Returns the measured or mapped field to which the offer may have to give way, or "" if there is none. */
+    private String expectedField(String id, Offer offer, FieldRules wanted) {
+        Quantity quantity = offer.unit().quantity();
+        String measured = measuredField(id, quantity, wanted);
+        if (!measured.isEmpty() || wanted.names().isEmpty()) {
+            return measured;
+        }
+        return wanted.names().keySet().stream().filter(name -> mapped.target(name, wanted).equals(quantity.column))
+                .filter(name -> offer.reason() == Reason.NAME || isMeasured(name)).findAny().orElse("");
+    }
+
+    /** Returns whether the line has a set point and its measured field, and the sensor has not recorded that set point so far. */
+    private boolean isPaired(String id, Offer offer, List<Offer> offers) {
+        Quantity quantity = offer.unit().quantity();
+        Offer plain = offers.stream().filter(each -> each.isFor(quantity) && each.beats(offer)).findFirst().orElse(offer);
+        return offers.stream().filter(plain::isSetPointOf)
+                .anyMatch(each -> kept.titleSoFar(id, quantity).equals(each.name()) || !hasRecorded(id, offer, each));
+    }
+
+    /**
+     * Returns whether the set point has had the column. If only one of the two has an extra column, the other has had it, as after an
+     * import. The newest rows say less, since a thermostat that is off sends no set point.
+     */
+    private boolean hasRecorded(String id, Offer plain, Offer measured) {
+        if (hadValue.test(id, plain.unit().quantity())) {
+            return true;
+        }
+        boolean isMeasuredExtra = kept.inFile(id).contains(measured.name());
+        boolean isPlainExtra = kept.inFile(id).contains(plain.name());
+        return isMeasuredExtra == isPlainExtra ? kept.hasMain(id, plain.unit().quantity()) : isMeasuredExtra;
+    }
+
+    /** Notes that a field has filled its main column. If that is the measured field, its substitutes were set points. */
+    void noteFilled(String id, Offer offer, FieldRules wanted) {
+        Quantity quantity = offer.unit().quantity();
+        if (!loneLines.isEmpty() && loneLines.remove(id + ' ' + quantity) != null) {
+            kept.endDoubt(id, quantity);
+        }
+        String measured = measuredField(id, quantity, wanted);
+        if (measured.isEmpty()) {
+            return;
+        }
+        String substitutes = SeenFields.SUBSTITUTES + quantity.column;
+        if (offer.name().equals(measured)) {
+            seen.get(id, substitutes).forEach(name -> seen.add(id, SeenFields.SET_POINTS, name));
+            seen.set(id, substitutes, List.of());
+        } else {
+            seen.add(id, substitutes, offer.field().sentName());
+        }
+    }
+
+    /** Notes that a set point has left its main column empty. If that goes on, another device may have taken the sensor's id. */
+    void noteAlone(String id, Offer setPoint, List<NamedField> line, FieldRules wanted) {
+        Quantity quantity = setPoint.unit().quantity();
+        String expected = expectedField(id, setPoint, wanted);
+        int lines = loneLines.merge(id + ' ' + quantity, 1, Integer::sum);
+        boolean isConfirmed = hadValue.test(id, quantity) || seen.get(id, SeenFields.SET_POINTS).contains(setPoint.field().sentName());
+        if (!expected.isEmpty() && (!isConfirmed || lines >= LINES_BEFORE_DOUBT)) {
+            kept.doubtMissing(id, expected, setPoint, setPoint.extraColumn(line));
+        }
+    }
+}

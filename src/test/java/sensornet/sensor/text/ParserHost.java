@@ -1,0 +1,67 @@
+package sensornet.sensor.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.internal.calibration.TemperatureOffsets;
+import sensornet.internal.choice.FirstChoices;
+import sensornet.internal.health.Finding;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.MemoryLogbooks;
+import sensornet.sensor.Measuring;
+import sensornet.sensor.source.FormerIds;
+import sensornet.sensor.source.Quantity;
+import sensornet.sensor.source.Reading;
+import sensornet.sensor.source.SensorOptions;
+
+/** A parser whose logbook and recorded rows survive restarts. In its lines, a {@code `} is a double quote. */
+final class ParserHost {
+    private final List<Reading> rows = new ArrayList<>();
+    private final Logbook logbook;
+    private FirstChoices choices;
+    private StdinParser parser;
+
+    ParserHost(String... options) {
+        MemoryLogbooks group = new MemoryLogbooks(() -> 0);
+        logbook = group.host("a");
+        group.view("a");
+        group.settle();
+        restart(options);
+    }
+
+    void restart(String... options) {
+        choices = new FirstChoices();
+        choices.follow(logbook, () -> true);
+        FormerIds files = new FormerIds(id -> rowsOf(id).findAny().isPresent(), null,
+                id -> rowsOf(id).flatMap(row -> row.further().keySet().stream()).collect(Collectors.toSet()),
+                id -> rowsOf(id).anyMatch(row -> !row.temperature().isEmpty()) ? Set.of(Quantity.TEMPERATURE) : Set.of());
+        parser = new StdinParser("own", false, new SensorOptions(Fed.options(options).all(), TemperatureOffsets.NONE, choices),
+                Measuring.CLOCK, new Remarks(said -> { }, said -> { }), files);
+    }
+
+    private Stream<Reading> rowsOf(String id) {
+        return rows.stream().filter(row -> row.sensor().equals(id));
+    }
+
+    List<Reading> read(String line) {
+        List<Reading> read = Stream.iterate(parser.reading(line.replace('`', '"')), Objects::nonNull, before -> parser.next()).toList();
+        rows.addAll(read);
+        return read;
+    }
+
+    /** Returns the temperature that the line gives, or a dash. */
+    String temperature(String line) {
+        return read(line).stream().map(Reading::temperature).filter(value -> !value.isEmpty()).findFirst().orElse("-");
+    }
+
+    List<Finding> doubts() {
+        return choices.doubts();
+    }
+
+    Logbook logbook() {
+        return logbook;
+    }
+}
