@@ -132,7 +132,8 @@ class ManualTest {
 
     @Test
     void theTracesInTheTour() throws IOException {
-        String[] proseAndBlocks = Files.readString(Path.of("docs", "tour.md")).split("```\n");
+        String withoutDiagrams = Files.readString(Path.of("docs", "tour.md")).replaceAll("(?s)```mermaid\n.*?```\n", "");
+        String[] proseAndBlocks = withoutDiagrams.split("```\n");
         assertEquals(Files.readString(Path.of("src/test/resources/golden/textbook-election.txt")), proseAndBlocks[1]);
         assertEquals(Files.readString(Path.of("src/test/resources/golden/leader-killed.txt")), proseAndBlocks[3]);
     }
