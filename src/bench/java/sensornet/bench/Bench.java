@@ -57,11 +57,11 @@ public final class Bench {
 
     public static void main(String[] args) throws Exception {
         List<String> chosen = new ArrayList<>(List.of(args));
-        Scale scale = chosen.remove("--quick") ? Scale.QUICK : Scale.FULL;
+        Scale preset = chosen.remove("--quick") ? Scale.QUICK : Scale.FULL;
         only = take(chosen, "--only", ".+").map(names -> List.of(names.split(","))).orElse(only);
         throughputMinutes = take(chosen, "--minutes", NUMBER).map(Integer::parseInt)
                 .orElse(chosen.contains("--rounds") ? MINUTES_FOR_ALL_ROUNDS : throughputMinutes);
-        scale = take(chosen, "--rounds", NUMBER).map(Integer::parseInt).map(scale::withRounds).orElse(scale);
+        Scale scale = take(chosen, "--rounds", NUMBER).map(Integer::parseInt).map(preset::withRounds).orElse(preset);
         others = take(chosen, "--against", ".+").stream().flatMap(jars -> Stream.of(jars.split(","))).map(Contender::other).toList();
         boolean isInstalled = chosen.remove("--installed");
         for (Contender other : others) {
@@ -92,7 +92,7 @@ public final class Bench {
                 double busy = Machine.busySeconds();
                 double stolen = Machine.stolenSeconds();
                 try {
-                    e.getValue().run(results, scale);
+                    results.speed.around(e.getKey() + ", whole section", "all", () -> e.getValue().run(results, scale));
                 } catch (Exception failure) {
                     say("%s failed: %s", e.getKey(), failure);
                     results.failed(e.getKey(), failure.toString());
@@ -103,7 +103,7 @@ public final class Bench {
             }
         }
         System.out.print(results.table());
-        String summary = SummaryTables.of(results, others);
+        String summary = SummaryTables.of(results, others) + "\n" + results.speed.markdown();
         System.out.print("\n" + summary);
         results.write(Path.of("target/bench/results.json"));
         Files.writeString(Path.of("target/bench/summary.md"), summary);

@@ -40,43 +40,47 @@ final class Failover {
 
     static void run(Results results, Scale scale) throws Exception {
         for (Contender c : Bench.contenders(List.of(Contender.OURS, Contender.JGROUPS_TCP))) {
-            int kills = c == Contender.JGROUPS_TCP ? Math.min(JGROUPS_KILLS, scale.kills()) : scale.kills();
-            List<Double> still = new ArrayList<>();
-            List<Double> kernel = new ArrayList<>();
-            int misplaced = 0;
-            int discarded = 0;
-            int groups = 0;
-            // One group does, unless a killed process is not taken in again.
-            while (still.size() < kills && groups++ < MAX_GROUPS) {
-                try (Group group = Group.started(c, PEERS, Bench.HEAP)) {
-                    Failover failover = new Failover(group);
-                    try {
-                        failover.run(still, kills);
-                    } finally {
-                        kernel.addAll(failover.kernel);
-                        misplaced += failover.misplaced;
-                        discarded += failover.discarded;
-                    }
-                } catch (IllegalStateException failed) {
-                    Bench.say("failover of %s: %s", c.name, failed.getMessage());
-                    if (c.isOurs()) {
-                        results.failed("failover of " + c.name, failed.getMessage());
-                    }
+            results.speed.around("failover", 0, c, () -> measure(results, scale, c));
+        }
+    }
+
+    private static void measure(Results results, Scale scale, Contender c) throws Exception {
+        int kills = c == Contender.JGROUPS_TCP ? Math.min(JGROUPS_KILLS, scale.kills()) : scale.kills();
+        List<Double> still = new ArrayList<>();
+        List<Double> kernel = new ArrayList<>();
+        int misplaced = 0;
+        int discarded = 0;
+        int groups = 0;
+        // One group does, unless a killed process is not taken in again.
+        while (still.size() < kills && groups++ < MAX_GROUPS) {
+            try (Group group = Group.started(c, PEERS, Bench.HEAP)) {
+                Failover failover = new Failover(group);
+                try {
+                    failover.run(still, kills);
+                } finally {
+                    kernel.addAll(failover.kernel);
+                    misplaced += failover.misplaced;
+                    discarded += failover.discarded;
+                }
+            } catch (IllegalStateException failed) {
+                Bench.say("failover of %s: %s", c.name, failed.getMessage());
+                if (c.isOurs()) {
+                    results.failed("failover of " + c.name, failed.getMessage());
                 }
             }
-            double[] ms = still.stream().mapToDouble(Double::doubleValue).toArray();
-            results.put("failover", c.name, "median", "ms", Stats.median(ms));
-            results.put("failover", c.name, "worst", "ms", Stats.max(ms));
-            results.put("failover", c.name, "first", "ms", ms.length == 0 ? Double.NaN : ms[0]);
-            results.put("failover", c.name, "connection ended, median", "ms",
-                    Stats.median(kernel.stream().mapToDouble(Double::doubleValue).toArray()));
-            results.put("failover", c.name, "kills", "", ms.length);
-            results.put("failover", c.name, "misplaced rows", "", misplaced);
-            results.put("failover", c.name, "discarded kills", "", discarded);
-            results.put("failover", c.name, "groups", "", groups);
-            for (int k = 0; k < ms.length; k++) {
-                results.put("failover, each", c.name, Integer.toString(k + 1), "", ms[k]);
-            }
+        }
+        double[] ms = still.stream().mapToDouble(Double::doubleValue).toArray();
+        results.put("failover", c.name, "median", "ms", Stats.median(ms));
+        results.put("failover", c.name, "worst", "ms", Stats.max(ms));
+        results.put("failover", c.name, "first", "ms", ms.length == 0 ? Double.NaN : ms[0]);
+        results.put("failover", c.name, "connection ended, median", "ms",
+                Stats.median(kernel.stream().mapToDouble(Double::doubleValue).toArray()));
+        results.put("failover", c.name, "kills", "", ms.length);
+        results.put("failover", c.name, "misplaced rows", "", misplaced);
+        results.put("failover", c.name, "discarded kills", "", discarded);
+        results.put("failover", c.name, "groups", "", groups);
+        for (int k = 0; k < ms.length; k++) {
+            results.put("failover, each", c.name, Integer.toString(k + 1), "", ms[k]);
         }
     }
 

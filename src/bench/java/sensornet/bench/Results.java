@@ -16,6 +16,7 @@ final class Results {
     record Figure(String section, String row, String column, String unit, double value) {
     }
 
+    final SpeedCheck speed = new SpeedCheck();
     private final List<Figure> figures = new ArrayList<>();
     private final Map<String, String> failures = new LinkedHashMap<>();
 
@@ -102,7 +103,7 @@ final class Results {
                     .append(quoted(f.unit)).append(", \"value\": ").append(number(f.value)).append('}');
             separator = ",\n";
         }
-        s.append("\n  ],\n  \"failures\": [");
+        s.append("\n  ],\n  \"rounds\": ").append(speed.json()).append(",\n  \"failures\": [");
         separator = "\n";
         for (Map.Entry<String, String> e : failures.entrySet()) {
             s.append(separator).append("    {\"section\": ").append(quoted(e.getKey())).append(", \"why\": ")
@@ -116,7 +117,7 @@ final class Results {
         return Double.isFinite(value) ? Double.toString(value) : "null";
     }
 
-    private static String quoted(String text) {
+    static String quoted(String text) {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("[\\x00-\\x1f]", " ") + '"';
     }
 }

@@ -47,7 +47,7 @@ final class SmallHost {
             }
             for (int i = 0; i < scale.rounds() * STARTS_IN_A_ROUND; i++) {
                 for (SmallHost host : all) {
-                    host.measure();
+                    results.speed.around(SECTION, i, host.group.contender, host::measure);
                     Bench.say("%s %s: %s", SECTION, host.group.contender.name, host.timings.latest());
                 }
             }

@@ -24,8 +24,9 @@ final class StartUp {
         }
         for (int round = 0; round < scale.rounds(); round++) {
             for (Contender contender : Bench.contenders(List.of(Contender.OURS), Contender.OURS_INSTALLED)) {
-                round(contender, all.computeIfAbsent(contender, first -> new Timings()));
-                Bench.say("start %s: %s", contender.name, all.get(contender).latest());
+                Timings timings = all.computeIfAbsent(contender, first -> new Timings());
+                results.speed.around("start", round, contender, () -> round(contender, timings));
+                Bench.say("start %s: %s", contender.name, timings.latest());
             }
         }
         all.forEach((contender, timings) -> timings.record(results, "start", contender.name));

@@ -48,13 +48,8 @@ final class Throughput {
                     continue; // it was stuck in its first two runs; more of that would take the time of the others
                 }
                 try {
-                    Run pair = undisturbed(e.getKey(), e.getValue(), scale);
-                    Flood warm = pair.warm;
-                    Bench.say("throughput %-22s %,9.0f/s warm, %,9.0f/s fresh, %.1f s, %.2f us CPU a reading and process,"
-                            + " harness %.1f s CPU, others %.0f %% of the machine", e.getKey().name, warm.wholeRate,
-                            pair.fresh.wholeRate, warm.seconds, warm.cpuMicros(), warm.progress.harnessCpuSeconds,
-                            warm.progress.otherLoadPercent);
-                    runs.get(e.getKey()).add(pair);
+                    results.speed.around("throughput", run, e.getKey(),
+                            () -> runs.get(e.getKey()).add(measure(e.getKey(), e.getValue(), scale)));
                 } catch (IllegalStateException failed) {
                     stuck.merge(e.getKey(), 1, Integer::sum);
                     Bench.say("throughput %s: %s", e.getKey().name, failed.getMessage());
@@ -72,6 +67,16 @@ final class Throughput {
     static double ofPackedJGroups(Results results) {
         return Stream.of(Contender.JGROUPS_TCP_PACKED, Contender.JGROUPS_NIO_PACKED)
                 .mapToDouble(c -> results.get("throughput", c.name, "warm median")).filter(Double::isFinite).max().orElse(Double.NaN);
+    }
+
+    private static Run measure(Contender contender, List<MadeReadings.Input> inputs, Scale scale) throws Exception {
+        Run pair = undisturbed(contender, inputs, scale);
+        Flood warm = pair.warm;
+        Bench.say("throughput %-22s %,9.0f/s warm, %,9.0f/s fresh, %.1f s, %.2f us CPU a reading and process,"
+                + " harness %.1f s CPU, others %.0f %% of the machine", contender.name, warm.wholeRate,
+                pair.fresh.wholeRate, warm.seconds, warm.cpuMicros(), warm.progress.harnessCpuSeconds,
+                warm.progress.otherLoadPercent);
+        return pair;
     }
 
     /** Once more, a few times, when the machine stood still meanwhile. */

@@ -62,7 +62,7 @@ final class YearOnDisk {
                     if (!section.equals(TENTH)) {
                         Machine.holdMemory(scale);
                     }
-                    host.round();
+                    results.speed.around(section, round, host.group.contender, host::round);
                     Bench.say("%s, %s: %s", section, host.group.contender.name, host.timings.latest());
                 }
             }
