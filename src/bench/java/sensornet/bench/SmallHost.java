@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What the owner of a small host waits for. There a wait is mostly processor time, so that is measured. The peer runs as the package
@@ -20,19 +21,25 @@ final class SmallHost {
     static final String ALARM_LIST = "cpu of alarm list";
     static final String MEMORY = "idle rss";
     static final String QUIET = "cpu of four quiet minutes";
+    static final String QUIET_TOGETHER = QUIET + ", readings together";
     static final String FIRST_VISIT = "first visit";
     static final String NEXT_VISIT = "next visit";
     private static final int STARTS_IN_A_ROUND = 3;
     private static final int WARM_MINUTES = 2;
     private static final int QUIET_MINUTES = 4;
 
+    /** How the readings of a minute arrive: spread over it as with Bluetooth, or together as from wired probes. */
+    private enum Arrival { SPREAD, TOGETHER }
+
+    private final Arrival arrival;
     private final AlarmPeers peers;
     private final Group group;
     private final String key;
     private final Timings timings = new Timings();
 
-    private SmallHost(Contender product) throws IOException {
-        peers = new AlarmPeers(product.installed(product.name), 1);
+    private SmallHost(Contender installed, Arrival arrival) throws IOException {
+        this.arrival = arrival;
+        peers = new AlarmPeers(installed, 1);
         group = peers.group;
         key = group.base.resolve("group.key").toString();
     }
@@ -41,17 +48,24 @@ final class SmallHost {
         List<SmallHost> all = new ArrayList<>();
         try {
             for (Contender product : Bench.products()) {
-                SmallHost host = new SmallHost(product);
-                all.add(host);
-                host.prepare(results);
+                Contender installed = product.installed(product.name);
+                for (Arrival arrival : Arrival.values()) {
+                    SmallHost host = new SmallHost(installed, arrival);
+                    all.add(host);
+                    host.prepare(results);
+                }
             }
+            List<SmallHost> onePerProduct = all.stream().filter(host -> host.arrival == Arrival.SPREAD).toList();
             for (int i = 0; i < scale.rounds() * STARTS_IN_A_ROUND; i++) {
-                for (SmallHost host : all) {
+                for (SmallHost host : onePerProduct) {
                     results.speed.around(SECTION, i, host.group.contender, host::measure);
                     Bench.say("%s %s: %s", SECTION, host.group.contender.name, host.timings.latest());
                 }
             }
-            measureIdle(all, results, scale);
+            for (SmallHost host : all) {
+                host.startAndRecord();
+            }
+            measureMemory(onePerProduct, results, scale);
             measureQuiet(all, scale);
             all.forEach(host -> host.timings.record(results, SECTION, host.group.contender.name));
         } finally {
@@ -59,17 +73,14 @@ final class SmallHost {
         }
     }
 
-    private static void measureIdle(List<SmallHost> all, Results results, Scale scale) throws Exception {
-        for (SmallHost host : all) {
-            host.startAndRecord();
-        }
+    private static void measureMemory(List<SmallHost> hosts, Results results, Scale scale) throws Exception {
         Thread.sleep(1_100L * scale.idleSeconds()); // after a minute, Java returns what its compilers have freed
-        for (SmallHost host : all) {
+        for (SmallHost host : hosts) {
             results.put(SECTION, host.group.contender.name, MEMORY, "MiB", host.group.nodes.get(0).rssMiB());
         }
     }
 
-    /** Goes on where {@link #measureIdle} has ended, after the first minute. All at once: none of them does much. */
+    /** Continues after the minute of {@link #measureMemory}. The hosts run side by side, so a change of speed affects all alike. */
     private static void measureQuiet(List<SmallHost> all, Scale scale) throws Exception {
         recordMinutes(all, scale, WARM_MINUTES - 1);
         Map<SmallHost, Double> before = new HashMap<>();
@@ -78,20 +89,31 @@ final class SmallHost {
         }
         recordMinutes(all, scale, QUIET_MINUTES);
         for (SmallHost host : all) {
-            host.timings.add(QUIET, host.group.cpuSeconds() - before.get(host));
+            host.timings.add(host.arrival == Arrival.SPREAD ? QUIET : QUIET_TOGETHER, host.group.cpuSeconds() - before.get(host));
         }
     }
 
-    /** The sensors report one by one, spread over each minute. */
+    /** A minute has one slot per sensor. The hosts take turns within a slot, so that they do not compete for the CPU. */
     private static void recordMinutes(List<SmallHost> all, Scale scale, int minutes) throws Exception {
-        for (int minute = 0; minute < minutes; minute++) {
-            for (String sensor : YearRecord.SENSORS) {
-                for (SmallHost host : all) {
-                    host.peers.feed(0, AlarmPeers.reading(sensor, 20));
-                }
-                Thread.sleep(1_000L * scale.idleSeconds() / YearRecord.SENSORS.size());
+        int slots = YearRecord.SENSORS.size();
+        for (int slot = 0; slot < minutes * slots; slot++) {
+            for (SmallHost host : all) {
+                host.feedSlot(slot % slots);
+                Thread.sleep(1_000L * scale.idleSeconds() / slots / all.size());
             }
         }
+    }
+
+    private void feedSlot(int slot) throws IOException {
+        if (arrival == Arrival.SPREAD) {
+            peers.feed(0, AlarmPeers.reading(YearRecord.SENSORS.get(slot), 20));
+        } else if (slot == 0) {
+            feedAllSensors();
+        }
+    }
+
+    private void feedAllSensors() throws IOException {
+        peers.feed(0, YearRecord.SENSORS.stream().map(sensor -> AlarmPeers.reading(sensor, 20)).collect(Collectors.joining()));
     }
 
     private void prepare(Results results) throws Exception {
@@ -101,10 +123,16 @@ final class SmallHost {
             peers.awaitRow(sensor);
             peers.addRule(sensor + " above 30 for 10m");
         }
+        if (arrival == Arrival.SPREAD) {
+            measureVisits(results);
+        }
+        peer.stop(AlarmPeers.PATIENCE_SECONDS);
+    }
+
+    private void measureVisits(Results results) throws Exception {
         PageVisits page = new PageVisits(peers.http, URI.create("http://127.0.0.1:" + group.ports.get(0)), peers.changeToken());
         results.put(SECTION, group.contender.name, FIRST_VISIT, "kB", page.visit() / 1e3);
         results.put(SECTION, group.contender.name, NEXT_VISIT, "kB", page.visit() / 1e3);
-        peer.stop(AlarmPeers.PATIENCE_SECONDS);
     }
 
     private void measure() throws Exception {
@@ -120,9 +148,7 @@ final class SmallHost {
         Node peer = group.nodes.get(0);
         Path csv = peer.csv(YearRecord.SENSORS.get(0));
         long before = Files.exists(csv) ? Files.size(csv) : 0;
-        for (String sensor : YearRecord.SENSORS) {
-            peers.feed(0, AlarmPeers.reading(sensor, 20));
-        }
+        feedAllSensors();
         WaitUntil.until("first row", AlarmPeers.PATIENCE_SECONDS, () -> csv.toFile().length() > before);
         return peer;
     }

@@ -68,6 +68,7 @@ final class SummaryTables {
         table.row("... of `peer alarm list`", r.cell(SmallHost.SECTION, OURS, SmallHost.ALARM_LIST));
         table.row("memory after an idle minute", r.cell(SmallHost.SECTION, OURS, SmallHost.MEMORY));
         table.row("processor time in four quiet minutes", r.cell(SmallHost.SECTION, OURS, SmallHost.QUIET));
+        table.row("... if the 20 readings arrive together", r.cell(SmallHost.SECTION, OURS, SmallHost.QUIET_TOGETHER));
         table.row("the page's own files at a first visit", r.cell(SmallHost.SECTION, OURS, SmallHost.FIRST_VISIT));
         table.row("... at the next", r.cell(SmallHost.SECTION, OURS, SmallHost.NEXT_VISIT));
         return table.toString();
