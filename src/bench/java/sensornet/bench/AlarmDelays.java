@@ -38,7 +38,7 @@ final class AlarmDelays {
 
     static void run(Results results, Scale scale) throws Exception {
         for (Contender contender : Bench.products()) {
-            results.speed.around(SECTION, 0, contender, () -> run(results, scale, contender));
+            results.speed.around(SECTION, 0, contender.name, () -> run(results, scale, contender));
         }
     }
 

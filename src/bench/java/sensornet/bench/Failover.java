@@ -40,7 +40,7 @@ final class Failover {
 
     static void run(Results results, Scale scale) throws Exception {
         for (Contender c : Bench.contenders(List.of(Contender.OURS, Contender.JGROUPS_TCP))) {
-            results.speed.around("failover", 0, c, () -> measure(results, scale, c));
+            results.speed.around("failover", 0, c.name, () -> measure(results, scale, c));
         }
     }
 

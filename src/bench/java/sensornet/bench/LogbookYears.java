@@ -58,7 +58,7 @@ final class LogbookYears {
             }
             for (int round = 0; round < scale.rounds(); round++) {
                 for (LogbookYears host : all) {
-                    results.speed.around(SECTION, round, host.group.contender, host::round);
+                    results.speed.around(SECTION, round, row(host.group.contender.name, host.years), host::round);
                     Bench.say("%s, %s: %s", SECTION, row(host.group.contender.name, host.years), host.timings.latest());
                 }
             }

@@ -58,7 +58,7 @@ final class SmallHost {
             List<SmallHost> onePerProduct = all.stream().filter(host -> host.arrival == Arrival.SPREAD).toList();
             for (int i = 0; i < scale.rounds() * STARTS_IN_A_ROUND; i++) {
                 for (SmallHost host : onePerProduct) {
-                    results.speed.around(SECTION, i, host.group.contender, host::measure);
+                    results.speed.around(SECTION, i, host.group.contender.name, host::measure);
                     Bench.say("%s %s: %s", SECTION, host.group.contender.name, host.timings.latest());
                 }
             }

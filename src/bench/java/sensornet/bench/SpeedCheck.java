@@ -39,8 +39,8 @@ final class SpeedCheck {
     }
 
     /** Runs one contender's part of a round. Rounds are counted from 0. */
-    void around(String section, int round, Contender contender, Timings.Step step) throws Exception {
-        around(section + ", round " + (round + 1), contender.name, step);
+    void around(String section, int round, String run, Timings.Step step) throws Exception {
+        around(section + ", round " + (round + 1), run, step);
     }
 
     void around(String round, String run, Timings.Step step) throws Exception {

@@ -21,9 +21,11 @@ final class StartBytes {
     }
 
     static void run(Results results, Scale scale) throws Exception {
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         for (Contender product : Bench.products()) {
-            measure(results, SHORT, product, scale.yearMinutes() / 10);
-            measure(results, LONG, product, scale.yearMinutes());
+            Contender installed = product.installed(product.name);
+            measure(results, SHORT, installed, now, scale.yearMinutes() / 10);
+            measure(results, LONG, installed, now, scale.yearMinutes());
         }
     }
 
@@ -41,10 +43,9 @@ final class StartBytes {
         return results.get(LONG, "ours", column) - results.get(SHORT, "ours", column);
     }
 
-    private static void measure(Results results, String section, Contender product, int minutes) throws Exception {
-        try (AlarmPeers peers = new AlarmPeers(product.installed(product.name), 1)) {
+    private static void measure(Results results, String section, Contender product, Instant now, int minutes) throws Exception {
+        try (AlarmPeers peers = new AlarmPeers(product, 1)) {
             Path directory = peers.group.base.resolve("data").resolve(peers.group.ids.get(0));
-            Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             YearRecord.write(directory, now.minus(minutes, ChronoUnit.MINUTES), minutes, YearRecord.Order.IN_TURN);
             peers.start();
             for (String sensor : YearRecord.SENSORS) {

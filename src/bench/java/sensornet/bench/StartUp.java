@@ -25,7 +25,7 @@ final class StartUp {
         for (int round = 0; round < scale.rounds(); round++) {
             for (Contender contender : Bench.contenders(List.of(Contender.OURS), Contender.OURS_INSTALLED)) {
                 Timings timings = all.computeIfAbsent(contender, first -> new Timings());
-                results.speed.around("start", round, contender, () -> round(contender, timings));
+                results.speed.around("start", round, contender.name, () -> round(contender, timings));
                 Bench.say("start %s: %s", contender.name, timings.latest());
             }
         }

@@ -48,7 +48,7 @@ final class Throughput {
                     continue; // it was stuck in its first two runs; more of that would take the time of the others
                 }
                 try {
-                    results.speed.around("throughput", run, e.getKey(),
+                    results.speed.around("throughput", run, e.getKey().name,
                             () -> runs.get(e.getKey()).add(measure(e.getKey(), e.getValue(), scale)));
                 } catch (IllegalStateException failed) {
                     stuck.merge(e.getKey(), 1, Integer::sum);

@@ -26,49 +26,51 @@ final class YearOnDisk {
     static final String CHART_AGAIN = "chart again";
     static final String EXPORT = "daily export";
     static final String REPORT = "month's report";
+    /** This is the same work for every history, whereas the HTML report hashes the whole of a short history. */
+    static final String CSV_REPORT = "... again as CSV, which has no hash";
     static final String JOIN = "new host has all";
     static final String JOIN_CPU = "... processor time of both hosts";
 
     private static final int LIMIT_SECONDS = 240;
     private static final String DAILY = "/export?every=1d&time-zone=UTC";
+    private static final String JANUARY = "/report?month=2025-01&time-zone=UTC";
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY).build();
     private final Group group;
+    private final String section;
     private final int minutes;
     private final Timings timings = new Timings();
 
-    private YearOnDisk(Contender contender, int minutes) throws IOException {
-        group = new Group(contender.installed(contender.name), 2);
-        this.minutes = minutes;
+    private YearOnDisk(Contender installed, String section, Scale scale) throws IOException {
+        group = new Group(installed, 2);
+        this.section = section;
+        minutes = section.equals(TENTH) ? scale.yearMinutes() / 10 : scale.yearMinutes();
     }
 
+    /** Each round covers all three histories, because the table compares them and the machine's speed drifts. */
     static void run(Results results, Scale scale) throws Exception {
-        run(results, scale, TENTH, scale.yearMinutes() / 10, YearRecord.Order.IN_TURN);
-        run(results, scale, YEAR, scale.yearMinutes(), YearRecord.Order.IN_TURN);
-        run(results, scale, INTERLEAVED, scale.yearMinutes(), YearRecord.Order.INTERLEAVED);
-    }
-
-    private static void run(Results results, Scale scale, String section, int minutes, YearRecord.Order order) throws Exception {
+        List<Contender> installed = Bench.contenders(List.of(Contender.OURS)).stream().map(each -> each.installed(each.name)).toList();
         List<YearOnDisk> all = new ArrayList<>();
         try {
-            for (Contender contender : Bench.contenders(List.of(Contender.OURS))) {
-                YearOnDisk host = new YearOnDisk(contender, minutes);
-                all.add(host);
-                host.prepare(order);
+            for (String section : List.of(TENTH, YEAR, INTERLEAVED)) {
+                for (Contender contender : installed) {
+                    YearOnDisk host = new YearOnDisk(contender, section, scale);
+                    all.add(host);
+                    host.prepare();
+                }
             }
             for (int round = 0; round < scale.rounds(); round++) {
                 for (YearOnDisk host : all) {
                     Machine.sync();
-                    if (!section.equals(TENTH)) {
-                        Machine.holdMemory(scale);
-                    }
-                    results.speed.around(section, round, host.group.contender, host::round);
-                    Bench.say("%s, %s: %s", section, host.group.contender.name, host.timings.latest());
+                    Machine.holdMemory(scale);
+                    String run = host.section + ", " + host.group.contender.name;
+                    results.speed.around(YEAR, round, run, host::round);
+                    Bench.say("%s: %s", run, host.timings.latest());
                 }
             }
             for (YearOnDisk host : all) {
-                results.put(section, host.group.contender.name, "CSV", "MB", host.csvBytes(0) / 1e6);
-                host.timings.record(results, section, host.group.contender.name);
+                results.put(host.section, host.group.contender.name, "CSV", "MB", host.csvBytes(0) / 1e6);
+                host.timings.record(results, host.section, host.group.contender.name);
             }
         } finally {
             all.forEach(host -> host.group.close());
@@ -84,7 +86,8 @@ final class YearOnDisk {
         return table.toString();
     }
 
-    private void prepare(YearRecord.Order order) throws Exception {
+    private void prepare() throws Exception {
+        YearRecord.Order order = section.equals(INTERLEAVED) ? YearRecord.Order.INTERLEAVED : YearRecord.Order.IN_TURN;
         YearRecord.write(directory(0), YearRecord.START, minutes, order);
         Node peer = start(0);
         group.awaitView();
@@ -101,7 +104,8 @@ final class YearOnDisk {
         timings.time(CHART, () -> get(chart));
         timings.time(CHART_AGAIN, () -> get(chart));
         timings.time(EXPORT, () -> get(DAILY));
-        timings.time(REPORT, () -> get("/report?month=2025-01&time-zone=UTC"));
+        timings.time(REPORT, () -> get(JANUARY));
+        timings.time(CSV_REPORT, () -> get(JANUARY + "&format=csv"));
         double before = group.nodes.get(0).cpuSeconds();
         timings.time(JOIN, this::join);
         timings.add(JOIN_CPU, group.cpuSeconds() - before);

@@ -5,11 +5,13 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
@@ -46,7 +48,21 @@ final class YearRecord {
     private YearRecord() {
     }
 
+    /** Generating a year takes up to a minute, so all contenders get copies of one original. */
     static void write(Path directory, Instant start, int minutes, Order order) throws IOException {
+        Path original = Bench.dir.resolve("history-" + start.getEpochSecond() + "-" + minutes + "-" + order);
+        if (Files.notExists(original)) {
+            generate(original, start, minutes, order);
+        }
+        Files.createDirectories(directory.getParent());
+        try (Stream<Path> files = Files.walk(original)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, directory.resolve(original.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+    }
+
+    private static void generate(Path directory, Instant start, int minutes, Order order) throws IOException {
         AtomicLong nanos = new AtomicLong(); // by the real clock this is a flood, and nothing would be compressed
         Store store = new Store(new RealDisk(Files.createDirectories(directory)), true, false, nanos::get, System::currentTimeMillis);
         store.open();
