@@ -31,7 +31,7 @@ final class StartBytes {
 
     /** Markdown. */
     static String table(Results results) {
-        MarkdownTable table = new MarkdownTable("a start with 20 rules", "a tenth of a year", "a year", "for each further byte of CSV");
+        MarkdownTable table = new MarkdownTable("startup with 20 rules", "a tenth of a year", "a year", "per additional byte of CSV");
         for (String column : new String[] {STOPPED, KILLED}) {
             table.row(column, results.cell(SHORT, "ours", column), results.cell(LONG, "ours", column),
                     MarkdownTable.number(growth(results, column) / growth(results, CSV)));

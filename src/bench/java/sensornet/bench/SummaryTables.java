@@ -21,11 +21,11 @@ final class SummaryTables {
                 "Sensornet", "bare sockets", "JGroups");
         table.row("from a bad reading to its alarm at a webhook", r.cell(AlarmDelays.HEALTHY, OURS, "median"));
         table.row("the same with `kill -9` of the leader", r.cell(AlarmDelays.KILLED, OURS, "median"));
-        table.row("no new rows after `kill -9` of the leader", r.cell("failover", OURS, "median"), "",
+        table.row("pause after `kill -9` of the leader", r.cell("failover", OURS, "median"), "",
                 r.cell("failover", "jgroups-tcp", "median"));
         table.row("readings a second on three peers, from 300 sensors", MarkdownTable.number(r.get("throughput", OURS, "warm median")),
                 MarkdownTable.number(r.get("throughput", "floor", "warm median")), MarkdownTable.number(Throughput.ofPackedJGroups(r)));
-        table.row("three start together and are one group", r.cell("start", OURS, StartUp.THREE));
+        table.row("three peers start and form a group", r.cell("start", OURS, StartUp.THREE));
         table.row("`peer status`", r.cell("start", OURS, StartUp.STATUS));
         table.row("a year of 20 sensors: a new host has all of it", r.cell(YearOnDisk.YEAR, OURS, YearOnDisk.JOIN));
         table.row("that year as a daily export", r.cell(YearOnDisk.YEAR, OURS, YearOnDisk.EXPORT));
@@ -36,25 +36,25 @@ final class SummaryTables {
     private static String group(Results r) {
         MarkdownTable table = new MarkdownTable("a group of three", "Sensornet", "bare sockets", "JGroups");
         List<String> flooded = List.of(OURS, Contender.FLOOR.name, Contender.JGROUPS_TCP_PACKED.name);
-        table.row("readings a second, third load test",
+        table.row("readings per second, third load test",
                 flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "warm median"))));
-        table.row("... first load test after a start",
+        table.row("... first load test after startup",
                 flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "fresh median"))));
-        table.row("microseconds of processor time for a reading at each process",
+        table.row("CPU time per reading and process, in microseconds",
                 flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "cpu"))));
-        table.row("no new rows after `kill -9` of the leader", r.cell("failover", OURS, "median"), "",
+        table.row("pause after `kill -9` of the leader", r.cell("failover", OURS, "median"), "",
                 r.cell("failover", Contender.JGROUPS_TCP.name, "median"));
-        table.row("... of that, until the system has ended its connections", r.cell("failover", OURS, "connection ended, median"));
-        table.row("... the first kill after a start", r.cell("failover", OURS, "first"));
+        table.row("... until the kernel has closed its connections", r.cell("failover", OURS, "connection ended, median"));
+        table.row("... first kill after startup", r.cell("failover", OURS, "first"));
         table.row("from a bad reading to the webhook", r.cell(AlarmDelays.HEALTHY, OURS, "median"));
-        table.row("... the first alarm after a start", r.cell(AlarmDelays.HEALTHY, OURS, "first"));
+        table.row("... first alarm after startup", r.cell(AlarmDelays.HEALTHY, OURS, "first"));
         table.row("... with the watcher killed at that moment", r.cell(AlarmDelays.KILLED, OURS, "median"));
         table.row("from a tap on Acknowledge to its confirmation at ntfy", r.cell(ButtonDelays.HEALTHY, OURS, "median"));
         table.row("... with the listener killed at that moment", r.cell(ButtonDelays.KILLED, OURS, "median"));
         table.row("messages for one alarm when the receiver is down for 40 s", r.cell(AlarmDelays.OUTAGE, OURS, "messages"));
-        table.row("processor time with 100 rules over 10,000 sensors, as a ratio to none",
+        table.row("CPU time with 100 rules over 10,000 sensors, relative to none",
                 MarkdownTable.number(r.get(RuleCost.SECTION, OURS, RuleCost.WITH) / r.get(RuleCost.SECTION, OURS, RuleCost.WITHOUT)));
-        table.row("three start together and are one group", r.cell("start", OURS, StartUp.THREE));
+        table.row("three peers start and form a group", r.cell("start", OURS, StartUp.THREE));
         table.row("`peer status`", r.cell("start", OURS, StartUp.STATUS));
         table.row("an idle process: memory", r.cell("idle", OURS, "rss"), r.cell("idle", Contender.FLOOR.name, "rss"));
         table.row("... share of a core", r.cell("idle", OURS, "cpu"), r.cell("idle", Contender.FLOOR.name, "cpu"));
@@ -63,14 +63,14 @@ final class SummaryTables {
 
     private static String smallHost(Results r) {
         MarkdownTable table = new MarkdownTable("one host with a key, 20 sensors and 20 rules", "Sensornet");
-        table.row("processor time from a start to the first row", r.cell(SmallHost.SECTION, OURS, SmallHost.FIRST_ROW));
+        table.row("CPU time from startup to the first row", r.cell(SmallHost.SECTION, OURS, SmallHost.FIRST_ROW));
         table.row("... of `peer status`", r.cell(SmallHost.SECTION, OURS, SmallHost.STATUS));
         table.row("... of `peer alarm list`", r.cell(SmallHost.SECTION, OURS, SmallHost.ALARM_LIST));
         table.row("memory after an idle minute", r.cell(SmallHost.SECTION, OURS, SmallHost.MEMORY));
-        table.row("processor time in four quiet minutes", r.cell(SmallHost.SECTION, OURS, SmallHost.QUIET));
+        table.row("CPU time in four quiet minutes", r.cell(SmallHost.SECTION, OURS, SmallHost.QUIET));
         table.row("... if the 20 readings arrive together", r.cell(SmallHost.SECTION, OURS, SmallHost.QUIET_TOGETHER));
-        table.row("the page's own files at a first visit", r.cell(SmallHost.SECTION, OURS, SmallHost.FIRST_VISIT));
-        table.row("... at the next", r.cell(SmallHost.SECTION, OURS, SmallHost.NEXT_VISIT));
+        table.row("dashboard assets, first visit", r.cell(SmallHost.SECTION, OURS, SmallHost.FIRST_VISIT));
+        table.row("... next visit", r.cell(SmallHost.SECTION, OURS, SmallHost.NEXT_VISIT));
         return table.toString();
     }
 

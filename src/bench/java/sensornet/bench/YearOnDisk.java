@@ -28,8 +28,8 @@ final class YearOnDisk {
     static final String REPORT = "month's report";
     /** This is the same work for every history, whereas the HTML report hashes the whole of a short history. */
     static final String CSV_REPORT = "... again as CSV, which has no hash";
-    static final String JOIN = "new host has all";
-    static final String JOIN_CPU = "... processor time of both hosts";
+    static final String JOIN = "new host's initial sync";
+    static final String JOIN_CPU = "... CPU time of both hosts";
 
     private static final int LIMIT_SECONDS = 240;
     private static final String DAILY = "/export?every=1d&time-zone=UTC";
