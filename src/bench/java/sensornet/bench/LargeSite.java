@@ -51,15 +51,19 @@ final class LargeSite {
         for (int round = 0; round < scale.rounds(); round++) {
             for (Contender product : Bench.products()) {
                 Timings timings = all.computeIfAbsent(product, first -> new Timings());
-                for (int pairs : List.of(FEW_PAIRS, MANY_PAIRS)) {
-                    try (AlarmPeers peers = new AlarmPeers(product, 1)) {
-                        new LargeSite(peers, pairs).measure(timings);
-                    }
-                }
+                results.speed.around(SECTION, round, product.name, () -> measureBothSizes(product, timings));
                 Bench.say("%s %s: %s", SECTION, product.name, timings.latest());
             }
         }
         all.forEach((product, timings) -> timings.record(results, SECTION, product.name));
+    }
+
+    private static void measureBothSizes(Contender product, Timings timings) throws Exception {
+        for (int pairs : List.of(FEW_PAIRS, MANY_PAIRS)) {
+            try (AlarmPeers peers = new AlarmPeers(product, 1)) {
+                new LargeSite(peers, pairs).measure(timings);
+            }
+        }
     }
 
     static String table(Results results) {

@@ -15,7 +15,7 @@ import java.util.stream.DoubleStream;
  */
 final class SpeedCheck {
     private static final double MAX_SPREAD = 1.25;
-    private static final int WARM_UP_PASSES = 50;
+    private static final int WARM_UP_PASSES = 200;
     private static final int PASSES = 21;
     private static final int STRINGS = 30_000;
     private static final int SHUFFLING_PRIME = 7_919;
@@ -32,9 +32,11 @@ final class SpeedCheck {
     }
 
     private final Map<String, List<Sample>> rounds = new LinkedHashMap<>();
+    private final String[] shuffled = new String[STRINGS];
     private final String[] strings = new String[STRINGS];
 
     SpeedCheck() {
+        Arrays.setAll(shuffled, i -> Integer.toString(i * SHUFFLING_PRIME % STRINGS));
         workloadMillis(WARM_UP_PASSES); // Otherwise JIT compilation would look like a change of speed.
     }
 
@@ -50,12 +52,12 @@ final class SpeedCheck {
         rounds.computeIfAbsent(round, first -> new ArrayList<>()).add(sample);
     }
 
-    /** The workload creates and sorts strings, because a checksum loop hardly slows down when the product does. */
+    /** The workload sorts existing strings. A checksum loop hides changes of speed, and allocation would measure heap growth. */
     private double workloadMillis(int passes) {
         double[] millis = new double[passes];
         for (int pass = 0; pass < passes; pass++) {
             long start = System.nanoTime();
-            Arrays.setAll(strings, i -> Integer.toString(i * SHUFFLING_PRIME % STRINGS));
+            System.arraycopy(shuffled, 0, strings, 0, STRINGS);
             Arrays.sort(strings);
             millis[pass] = (System.nanoTime() - start) / 1e6;
         }
