@@ -2,7 +2,8 @@ import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {board} from '../../main/resources/page/alarms.js';
-import {maintenanceLines, snoozeFindings, snoozeOf, untilText} from '../../main/resources/page/defrost.js';
+import {maintenanceLines, snoozeFindings} from '../../main/resources/page/defrost.js';
+import {snoozeOf, untilText} from '../../main/resources/page/snoozes.js';
 
 const NOW = Date.parse('2026-03-01T03:40Z');
 const FREEZER = {name: 'Freezer 1', ids: ['p1', 'p2']};

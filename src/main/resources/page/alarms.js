@@ -1,7 +1,6 @@
 // The open alarms: their sentences on top of the page, and what a person can do about them.
 
 import {mayChange} from './access.js';
-import {isInMaintenance, whyText} from './defrost.js';
 import {act, commit, done, field, form, menu, select} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
 import {isRinging, sideOf, stateText} from './glance.js';
@@ -10,6 +9,7 @@ import {wordsOf} from './kinds.js';
 import {isPair, livingProbes, lostProbe} from './probes.js';
 import {canonical, nameOf, sensorOf} from './sensors.js';
 import {ask, attempt, now, tell} from './server.js';
+import {snoozeOf} from './snoozes.js';
 import {focusOn, onChange, state as view} from './state.js';
 import {toldText} from './told.js';
 import {amount, converted, degrees, described, moment, rawValuesOf} from './units.js';
@@ -39,6 +39,18 @@ export const lostProbeSentence = ({sensor, since}) => `${subject({sensor})}: its
 
 /** In seconds; undefined if no rule watches it. */
 export const silenceLimitOf = ({newestId, ids}) => [newestId, ...ids].map(id => board.silence_limits[id]).find(Number.isFinite);
+
+/** @type {() => Snooze[]} */
+export const maintenanceWindows = () => board.snoozes.filter(snooze => snooze.until_recovered);
+
+/** @type {(name: string) => boolean} */
+export const isInMaintenance = name => maintenanceWindows().some(snooze => snooze.name === name);
+
+/** @type {(sensor: Sensor | undefined) => string} who has snoozed the sensor, and why */
+function whyText(sensor) {
+  const snooze = sensor && snoozeOf(sensor, board.snoozes);
+  return snooze?.comment ? ` by ${snooze.by}: “${snooze.comment}”` : '';
+}
 
 export async function refresh() {
   const problem = await attempt(async () => { board = await ask('alarms', {unit: degrees(), quiet: MOST_SILENT}); });

@@ -1,33 +1,15 @@
 // "Defrost or service": a maintenance window, which is a snooze that can end early. This also words all snoozes for tiles and banner.
 
-import {board, endSnooze} from './alarms.js';
+import {board, endSnooze, maintenanceWindows} from './alarms.js';
 import {commit, field, form, select} from './dialog.js';
 import {button, make, names, refill} from './dom.js';
 import {canonical} from './sensors.js';
 import {now} from './server.js';
-import {matches} from './topics.js';
-import {moment} from './units.js';
+import {snoozeOf, untilText} from './snoozes.js';
 
 const LENGTHS = [['2h', '2 hours'], ['4h', '4 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['2d', '2 days'], ['7d', '1 week']];
 /** The banner lists at most this many sensors in maintenance one by one. */
 const MOST_LINES = 3;
-
-/** @type {() => Snooze[]} */
-export const maintenanceWindows = () => board.snoozes.filter(snooze => snooze.until_recovered);
-
-/** @type {(name: string) => boolean} */
-export const isInMaintenance = name => maintenanceWindows().some(snooze => snooze.name === name);
-
-/** @type {(sensor: Sensor, snoozes: Snooze[]) => Snooze | undefined} of those that hold back all its alarms, the one that lasts longest */
-export function snoozeOf({name, ids}, snoozes) {
-  return snoozes.filter(snooze => [name, ...ids].some(word => matches(snooze.sensor, word)))
-    .sort((a, b) => Date.parse(b.until) - Date.parse(a.until))[0];
-}
-
-/** @type {(snooze: Snooze, time: number) => string} how long it holds */
-export function untilText(snooze, time) {
-  return `until ${moment(Date.parse(snooze.until), time)}${snooze.until_recovered ? ' at the latest' : ''}`;
-}
 
 /** @type {(snooze: Snooze) => string} */
 function snoozeText(snooze) {
@@ -51,12 +33,6 @@ export function snoozeFindings() {
   return board.snoozes.filter(snooze => !snooze.until_recovered && !isShownWithAlarm(snooze)).map(snooze =>
     ({kind: 'snoozed', severity: 'trouble', subject: snooze.name,
       text: `${snooze.name} is snoozed ${untilText(snooze, now())}`, remedy: ''}));
-}
-
-/** @type {(sensor: Sensor | undefined) => string} who has snoozed the sensor, and why */
-export function whyText(sensor) {
-  const snooze = sensor && snoozeOf(sensor, board.snoozes);
-  return snooze?.comment ? ` by ${snooze.by}: “${snooze.comment}”` : '';
 }
 
 /** @type {(line: HTMLElement, sensor: Sensor | undefined) => void} the line is empty unless the sensor is snoozed */

@@ -1,8 +1,8 @@
 // How the alarms and the group are, in one sentence, with what to do about it.
 
 import {isWall} from './access.js';
-import {board, calmSentence, headline, isLostProbe, lostProbeSentence, placed, quietOnes, quietSentence} from './alarms.js';
-import {maintenanceLines, maintenanceWindows, snoozeFindings} from './defrost.js';
+import {board, calmSentence, headline, isLostProbe, lostProbeSentence, maintenanceWindows, placed, quietOnes, quietSentence} from './alarms.js';
+import {maintenanceLines, snoozeFindings} from './defrost.js';
 import {names} from './dom.js';
 import {banner, causeOf} from './findings.js';
 import {limitsOf, probeOf} from './probes.js';

@@ -1,9 +1,8 @@
 // Which sensors are shown, and whether as tiles, as a list or on the wall.
 
 import {isWall} from './access.js';
-import {alarmed, alarmsOf, board} from './alarms.js';
+import {alarmed, alarmsOf, board, isInMaintenance, maintenanceWindows} from './alarms.js';
 import {refreshCalibrations} from './calibration.js';
-import {isInMaintenance, maintenanceWindows, snoozeOf} from './defrost.js';
 import {$, say} from './dom.js';
 import {byPlace, glance, isInAlarm, WRONG_CLOCK_S} from './glance.js';
 import {beginning} from './history.js';
@@ -13,6 +12,7 @@ import {judgeProbesBy, livingProbes} from './probes.js';
 import {showSensor} from './sensor.js';
 import {allSensors, askSensors, canonical, countToday, IDS_AT_ONCE, isSending, learn, sensorOf} from './sensors.js';
 import {attempt, now} from './server.js';
+import {snoozeOf} from './snoozes.js';
 import {change, charted, hasTiles, MOST_CHARTED, onChange, RANGES, settle, state} from './state.js';
 import {receiversOf, refreshSparks, showTiles} from './tiles.js';
 import {count} from './units.js';

@@ -1,13 +1,13 @@
 // The card "Alarm rules": rules, snoozes and past alarms.
 
 import {acknowledge, board, endSnooze, placed} from './alarms.js';
-import {untilText} from './defrost.js';
 import {act, done, entry, form, inform} from './dialog.js';
 import {$, button, make, refill, say} from './dom.js';
 import {knownLimits, limitsOf} from './probes.js';
 import {addRule, delayText, editRule} from './ruleform.js';
 import {nameOf, sensorOf} from './sensors.js';
 import {ask, attempt, changesSent, now, tell} from './server.js';
+import {untilText} from './snoozes.js';
 import {degrees, moment} from './units.js';
 
 const MOST_PAST = 200, PAST_EVERY_MS = 300_000;

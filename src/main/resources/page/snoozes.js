@@ -1,0 +1,15 @@
+// Finds the snooze that applies to a sensor, and says how long it lasts.
+
+import {matches} from './topics.js';
+import {moment} from './units.js';
+
+/** @type {(sensor: Sensor, snoozes: Snooze[]) => Snooze | undefined} of those that hold back all its alarms, the one that lasts longest */
+export function snoozeOf({name, ids}, snoozes) {
+  return snoozes.filter(snooze => [name, ...ids].some(word => matches(snooze.sensor, word)))
+    .sort((a, b) => Date.parse(b.until) - Date.parse(a.until))[0];
+}
+
+/** @type {(snooze: Snooze, time: number) => string} how long it holds */
+export function untilText(snooze, time) {
+  return `until ${moment(Date.parse(snooze.until), time)}${snooze.until_recovered ? ' at the latest' : ''}`;
+}
