@@ -94,10 +94,17 @@ function bytes(size) {
   return size >= 1e9 ? (size / 1e9).toFixed(size < 1e10 ? 1 : 0) + ' GB' : Math.round(size / 1e6) + ' MB';
 }
 
-/** @type {(row: Row, status: Status) => string} */
-export function detailsOf({delivered, disk_days_left: days, disk_free_bytes: free, version, address}, status) {
+/** @type {(status: Status, hosts: {id: string, delivered?: number}[]) => number} how many readings every host has confirmed */
+export const heldByAll = (status, hosts) => Math.max(0, Math.min(...hosts.map(host => host.delivered ?? Infinity)) - status.log.first + 1);
+
+/** @type {(held: number, common: number) => string} hosts answer at different times, so a card starts with the headline's count */
+const readingsText = (held, common) =>
+  common > 0 && held > common ? `${count(common)} readings and ${count(held - common)} newer` : `${count(held)} readings`;
+
+/** @type {(row: Row, status: Status, common: number) => string} */
+export function detailsOf({delivered, disk_days_left: days, disk_free_bytes: free, version, address}, status, common) {
   const lasting = days > 36_500 ? 'over 100 years' : length(days * 86_400);
-  return [delivered !== undefined && `${count(delivered - status.log.first + 1)} readings`,
+  return [delivered !== undefined && readingsText(delivered - status.log.first + 1, common),
     free >= 0 && `${bytes(free)} free${days === null ? '' : ', enough for ' + lasting}`,
     version && 'version ' + version.match(/\d\S*/)?.[0], address].filter(text => text).join(' · ');
 }
@@ -163,7 +170,7 @@ export function showHosts(status, hosts) {
     const box = $('hosts').children[i], tag = box.querySelector('.tag');
     tag.className = 'tag ' + row.level;
     say(tag, row.state);
-    say(box.lastChild, detailsOf(row, status));
+    say(box.lastChild, detailsOf(row, status, heldByAll(status, hosts)));
   });
   say($('leader'), status.view ? `${status.view.leader} leads.` : 'No host leads just now.');
   refill($('elections'), JSON.stringify(elections),
